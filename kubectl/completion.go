@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -72,13 +72,13 @@ func writeCompleter(cmd *cobra.Command, dir string) error {
 	return nil
 }
 
-func completeKubectlFlags(root *cobra.Command, c *caller.Caller) {
+func completeKubectlFlags(root *cobra.Command, c *client.Client) {
 	cmdline.CompleteFlag(root, "context", func(*cobra.Command) []string {
 		config, _ := c.Kubeconfig().RawConfig()
 		return slices.Sorted(maps.Keys(config.Contexts))
 	})
 	cmdline.CompleteFlag(root, "namespace", func(cmd *cobra.Command) []string {
-		offers := c.Complete(cmd.Context(), "", "", caller.Tenants)
+		offers := c.Complete(cmd.Context(), "", "", client.Tenants)
 		for i, tenant := range offers {
 			offers[i] = names.TenantNamespace(tenant)
 		}

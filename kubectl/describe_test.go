@@ -9,7 +9,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/kubectl"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestARefusalEndsWithWhatToDo(t *testing.T) {
@@ -22,7 +22,7 @@ func TestARefusalEndsWithWhatToDo(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var said strings.Builder
 			cmd := &cobra.Command{SilenceErrors: true, SilenceUsage: true, RunE: func(*cobra.Command, []string) error {
-				return kerrors.NewForbidden(caller.Environments.GroupResource(), "shop", errors.New(tc.cause))
+				return kerrors.NewForbidden(client.Environments.GroupResource(), "shop", errors.New(tc.cause))
 			}}
 			cmd.SetArgs([]string{})
 			cmd.SetErr(&said)

@@ -9,7 +9,7 @@
 //
 //   - terminal has streams, tables, JSON output, exit codes and the progress meter. It escapes control characters.
 //   - cmdline has common flags, and settings has the flags that describe an environment.
-//   - caller loads the kubeconfig, finds claims by name, and waits: with Await for objects that can be watched, and with Poll otherwise.
+//   - client loads the kubeconfig, finds claims by name, and waits: with Await for objects that can be watched, and with Poll otherwise.
 //   - credential supplies the tokens of a kubeconfig context that login has created.
 //   - project finds a directory's compose file or dev container, and decides which environment a command refers to.
 //   - habits answers the commands and flags of docker compose that the plugin does not have, from the table in

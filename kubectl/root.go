@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/config"
 	"github.com/steading-dev/steading/kubectl/dailyreport"
 	"github.com/steading-dev/steading/kubectl/doctor"
@@ -55,7 +55,7 @@ func Command(pluginVersion string) *cobra.Command {
 		SilenceErrors: true,
 		SilenceUsage:  true,
 	}
-	c := caller.New(root.PersistentFlags())
+	c := client.New(root.PersistentFlags())
 	add(root, groupSignIn, login.Commands(c)...)
 	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), ui.Command(c))
 	add(root, groupLook, statement.Command(c), dailyreport.Command(c), version.Command(c))

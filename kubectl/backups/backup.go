@@ -14,20 +14,20 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 type backup struct {
-	caller        *caller.Caller
+	caller        *client.Client
 	name, keepFor string
 	wait          bool
 	timeout       time.Duration
 	lock          lock
 }
 
-func backupCommand(c *caller.Caller) *cobra.Command {
+func backupCommand(c *client.Client) *cobra.Command {
 	o := &backup{caller: c}
 	cmd := &cobra.Command{
 		Use:   "backup [[TENANT/]NAME]",
@@ -71,7 +71,7 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 		terminal.Sayf(cmd.OutOrStdout(), "Backup %s has begun", ref.Name)
 		return nil
 	}
-	ctx, cancel := caller.WithTimeout(ctx, o.timeout)
+	ctx, cancel := client.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	lines := startSteps(stderr)
 	b, err := finish(ctx, o.caller, ref, stderr)
@@ -87,9 +87,9 @@ func (o *backup) run(cmd *cobra.Command, args []string) error {
 }
 
 // begin creates a TenantExport of one environment. The name may be empty.
-func begin(ctx context.Context, c *caller.Caller, e *steading.Environment, name string, spec exportSpec) (caller.Ref, error) {
+func begin(ctx context.Context, c *client.Client, e *steading.Environment, name string, spec exportSpec) (client.Ref, error) {
 	spec.Environments = []string{e.Name}
-	ref := caller.Ref{Resource: Exports, Namespace: e.Namespace}
+	ref := client.Ref{Resource: Exports, Namespace: e.Namespace}
 	x := &Export{TypeMeta: typeMeta("TenantExport"), ObjectMeta: metav1.ObjectMeta{Name: cmp.Or(name, names.RequestedExport(e.Name, time.Now()))}, Spec: spec}
 	err := create(ctx, c, ref, x)
 	if kerrors.IsAlreadyExists(err) && name != "" {
@@ -104,7 +104,7 @@ func begin(ctx context.Context, c *caller.Caller, e *steading.Environment, name 
 }
 
 // finish waits until a TenantExport of one environment has ended with a bundle, good or not.
-func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer) (Backup, error) {
+func finish(ctx context.Context, c *client.Client, ref client.Ref, out io.Writer) (Backup, error) {
 	x, err := follow(ctx, c, ref, startSteps(out), func(x *Export) progress {
 		if len(x.Status.Environments) == 0 {
 			return progress{}
@@ -133,7 +133,7 @@ func finish(ctx context.Context, c *caller.Caller, ref caller.Ref, out io.Writer
 }
 
 // Begin asks for a backup with the default settings, and returns once the platform has taken or refused it.
-func Begin(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
+func Begin(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	ref, err := begin(ctx, c, e, "", exportSpec{})
 	if err != nil {
 		return err

@@ -20,7 +20,7 @@ import (
 	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 var dev = &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev", UID: "1"}}
@@ -41,7 +41,7 @@ func export(name string, hoursAgo int, edit func(*backupv1.EnvironmentExport)) b
 	return x
 }
 
-func platformWith(t *testing.T, exports ...backupv1.TenantExport) *caller.Caller {
+func platformWith(t *testing.T, exports ...backupv1.TenantExport) *client.Client {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		if err := json.NewEncoder(w).Encode(backupv1.TenantExportList{Items: exports}); err != nil {
@@ -49,7 +49,7 @@ func platformWith(t *testing.T, exports ...backupv1.TenantExport) *caller.Caller
 		}
 	}))
 	t.Cleanup(server.Close)
-	return caller.For(&rest.Config{Host: server.URL}, dev.Namespace)
+	return client.For(&rest.Config{Host: server.URL}, dev.Namespace)
 }
 
 func lost(e *backupv1.EnvironmentExport) {
@@ -59,7 +59,7 @@ func lost(e *backupv1.EnvironmentExport) {
 
 func TestALostBackupIsNotOffered(t *testing.T) {
 	c := platformWith(t, export("first", 1, lost))
-	all, err := list(t.Context(), c, caller.Scope{Namespaces: []string{dev.Namespace}}, "dev")
+	all, err := list(t.Context(), c, client.Scope{Namespaces: []string{dev.Namespace}}, "dev")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func TestTheNewestGoodBackupIsChosen(t *testing.T) {
 			t.Errorf("--from %q: have %q and %q, want %q", from, b.Export, &said, want)
 		}
 	}
-	all, err := list(t.Context(), c, caller.Scope{Namespaces: []string{dev.Namespace}}, "dev")
+	all, err := list(t.Context(), c, client.Scope{Namespaces: []string{dev.Namespace}}, "dev")
 	if line := Last(all); err != nil || !strings.HasSuffix(line, "good, 2.0Ki; failed has failed: no room") {
 		t.Errorf("the last backup is %q (%v)", line, err)
 	}

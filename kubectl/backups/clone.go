@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // cloneKeepFor is how long the backup stays that was made for a clone.
@@ -39,22 +39,22 @@ type Copy struct {
 }
 
 // Clone returns the claim of a copy, in the tenant of the source. It backs the source up unless the options name a backup.
-func Clone(ctx context.Context, c *caller.Caller, source *steading.Environment, name string, o CloneOptions) (*Copy, error) {
+func Clone(ctx context.Context, c *client.Client, source *steading.Environment, name string, o CloneOptions) (*Copy, error) {
 	b, err := backupToClone(ctx, c, source, o)
 	if err != nil {
 		return nil, err
 	}
 	if b.AsOf.IsZero() {
-		return nil, fmt.Errorf("environment %s has no backup %s: kubectl steading backups %s lists them", source.Name, b.Export, caller.NameOf(source))
+		return nil, fmt.Errorf("environment %s has no backup %s: kubectl steading backups %s lists them", source.Name, b.Export, client.NameOf(source))
 	}
 	if !b.complete() && (o.Export == "" || b.state() == stateLost) {
-		return nil, fmt.Errorf("backup %s; to copy another: kubectl steading backups %s, and --from", b.verdict(), caller.NameOf(source))
+		return nil, fmt.Errorf("backup %s; to copy another: kubectl steading backups %s, and --from", b.verdict(), client.NameOf(source))
 	}
 	e, err := claimOfCopy(source, b, name)
 	return &Copy{Environment: e, Export: b.Export, AsOf: b.AsOf, Backup: b}, err
 }
 
-func backupToClone(ctx context.Context, c *caller.Caller, source *steading.Environment, o CloneOptions) (Backup, error) {
+func backupToClone(ctx context.Context, c *client.Client, source *steading.Environment, o CloneOptions) (Backup, error) {
 	if o.Export != "" || source.UID == "" || source.Status.Phase == steading.EnvironmentExpired {
 		return choose(ctx, c, source, o.Export, o.Progress)
 	}

@@ -10,16 +10,16 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // Commands returns the commands.
-func Commands(c *caller.Caller) []*cobra.Command {
+func Commands(c *client.Client) []*cobra.Command {
 	return []*cobra.Command{backupCommand(c), listCommand(c), restoreCommand(c), downloadCommand(c), purgeCommand(c)}
 }
 
 // FromFlag adds --from, which completes the backups of the command's first argument.
-func FromFlag(cmd *cobra.Command, c *caller.Caller, export *string, otherwise string) {
+func FromFlag(cmd *cobra.Command, c *client.Client, export *string, otherwise string) {
 	cmd.Flags().StringVar(export, "from", "", "The backup to use, as kubectl steading backups names it (default: "+otherwise+")")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("from", func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
 		var offers []string

@@ -19,19 +19,19 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/apis/backup/answer"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 type download struct {
-	caller     *caller.Caller
+	caller     *client.Client
 	from, file string
 	lock       lock
 	key        Key
 }
 
-func downloadCommand(c *caller.Caller) *cobra.Command {
+func downloadCommand(c *client.Client) *cobra.Command {
 	o := &download{caller: c}
 	cmd := &cobra.Command{
 		Use:   "download [[TENANT/]NAME]",

@@ -19,7 +19,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -180,19 +180,19 @@ func (k *Key) identity(streams terminal.Streams, b Backup) ([]byte, error) {
 type Loan struct {
 	// Secret has the key. It is nil if the backup needs none.
 	Secret *steading.LocalSecretReference
-	caller *caller.Caller
-	ref    caller.Ref
+	caller *client.Client
+	ref    client.Ref
 	notes  io.Writer
 }
 
 // Lend puts the key of a backup into a Secret of the tenant's namespace, if the backup needs one.
-func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *caller.Caller, namespace string, b Backup) (Loan, error) {
+func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, b Backup) (Loan, error) {
 	identity, err := k.identity(streams, b)
 	if err != nil || identity == nil {
 		return Loan{}, err
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
-	ref := caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
+	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
 	err = c.AsMember(ctx, namespace, func(who *steading.Requester) error {
 		if who != nil { // The API server would cut a long prefix short.
 			secret.Name = names.PersonalPrefix(who.User) + secret.GenerateName + rand.String(5)

@@ -14,7 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/apis/backup/answer"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -22,13 +22,13 @@ import (
 
 type listing struct {
 	selection
-	caller       *caller.Caller
+	caller       *client.Client
 	format, from string
 	recursive    bool
 	key          Key
 }
 
-func listCommand(c *caller.Caller) *cobra.Command {
+func listCommand(c *client.Client) *cobra.Command {
 	o := &listing{caller: c}
 	cmd := &cobra.Command{
 		Use:   "backups [[TENANT/]NAME]",
@@ -82,7 +82,7 @@ func (o *listing) run(cmd *cobra.Command, args []string) error {
 }
 
 // listFor lists the backups of the environment that args name, or else all that the caller may see.
-func listFor(ctx context.Context, c *caller.Caller, args []string) ([]Backup, error) {
+func listFor(ctx context.Context, c *client.Client, args []string) ([]Backup, error) {
 	if len(args) == 0 {
 		scope, err := c.Scope(ctx)
 		if err != nil {
@@ -94,7 +94,7 @@ func listFor(ctx context.Context, c *caller.Caller, args []string) ([]Backup, er
 	if err != nil {
 		return nil, err
 	}
-	return list(ctx, c, caller.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+	return list(ctx, c, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
 }
 
 func backupRows(all []Backup) [][]string {

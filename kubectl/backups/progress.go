@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -30,11 +30,11 @@ var (
 )
 
 // follow reads an object whenever it changes, until it has ended. Each step gets a line.
-func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines steps, progressOf func(*T) progress) (*T, error) {
+func follow[T any](ctx context.Context, c *client.Client, ref client.Ref, lines steps, progressOf func(*T) progress) (*T, error) {
 	var ended *T
 	read := time.Now()
 	err := c.Await(ctx, ref, 0, func() (bool, error) {
-		object, err := caller.Get[T](ctx, c, ref)
+		object, err := client.Get[T](ctx, c, ref)
 		switch {
 		case kerrors.IsNotFound(err):
 			return false, fmt.Errorf("%s was deleted", ref.Name)
@@ -52,7 +52,7 @@ func follow[T any](ctx context.Context, c *caller.Caller, ref caller.Ref, lines 
 		return false, nil
 	})
 	if err != nil && errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return nil, caller.ErrTimeout
+		return nil, client.ErrTimeout
 	}
 	return ended, err
 }
@@ -105,7 +105,7 @@ func sayNotes(w io.Writer, p progress) {
 func date(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST") }
 
 // create tells a platform without the kind from other failures.
-func create(ctx context.Context, c *caller.Caller, ref caller.Ref, object signable) error {
+func create(ctx context.Context, c *client.Client, ref client.Ref, object signable) error {
 	err := c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 		object.sign(who)
 		return c.Create(ctx, ref, object)
@@ -117,7 +117,7 @@ func create(ctx context.Context, c *caller.Caller, ref caller.Ref, object signab
 }
 
 // discard deletes an object that is of no further use, also after an interrupt.
-func discard(ctx context.Context, c *caller.Caller, ref caller.Ref) error {
+func discard(ctx context.Context, c *client.Client, ref client.Ref) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
 	defer cancel()
 	return c.Delete(ctx, ref)

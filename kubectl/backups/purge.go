@@ -12,12 +12,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-func purgeCommand(c *caller.Caller) *cobra.Command {
+func purgeCommand(c *client.Client) *cobra.Command {
 	return project.InFolder(c, &cobra.Command{
 		Use:   "purge [[TENANT/]NAME] COMPONENT|VOLUME...",
 		Short: "Delete persistent volumes that were kept after you removed their component or entry",
@@ -78,24 +78,24 @@ func keptVolumes(e *steading.Environment, words []string) (found []steading.Kept
 	}
 }
 
-func purge(ctx context.Context, c *caller.Caller, e *steading.Environment, doomed []steading.KeptVolume) error {
+func purge(ctx context.Context, c *client.Client, e *steading.Environment, doomed []steading.KeptVolume) error {
 	var uids []string
 	for _, v := range doomed {
 		uids = append(uids, string(v.UID))
 	}
 	annotate := func(value any) error {
-		return c.Patch(ctx, caller.RefOf(e), map[string]any{"metadata": map[string]any{"annotations": map[string]any{names.AnnotationPurgeVolumes: value}}})
+		return c.Patch(ctx, client.RefOf(e), map[string]any{"metadata": map[string]any{"annotations": map[string]any{names.AnnotationPurgeVolumes: value}}})
 	}
 	if err := annotate(strings.Join(uids, ",")); err != nil {
 		return err
 	}
 	const limit = 5 * time.Minute
-	err := c.Await(ctx, caller.RefOf(e), limit, func() (bool, error) {
-		now, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(e))
+	err := c.Await(ctx, client.RefOf(e), limit, func() (bool, error) {
+		now, err := client.Get[steading.Environment](ctx, c, client.RefOf(e))
 		return err == nil && !slices.ContainsFunc(now.Status.KeptVolumes, func(v steading.KeptVolume) bool { return slices.Contains(uids, string(v.UID)) }), err
 	})
-	if errors.Is(err, caller.ErrTimeout) {
-		return fmt.Errorf("the volumes are not gone after %s; the platform keeps trying: kubectl steading why %s", limit, caller.NameOf(e))
+	if errors.Is(err, client.ErrTimeout) {
+		return fmt.Errorf("the volumes are not gone after %s; the platform keeps trying: kubectl steading why %s", limit, client.NameOf(e))
 	}
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -90,10 +90,10 @@ func Of(exports []Export, environment string) []Backup {
 	return all
 }
 
-func list(ctx context.Context, c *caller.Caller, scope caller.Scope, environment string) ([]Backup, error) {
+func list(ctx context.Context, c *client.Client, scope client.Scope, environment string) ([]Backup, error) {
 	var all []Export
 	for _, ref := range scope.Refs(Exports) {
-		exports, err := caller.List[Export](ctx, c, ref)
+		exports, err := client.List[Export](ctx, c, ref)
 		if kerrors.IsNotFound(err) {
 			return nil, errNoBackups
 		}
@@ -176,8 +176,8 @@ func moment(export string, at time.Time) string {
 
 // choose returns the backup that a name stands for, or without a name the newest that provider-backup calls good. If none is good, a
 // complete one will do.
-func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, export string, progress io.Writer) (Backup, error) {
-	all, err := list(ctx, c, caller.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+func choose(ctx context.Context, c *client.Client, e *steading.Environment, export string, progress io.Writer) (Backup, error) {
+	all, err := list(ctx, c, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
 	if err != nil {
 		return Backup{}, err
 	}
@@ -190,7 +190,7 @@ func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, expo
 		i = slices.IndexFunc(all, Backup.complete)
 	}
 	if i < 0 {
-		return Backup{}, fmt.Errorf("environment %s has no backup that can be used: kubectl steading backups %s lists all attempts", e.Name, caller.NameOf(e))
+		return Backup{}, fmt.Errorf("environment %s has no backup that can be used: kubectl steading backups %s lists all attempts", e.Name, client.NameOf(e))
 	}
 	if i > 0 {
 		terminal.Sayf(progress, "Passing over a newer backup, since %s", all[0].verdict())
@@ -199,14 +199,14 @@ func choose(ctx context.Context, c *caller.Caller, e *steading.Environment, expo
 }
 
 // Newest returns the backup that a restore of an environment would take. The environment need not exist any more.
-func Newest(ctx context.Context, c *caller.Caller, namespace, name string) (Backup, error) {
+func Newest(ctx context.Context, c *client.Client, namespace, name string) (Backup, error) {
 	e := &steading.Environment{}
 	e.Namespace, e.Name = namespace, name
 	return choose(ctx, c, e, "", io.Discard)
 }
 
 // chooseOrLeave leaves the choice to the platform, which sees the bucket, unless the backup is named or needs a key.
-func chooseOrLeave(ctx context.Context, c *caller.Caller, e *steading.Environment, export string) (Backup, error) {
+func chooseOrLeave(ctx context.Context, c *client.Client, e *steading.Environment, export string) (Backup, error) {
 	b, err := choose(ctx, c, e, export, io.Discard)
 	if export == "" && !b.NeedsKey {
 		b = Backup{Environment: e.Name}
@@ -234,9 +234,9 @@ func named(all []Backup, e *steading.Environment, export string) (Backup, error)
 }
 
 // Source finds an environment by its name. One that was deleted and still has backups is returned with nothing but its name.
-func Source(ctx context.Context, c *caller.Caller, text string) (*steading.Environment, error) {
+func Source(ctx context.Context, c *client.Client, text string) (*steading.Environment, error) {
 	e, err := c.Environment(ctx, text)
-	missing, ok := errors.AsType[*caller.NotFoundError](err)
+	missing, ok := errors.AsType[*client.NotFoundError](err)
 	if !ok {
 		return e, err
 	}

@@ -12,13 +12,13 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/answer"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // ask keeps a BundleRequest while its answer is used. The answer's key exists only in this process, so others who read the request
 // learn neither names nor URLs.
-func ask(cmd *cobra.Command, c *caller.Caller, e *steading.Environment, b Backup, key *Key, spec requestSpec, use func(answer.Answer) error) error {
+func ask(cmd *cobra.Command, c *client.Client, e *steading.Environment, b Backup, key *Key, spec requestSpec, use func(answer.Answer) error) error {
 	ctx := cmd.Context()
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {
@@ -32,7 +32,7 @@ func ask(cmd *cobra.Command, c *caller.Caller, e *steading.Environment, b Backup
 	spec.From = steading.BackupSource{Export: b.Export, Environment: e.Name, KeySecretRef: loan.Secret}
 	spec.Recipient = identity.Recipient().String()
 	q := &bundleRequest{TypeMeta: typeMeta("BundleRequest"), ObjectMeta: metav1.ObjectMeta{GenerateName: e.Name + "-"}, Spec: spec}
-	ref := caller.Ref{Resource: requests, Namespace: e.Namespace}
+	ref := client.Ref{Resource: requests, Namespace: e.Namespace}
 	if err := create(ctx, c, ref, q); err != nil {
 		return err
 	}

@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -24,7 +24,7 @@ const reasonNoPath = "NoPath"
 
 type restore struct {
 	selection
-	caller    *caller.Caller
+	caller    *client.Client
 	from      string
 	service   string
 	overwrite bool
@@ -34,7 +34,7 @@ type restore struct {
 	key       Key
 }
 
-func restoreCommand(c *caller.Caller) *cobra.Command {
+func restoreCommand(c *client.Client) *cobra.Command {
 	o := &restore{caller: c}
 	cmd := &cobra.Command{
 		Use:   "restore [[TENANT/]NAME]",
@@ -99,10 +99,10 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	if e.UID == "" {
-		return fmt.Errorf("environment %s was deleted; to create it again from a backup: kubectl steading clone %s %[1]s", e.Name, caller.NameOf(e))
+		return fmt.Errorf("environment %s was deleted; to create it again from a backup: kubectl steading clone %s %[1]s", e.Name, client.NameOf(e))
 	}
 	if e.Status.Phase == steading.EnvironmentExpired {
-		return fmt.Errorf("environment %s has expired; to get its data into a new one: kubectl steading clone %s NEW", e.Name, caller.NameOf(e))
+		return fmt.Errorf("environment %s has expired; to get its data into a new one: kubectl steading clone %s NEW", e.Name, client.NameOf(e))
 	}
 	o.caller.Announce(cmd.Context(), cmd.ErrOrStderr(), e)
 	b, err := chooseOrLeave(cmd.Context(), o.caller, e, o.from)
@@ -124,7 +124,7 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 // sayBackup names the backup that the platform has taken.
 func (o *restore) sayBackup(cmd *cobra.Command, namespace, bundle string) {
 	_, environment, _ := names.BundleOf(bundle)
-	all, _ := list(cmd.Context(), o.caller, caller.Scope{Namespaces: []string{namespace}}, environment) // The result names the backup too.
+	all, _ := list(cmd.Context(), o.caller, client.Scope{Namespaces: []string{namespace}}, environment) // The result names the backup too.
 	if i := slices.IndexFunc(all, func(b Backup) bool { return b.status.Bundle == bundle }); i >= 0 {
 		terminal.Sayf(cmd.ErrOrStderr(), "Restoring from %s", all[i])
 		sayOmissions(cmd.ErrOrStderr(), all[i].NotIncluded)
@@ -140,7 +140,7 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 		return nil, err
 	}
 	if r.Status.Phase == phaseComplete {
-		ctx, cancel := caller.WithTimeout(cmd.Context(), o.timeout)
+		ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout)
 		defer cancel()
 		awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
 	}
@@ -149,13 +149,13 @@ func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from ste
 
 // submit creates a TenantRestore and follows it. It returns none while the restore may still run.
 func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restoreSpec) (*tenantRestore, error) {
-	ctx, ref := cmd.Context(), caller.Ref{Resource: restores, Namespace: namespace}
+	ctx, ref := cmd.Context(), client.Ref{Resource: restores, Namespace: namespace}
 	r := &tenantRestore{TypeMeta: typeMeta("TenantRestore"), ObjectMeta: metav1.ObjectMeta{GenerateName: name + "-"}, Spec: spec}
 	if err := create(ctx, o.caller, ref, r); err != nil {
 		return &tenantRestore{}, err
 	}
 	ref.Name = r.Name
-	ctx, cancel := caller.WithTimeout(ctx, o.timeout)
+	ctx, cancel := client.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	said := spec.Path != "" // The result of a path names its backup soon enough.
 	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress {
@@ -178,18 +178,18 @@ func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restor
 
 func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status restoreStatus) error {
 	if status.Reason == reasonNoPath && o.Component == "" {
-		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path FOLDER", e.Name, status.Message, caller.NameOf(e))
+		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path FOLDER", e.Name, status.Message, client.NameOf(e))
 	}
 	if status.Phase != phaseComplete {
 		return fmt.Errorf("cannot restore %s: %s", e.Name, status.Message)
 	}
-	terminal.Sayf(cmd.OutOrStdout(), "%s: %s", caller.NameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
+	terminal.Sayf(cmd.OutOrStdout(), "%s: %s", client.NameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
 	sayNotes(cmd.ErrOrStderr(), status.progress)
 	if steading.SyncedVolume(e.Spec.Volumes) != nil && o.service+o.Component+o.Path == "" {
-		terminal.Sayf(cmd.ErrOrStderr(), "It has the backup's copy of the project's folder too. A running watch sends yours again, and so does kubectl steading sync %s", caller.NameOf(e))
+		terminal.Sayf(cmd.ErrOrStderr(), "It has the backup's copy of the project's folder too. A running watch sends yours again, and so does kubectl steading sync %s", client.NameOf(e))
 	}
 	if status.SafetyExport != "" {
-		o.sayUndo(cmd.ErrOrStderr(), caller.NameOf(e), status.SafetyExport)
+		o.sayUndo(cmd.ErrOrStderr(), client.NameOf(e), status.SafetyExport)
 	}
 	return nil
 }

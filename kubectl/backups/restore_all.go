@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -22,7 +22,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if o.Component+o.Path+o.service != "" {
 		return usageError(cmd, "--all restores whole environments, so it takes neither --component, --service nor --path")
 	}
-	if name, err := caller.ParseEnvironment(tenant); err != nil || name.Name != tenant {
+	if name, err := client.ParseEnvironment(tenant); err != nil || name.Name != tenant {
 		return usageError(cmd, "with --all, name a tenant and no environment")
 	}
 	ctx := cmd.Context()
@@ -54,7 +54,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if err != nil {
 		return err
 	}
-	ctx, cancel := caller.WithTimeout(ctx, o.timeout)
+	ctx, cancel := client.WithTimeout(ctx, o.timeout)
 	defer cancel()
 	for _, restored := range r.Status.Environments {
 		if restored.Attempts > 0 {
@@ -66,8 +66,8 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 }
 
 // newestCreation returns when the tenant's newest environment was created. Unlike the present, that is by the platform's clock.
-func newestCreation(ctx context.Context, c *caller.Caller, namespace string) (newest metav1.Time, _ error) {
-	all, err := caller.List[steading.Environment](ctx, c, caller.Ref{Resource: caller.Environments, Namespace: namespace})
+func newestCreation(ctx context.Context, c *client.Client, namespace string) (newest metav1.Time, _ error) {
+	all, err := client.List[steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	if err == nil && len(all) == 0 {
 		err = errors.New("there is no environment in namespace " + namespace + ": kubectl steading clone NAME NAME creates one from its backup")
 	}

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -18,10 +18,10 @@ const resumeWithin = 10 * time.Minute
 
 // awaitResumed waits until the pause for holder has ended, so that the next command finds the environment running.
 // What is done holds whatever becomes of this wait.
-func awaitResumed(ctx context.Context, c *caller.Caller, e *steading.Environment, holder steading.Holder, done string, lines steps) {
+func awaitResumed(ctx context.Context, c *client.Client, e *steading.Environment, holder steading.Holder, done string, lines steps) {
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()
-	ref := caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name}
+	ref := client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: e.Name}
 	// An environment with a lost volume is stopped, so it starts only after the pause of its restore.
 	restored, stopped := holder.Kind == "TenantRestore", hasLostVolume(e)
 	last, err := follow(ctx, c, ref, lines, func(e *steading.Environment) progress {
@@ -33,9 +33,9 @@ func awaitResumed(ctx context.Context, c *caller.Caller, e *steading.Environment
 	})
 	switch {
 	case err != nil:
-		terminal.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", caller.NameOf(e))
+		terminal.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", client.NameOf(e))
 	case restored && stopped && !isReady(last):
-		terminal.Sayf(lines.out, "The environment does not run yet: kubectl steading why %s", caller.NameOf(e))
+		terminal.Sayf(lines.out, "The environment does not run yet: kubectl steading why %s", client.NameOf(e))
 	}
 }
 

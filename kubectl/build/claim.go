@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
@@ -24,7 +24,7 @@ const keepUnused = 30 * 24 * time.Hour
 
 // A Cluster is one person's builder on the platform. It is created and started when an image needs it.
 type Cluster struct {
-	Caller *caller.Caller
+	Caller *client.Client
 	// Namespace is the tenant's.
 	Namespace string
 	// Person is the caller's name, and Scope tells that person's builders apart.
@@ -56,8 +56,8 @@ func (c *Cluster) Repository(prefix, image string) string {
 	return names.BuilderRepository(prefix, tenant, c.Person, c.Scope, image)
 }
 
-func (c *Cluster) ref() caller.Ref {
-	return caller.Ref{Resource: caller.Environments, Namespace: c.Namespace, Name: names.Builder(c.Person, c.Scope)}
+func (c *Cluster) ref() client.Ref {
+	return client.Ref{Resource: client.Environments, Namespace: c.Namespace, Name: names.Builder(c.Person, c.Scope)}
 }
 
 // ownClaim returns the builder's claim as it was last read. It creates one that is missing, and replaces one that has expired.
@@ -67,13 +67,13 @@ func (c *Cluster) ownClaim(ctx context.Context) (*steading.Environment, error) {
 	if c.claim != nil {
 		return c.claim, nil
 	}
-	err := caller.Poll(ctx, c.Timeout, func() (bool, error) {
-		e, err := caller.Get[steading.Environment](ctx, c.Caller, c.ref())
+	err := client.Poll(ctx, c.Timeout, func() (bool, error) {
+		e, err := client.Get[steading.Environment](ctx, c.Caller, c.ref())
 		if kerrors.IsNotFound(err) {
 			e, err = c.create(ctx)
 		}
 		switch {
-		case kerrors.IsAlreadyExists(err), caller.QuotaIsBusy(err):
+		case kerrors.IsAlreadyExists(err), client.QuotaIsBusy(err):
 			return false, nil
 		case err != nil:
 			return false, err
@@ -82,7 +82,7 @@ func (c *Cluster) ownClaim(ctx context.Context) (*steading.Environment, error) {
 		case e.DeletionTimestamp != nil:
 			return false, nil
 		case e.Status.Phase == steading.EnvironmentExpired:
-			return false, c.Caller.Delete(ctx, caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: e.Name, UID: e.UID})
+			return false, c.Caller.Delete(ctx, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: e.Name, UID: e.UID})
 		}
 		c.claim = e
 		return true, nil
@@ -128,12 +128,12 @@ func ScopeFor(scope string, on *steading.ContextReference, network *steading.Net
 }
 
 // RemoveBuilders deletes the caller's builders of a scope, with their caches. Their images stay in the registry.
-func RemoveBuilders(ctx context.Context, c *caller.Caller, namespace, scope string) error {
-	all, err := caller.List[steading.Environment](ctx, c, caller.Ref{Resource: caller.Environments, Namespace: namespace})
+func RemoveBuilders(ctx context.Context, c *client.Client, namespace, scope string) error {
+	all, err := client.List[steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	for _, e := range all {
 		b := e.Spec.Builder
 		if b != nil && e.Spec.Person == c.UserName(ctx) && b.Scope == ScopeFor(scope, e.Spec.ContextRef, e.Spec.Network) {
-			err = errors.Join(err, c.Delete(ctx, caller.RefOf(&e)))
+			err = errors.Join(err, c.Delete(ctx, client.RefOf(&e)))
 		}
 	}
 	return err

@@ -9,14 +9,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/builderimage"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // pendingImage returns nil if the builders' image exists, or if the caller may not read the Tenant.
 func (c *Cluster) pendingImage(ctx context.Context) (*builderimage.Pending, error) {
 	name, _ := names.TenantOf(c.Namespace)
-	tenant, err := caller.Get[metav1.PartialObjectMetadata](ctx, c.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: name})
+	tenant, err := client.Get[metav1.PartialObjectMetadata](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: name})
 	if err != nil && !kerrors.IsForbidden(err) && !kerrors.IsNotFound(err) {
 		return nil, err
 	}
@@ -31,7 +31,7 @@ func (c *Cluster) pendingImage(ctx context.Context) (*builderimage.Pending, erro
 // can take longer than any useful limit for a builder's start.
 func (c *Cluster) awaitImage(ctx context.Context) error {
 	var shown *builderimage.Pending
-	return caller.Poll(ctx, 0, func() (bool, error) {
+	return client.Poll(ctx, 0, func() (bool, error) {
 		now, err := c.pendingImage(ctx)
 		if now == nil {
 			return true, err

@@ -14,7 +14,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/builderimage"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
@@ -55,7 +55,7 @@ func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
 			defer server.Close()
 			log := &strings.Builder{}
 			// The wait has to outlast this timeout.
-			c := &Cluster{Caller: caller.For(&rest.Config{Host: server.URL}, ""), Namespace: "tenant-globex", Person: "ada", Timeout: time.Nanosecond, Log: log}
+			c := &Cluster{Caller: client.For(&rest.Config{Host: server.URL}, ""), Namespace: "tenant-globex", Person: "ada", Timeout: time.Nanosecond, Log: log}
 			_, err := c.ownClaim(t.Context())
 			if (err == nil) != (tc.failure == "") || err != nil && !strings.Contains(err.Error(), tc.failure) {
 				t.Errorf("got error %v, want %q", err, tc.failure)

@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/builder"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -46,13 +46,13 @@ func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
 		return enter.BuilderPod{}, err
 	}
 	s := &start{Cluster: c}
-	err := caller.Poll(ctx, c.Timeout, func() (bool, error) { return s.step(ctx) })
-	if errors.Is(err, caller.ErrTimeout) {
+	err := client.Poll(ctx, c.Timeout, func() (bool, error) { return s.step(ctx) })
+	if errors.Is(err, client.ErrTimeout) {
 		err = fmt.Errorf("it is not up after %s", c.Timeout)
 	}
 	if err != nil {
 		return enter.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s, or build with --builder docker",
-			c.claim.Name, err, caller.NameOf(c.claim))
+			c.claim.Name, err, client.NameOf(c.claim))
 	}
 	return *c.pod, nil
 }
@@ -68,7 +68,7 @@ type start struct {
 
 // step reports whether the builder runs.
 func (s *start) step(ctx context.Context) (bool, error) {
-	e, err := caller.Get[steading.Environment](ctx, s.Caller, s.ref())
+	e, err := client.Get[steading.Environment](ctx, s.Caller, s.ref())
 	if err != nil {
 		return false, err
 	}
@@ -104,7 +104,7 @@ func (s *start) step(ctx context.Context) (bool, error) {
 // say tells once that the builder starts, and then only what it lacks room for.
 func (s *start) say(message string) {
 	if s.said == "" {
-		s.said = "Starting builder " + caller.NameOf(s.claim)
+		s.said = "Starting builder " + client.NameOf(s.claim)
 		terminal.Say(s.Log, s.said)
 	}
 	waits := s.claim.Status.Schedule.Is(steading.ScheduleWaitingForRoom) ||
@@ -173,7 +173,7 @@ func lastLine(text string) string {
 // lost explains a connection that has ended in the middle of a build.
 func (c *Cluster) lost(ctx context.Context, was enter.BuilderPod, cause error) error {
 	var end corev1.ContainerStateTerminated
-	_ = caller.Poll(ctx, learnEnd, func() (bool, error) { // Without an answer, the cause has to do.
+	_ = client.Poll(ctx, learnEnd, func() (bool, error) { // Without an answer, the cause has to do.
 		now, err := c.stack.BuilderPod(ctx)
 		if err != nil || now.UID != was.UID || now.DeletionTimestamp != nil {
 			return true, err

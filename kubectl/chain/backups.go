@@ -6,13 +6,13 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // data adds an environment's last backup and its kept volumes. A platform without backups, or a caller who may not see them, gets no note.
 func (r *reading) data(ctx context.Context, e *steading.Environment) {
-	ref := caller.Ref{Resource: backups.Exports, Namespace: e.Namespace}
-	if exports, err := caller.List[backups.Export](ctx, r.caller, ref); err == nil {
+	ref := client.Ref{Resource: backups.Exports, Namespace: e.Namespace}
+	if exports, err := client.List[backups.Export](ctx, r.caller, ref); err == nil {
 		r.sources = append(r.sources, ref)
 		r.Backups = backups.Of(exports, e.Name)
 		r.fact("Last backup", backups.Last(r.Backups))

@@ -7,7 +7,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A Chain is one claim, from the claim down to its pods. Its JSON is the output of status -o json.
@@ -23,7 +23,7 @@ type Chain struct {
 	Events []Event `json:"events,omitempty"`
 	// Notes say what is not shown, and why.
 	Notes []string     `json:"notes,omitempty"`
-	Claim caller.Claim `json:"-"`
+	Claim client.Claim `json:"-"`
 	// Services are those of an environment. They may be ahead of its claim, which lacks the progress of a quick deployment.
 	Services []steading.ServiceStatus `json:"-"`
 	// Backups of an environment, the newest first. Nil if the platform has no backups or the caller may not list them.

@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // An object has what the chain needs of a composite or a managed resource of any kind.
@@ -30,8 +30,8 @@ var kindOrder = []string{"Origin", "Placement", "Boundary", "Release", "Workload
 
 // composites returns the claim's composite with its managed resources, or nothing if the caller may not read it.
 func (r *reading) composites(ctx context.Context) []Part {
-	claim := caller.RefOf(r.Claim)
-	ref := caller.Ref{
+	claim := client.RefOf(r.Claim)
+	ref := client.Ref{
 		Resource: steading.GroupVersion.WithResource("x" + claim.Resource.Resource),
 		Labels:   "crossplane.io/claim-namespace=" + claim.Namespace + ",crossplane.io/claim-name=" + claim.Name,
 	}
@@ -43,7 +43,7 @@ func (r *reading) composites(ctx context.Context) []Part {
 		}
 		for _, child := range composite.Spec.ResourceRefs {
 			resource, _ := meta.UnsafeGuessKindToResource(child.GroupVersionKind())
-			ref := caller.Ref{Resource: resource, Namespace: cmp.Or(child.Namespace, names.SystemNamespace), Fields: "metadata.name=" + child.Name}
+			ref := client.Ref{Resource: resource, Namespace: cmp.Or(child.Namespace, names.SystemNamespace), Fields: "metadata.name=" + child.Name}
 			for _, managed := range list[object](ctx, r, ref) {
 				p.Parts = append(p.Parts, managed.part())
 			}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // environment adds what only an environment has: its place, components, pods, quota and stages.
@@ -34,9 +34,9 @@ func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	case e.Status.Context.Name != steading.PlatformContext:
 		r.Notes = append(r.Notes, "Its pods are on another cluster: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
 	default:
-		r.events(ctx, caller.Ref{Resource: caller.Events, Namespace: namespace})
+		r.events(ctx, client.Ref{Resource: client.Events, Namespace: namespace})
 		r.pods(ctx, e)
-		for _, q := range list[corev1.ResourceQuota](ctx, r, caller.Ref{Resource: caller.Quotas, Namespace: namespace, Fields: "metadata.name=" + names.Quota}) {
+		for _, q := range list[corev1.ResourceQuota](ctx, r, client.Ref{Resource: client.Quotas, Namespace: namespace, Fields: "metadata.name=" + names.Quota}) {
 			r.Quota = namespaceQuota(q.Status)
 		}
 	}
@@ -58,7 +58,7 @@ func (r *reading) place(ctx context.Context, e *steading.Environment) {
 		return
 	}
 	parent := cmp.Or(r.Root.find("Placement", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionPlaced)), &r.Root)
-	for _, c := range list[steading.Context](ctx, r, caller.Ref{Resource: caller.Contexts, Namespace: e.Namespace, Fields: "metadata.name=" + name}) {
+	for _, c := range list[steading.Context](ctx, r, client.Ref{Resource: client.Contexts, Namespace: e.Namespace, Fields: "metadata.name=" + name}) {
 		s := Summarize(&c)
 		p := Part{Kind: s.Kind, Namespace: c.Namespace, Name: c.Name, State: s.State, Reason: s.Phase, Message: s.Message}
 		if reachable := c.Status.GetCondition(steading.ConditionReachable); StateOf(reachable) == Broken {
@@ -126,7 +126,7 @@ func (c *Chain) RestoreFailed() bool {
 }
 
 // checkIsOverdue reports whether a ready check has used up its time. The reason alone is also that of one that may yet pass.
-func checkIsOverdue(claim caller.Claim) bool {
+func checkIsOverdue(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)
 	return ok && e.Status.Phase == steading.EnvironmentFailed && e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonCheckFailing
 }

@@ -8,13 +8,13 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const maxEvents = 20
 
 // events adds the events that a Ref selects, and keeps the latest.
-func (r *reading) events(ctx context.Context, ref caller.Ref) {
+func (r *reading) events(ctx context.Context, ref client.Ref) {
 	for _, e := range slices.Backward(list[corev1.Event](ctx, r, ref)) {
 		event := Event{
 			Time: cmp.Or(e.LastTimestamp.Time, e.EventTime.Time, e.CreationTimestamp.Time), Count: max(e.Count, 1),

@@ -7,12 +7,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // isBehind reports whether an environment's status is still about an earlier spec. It reads the claim again, untyped, since the
 // platform may know more fields than the plugin. A platform that lacks the condition Observed is never behind.
-func isBehind(ctx context.Context, c *caller.Caller, claim caller.Claim) (bool, error) {
+func isBehind(ctx context.Context, c *client.Client, claim client.Claim) (bool, error) {
 	e, ok := claim.(*steading.Environment)
 	if !ok || e.DeletionTimestamp != nil {
 		return false, nil
@@ -21,10 +21,10 @@ func isBehind(ctx context.Context, c *caller.Caller, claim caller.Claim) (bool, 
 	if synced := e.Status.GetCondition(xpv2.TypeSynced); observed.Reason != steading.ReasonCurrent || StateOf(synced) == Broken {
 		return false, nil
 	}
-	now, err := caller.Get[struct {
+	now, err := client.Get[struct {
 		Metadata metav1.ObjectMeta `json:"metadata"`
 		Spec     map[string]any    `json:"spec"`
-	}](ctx, c, caller.RefOf(e))
+	}](ctx, c, client.RefOf(e))
 	if err != nil {
 		return false, err
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const maxPods = 20
@@ -22,7 +22,7 @@ const reasonNotReady = "NotReady"
 
 // pods puts the most urgent pods below the parts that deployed them.
 func (r *reading) pods(ctx context.Context, e *steading.Environment) {
-	ref := caller.Ref{Resource: caller.Pods, Namespace: e.Status.Namespace}
+	ref := client.Ref{Resource: client.Pods, Namespace: e.Status.Namespace}
 	pods := list[*corev1.Pod](ctx, r, ref)
 	if slices.Contains(r.sources, ref) { // The caller may see them.
 		r.progress(e, pods)

@@ -10,11 +10,11 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // ServicesOf returns the present states of an environment's services. It makes requests only while the claim may lag behind the pods.
-func ServicesOf(ctx context.Context, c *caller.Caller, e *steading.Environment) []steading.ServiceStatus {
+func ServicesOf(ctx context.Context, c *client.Client, e *steading.Environment) []steading.ServiceStatus {
 	if !isDeploying(e) && !lacksNode(e) {
 		return e.Status.Services
 	}

@@ -10,23 +10,23 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A reading is a chain while it is put together.
 type reading struct {
 	Chain
-	caller *caller.Caller
+	caller *client.Client
 	// sources are what was read beside the claim, and has to be watched to keep the chain current.
-	sources []caller.Ref
+	sources []client.Ref
 }
 
 // Read the chain of a claim. What cannot be read becomes a note, so it fails only when the context ends.
-func Read(ctx context.Context, c *caller.Caller, claim caller.Claim) (*Chain, error) {
+func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, error) {
 	return &read(ctx, c, claim).Chain, ctx.Err()
 }
 
-func read(ctx context.Context, c *caller.Caller, claim caller.Claim) *reading {
+func read(ctx context.Context, c *client.Client, claim client.Claim) *reading {
 	s, status := summarize(claim)
 	r := &reading{Chain: Chain{Summary: s, Claim: claim}, caller: c}
 	conditions := unfold(claim, s, conditionParts(status, claim.GetDeletionTimestamp() != nil))
@@ -47,7 +47,7 @@ func read(ctx context.Context, c *caller.Caller, claim caller.Claim) *reading {
 	case *steading.Tenant:
 		r.tenantFacts(claim)
 	}
-	r.events(ctx, caller.Ref{Resource: caller.Events, Namespace: claim.GetNamespace(), Fields: "involvedObject.uid=" + string(claim.GetUID())})
+	r.events(ctx, client.Ref{Resource: client.Events, Namespace: claim.GetNamespace(), Fields: "involvedObject.uid=" + string(claim.GetUID())})
 	r.Cause = causeOf(s, conditions, r.Root)
 	if e, ok := claim.(*steading.Environment); ok {
 		adviseOnRestore(r.Cause, e.Status)
@@ -56,8 +56,8 @@ func read(ctx context.Context, c *caller.Caller, claim caller.Claim) *reading {
 }
 
 // list reads objects for the chain. It returns none where the caller has no right to them.
-func list[T any](ctx context.Context, r *reading, ref caller.Ref) []T {
-	items, err := caller.List[T](ctx, r.caller, ref)
+func list[T any](ctx context.Context, r *reading, ref client.Ref) []T {
+	items, err := client.List[T](ctx, r.caller, ref)
 	if kerrors.IsForbidden(err) {
 		return nil
 	}
@@ -73,12 +73,12 @@ const followPause = 400 * time.Millisecond
 
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends.
 // It returns the API's NotFound error when the claim is gone.
-func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Chain) (done bool)) error {
+func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Chain) (done bool)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	claimChanged, partChanged := make(chan struct{}, 1), make(chan struct{}, 1)
-	watched := map[caller.Ref]bool{}
-	watch := func(source caller.Ref, changed chan<- struct{}) {
+	watched := map[client.Ref]bool{}
+	watch := func(source client.Ref, changed chan<- struct{}) {
 		if !watched[source] {
 			watched[source] = true
 			go c.Notify(ctx, source, changed)
@@ -96,7 +96,7 @@ func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Ch
 		if err := ctx.Err(); err != nil || show(&r.Chain) {
 			return err
 		}
-		watch(caller.RefOf(claim), claimChanged)
+		watch(client.RefOf(claim), claimChanged)
 		for _, source := range r.sources {
 			watch(source, partChanged)
 		}
@@ -119,9 +119,9 @@ func Follow(ctx context.Context, c *caller.Caller, ref caller.Ref, show func(*Ch
 const maxOutage = time.Minute
 
 // Until is [Follow], which it tries again after errors that may pass.
-func Until(ctx context.Context, c *caller.Caller, ref caller.Ref, done func(*Chain) bool) error {
+func Until(ctx context.Context, c *client.Client, ref client.Ref, done func(*Chain) bool) error {
 	var failingSince time.Time
-	return caller.Poll(ctx, 0, func() (bool, error) {
+	return client.Poll(ctx, 0, func() (bool, error) {
 		err := Follow(ctx, c, ref, func(now *Chain) bool {
 			failingSince = time.Time{}
 			return done(now)

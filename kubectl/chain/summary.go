@@ -10,7 +10,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/claimstatus"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A Summary is a claim in one line.
@@ -48,18 +48,18 @@ func (s Summary) Title() string {
 }
 
 // Summarize a claim from its status alone.
-func Summarize(claim caller.Claim) Summary {
+func Summarize(claim client.Claim) Summary {
 	s, _ := summarize(claim)
 	return s
 }
 
-func summarize(claim caller.Claim) (Summary, xpv2.ConditionedStatus) {
-	s := Summary{Tenant: caller.TenantOf(claim), Name: claim.GetName(), Created: claim.GetCreationTimestamp().Time}
+func summarize(claim client.Claim) (Summary, xpv2.ConditionedStatus) {
+	s := Summary{Tenant: client.TenantOf(claim), Name: claim.GetName(), Created: claim.GetCreationTimestamp().Time}
 	var status xpv2.ConditionedStatus
 	switch c := claim.(type) {
 	case *steading.Environment:
 		s.Kind, s.Phase, s.Message, status = steading.EnvironmentKind, phaseOf(c), c.Status.Message, c.Status.ConditionedStatus
-		s.Person = caller.PersonOf(c)
+		s.Person = client.PersonOf(c)
 	case *steading.RunnerPool:
 		s.Kind, s.Phase, s.Message, status = steading.RunnerPoolKind, string(c.Status.Phase), c.Status.Message, c.Status.ConditionedStatus
 	case *steading.Context:
@@ -72,7 +72,7 @@ func summarize(claim caller.Claim) (Summary, xpv2.ConditionedStatus) {
 	return s, status
 }
 
-func stateOf(claim caller.Claim, s Summary, status xpv2.ConditionedStatus) State {
+func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State {
 	switch s.Phase {
 	case "Failed", "Unreachable", "BackingOff", "DeletionBlocked":
 		return Broken

@@ -10,8 +10,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -27,7 +27,7 @@ const (
 // A Writer writes claims as the flags of a command say, reports what it has done, and waits for the outcome.
 type Writer struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Format prints the manifest in place of the report. It may be empty.
 	Format string
 	// DryRun is [DryRunClient] to only print, or [DryRunServer] to validate too. Any other value writes.
@@ -44,8 +44,8 @@ func (w *Writer) IsDryRun() bool { return w.DryRun == DryRunClient || w.DryRun =
 func (w *Writer) Waits() bool { return w.Wait && !w.IsDryRun() }
 
 // Ref names an environment for a write, which is a dry run if the server should only validate.
-func (w *Writer) Ref(e *steading.Environment) caller.Ref {
-	ref := caller.RefOf(e)
+func (w *Writer) Ref(e *steading.Environment) client.Ref {
+	ref := client.RefOf(e)
 	ref.DryRun = w.DryRun == DryRunServer
 	return ref
 }
@@ -89,7 +89,7 @@ func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
 	}
 	err := w.Caller.CreateOwn(ctx, e, func() error { return w.Caller.Create(ctx, w.Ref(e), manifest.Of(e)) })
 	if kerrors.IsNotFound(err) {
-		return fmt.Errorf("this cluster has no tenant %s that is ready; kubectl steading status lists yours: %w", caller.TenantOf(e), err)
+		return fmt.Errorf("this cluster has no tenant %s that is ready; kubectl steading status lists yours: %w", client.TenantOf(e), err)
 	}
 	if kerrors.IsAlreadyExists(err) {
 		return fmt.Errorf("%w; to change it: kubectl edit environment %s -n %s", err, e.Name, e.Namespace)

@@ -3,12 +3,12 @@ package dailyreport
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // Command returns the command report.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "report",

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/report"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -36,7 +36,7 @@ type reportState struct {
 // Options are those of the command report.
 type Options struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	Format string
 	// Body prints only the last body, as it was sent.
 	Body bool
@@ -61,22 +61,22 @@ func (o *Options) Run(ctx context.Context) error {
 	return err
 }
 
-func readReport(ctx context.Context, c *caller.Caller) (*reportState, error) {
-	config, err := caller.Get[runtimev1.ClusterProviderConfig](ctx, c,
-		caller.Ref{Resource: runtimev1.GroupVersion.WithResource("clusterproviderconfigs"), Name: names.DefaultProviderConfig})
+func readReport(ctx context.Context, c *client.Client) (*reportState, error) {
+	config, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c,
+		client.Ref{Resource: runtimev1.GroupVersion.WithResource("clusterproviderconfigs"), Name: names.DefaultProviderConfig})
 	if err != nil {
 		return nil, err
 	}
-	system, err := caller.Get[corev1.Namespace](ctx, c, caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("namespaces"), Name: metav1.NamespaceSystem})
+	system, err := client.Get[corev1.Namespace](ctx, c, client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("namespaces"), Name: metav1.NamespaceSystem})
 	if err != nil {
 		return nil, err
 	}
 	in := report.Inventory{ClusterID: system.UID, Config: config.Spec}
-	if in.Tenants, err = caller.List[steading.Tenant](ctx, c, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace}); err != nil {
+	if in.Tenants, err = client.List[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace}); err != nil {
 		return nil, err
 	}
-	placements := caller.Ref{Resource: runtimev1.GroupVersion.WithResource("placements"), Namespace: names.SystemNamespace}
-	if in.Placements, err = caller.List[runtimev1.Placement](ctx, c, placements); err != nil {
+	placements := client.Ref{Resource: runtimev1.GroupVersion.WithResource("placements"), Namespace: names.SystemNamespace}
+	if in.Placements, err = client.List[runtimev1.Placement](ctx, c, placements); err != nil {
 		return nil, err
 	}
 	state := &reportState{Preview: report.New(in, config.Status.Report, time.Now())}

@@ -10,7 +10,7 @@ import (
 )
 
 func (c cluster) checkBucket(ctx context.Context) finding {
-	switch err := bundles.TryBucket(ctx, c.Config); {
+	switch err := bundles.TryBucket(ctx, c.Caller.Config); {
 	case err == nil:
 		return good("the keys are valid, and the bucket answers this computer with the platform's credential")
 	case errors.Is(err, bundles.ErrNotSetUp):

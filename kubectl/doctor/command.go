@@ -3,12 +3,12 @@ package doctor
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // Command returns the command doctor.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "doctor",

@@ -12,7 +12,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
@@ -32,7 +32,7 @@ func (c cluster) checkRegistries(_ context.Context, s *runtimeSettings) finding 
 var refusesGroups = regexp.MustCompile(`^--issuer=https://(accounts\.google\.com|login\.microsoftonline\.com)`)
 
 func (c cluster) checkLogin(ctx context.Context, _ *runtimeSettings) finding {
-	login, err := caller.Get[workload](ctx, c.Caller, named(deploymentsRef, names.SystemNamespace, "steading-login"))
+	login, err := client.Get[workload](ctx, c.Caller, named(deploymentsRef, names.SystemNamespace, "steading-login"))
 	switch {
 	case kerrors.IsNotFound(err):
 		return absent("no OIDC provider is connected: see docs/operate/login.md")
@@ -57,7 +57,7 @@ func (c cluster) checkOutbound(ctx context.Context, s *runtimeSettings) finding 
 	if damaged(o.CABundle) {
 		return doubtful("a part of outbound.caBundle is no certificate, and is left out: give it whole certificates as PEM")
 	}
-	all, err := caller.List[workload](ctx, c.Caller, named(deploymentsRef, crossplaneNamespace, ""))
+	all, err := client.List[workload](ctx, c.Caller, named(deploymentsRef, crossplaneNamespace, ""))
 	if err != nil {
 		return unread("Crossplane's Deployments", err)
 	}

@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
@@ -62,7 +62,7 @@ func unread(what string, err error) finding {
 
 // A cluster has what several checks need.
 type cluster struct {
-	*caller.Caller
+	Caller     *client.Client
 	kubernetes string
 }
 
@@ -72,7 +72,7 @@ type question struct {
 }
 
 // Examine makes the checks of the given names, or else all. It fails only if the cluster does not answer.
-func Examine(ctx context.Context, c *caller.Caller, only ...string) ([]version.Check, error) {
+func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.Check, error) {
 	kubernetes, err := version.Kubernetes(ctx, c)
 	if err != nil {
 		return nil, err
@@ -101,17 +101,17 @@ func Examine(ctx context.Context, c *caller.Caller, only ...string) ([]version.C
 	return checks, ctx.Err()
 }
 
-func ref(group, version, resource string) caller.Ref {
-	return caller.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
+func ref(group, version, resource string) client.Ref {
+	return client.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
 }
 
-func named(r caller.Ref, namespace, name string) caller.Ref {
+func named(r client.Ref, namespace, name string) client.Ref {
 	r.Namespace, r.Name = namespace, name
 	return r
 }
 
 // settingsRef names provider-runtime's ClusterProviderConfig.
-func settingsRef() caller.Ref {
+func settingsRef() client.Ref {
 	return named(ref("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig)
 }
 

@@ -11,8 +11,8 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -146,7 +146,7 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 		all := maps.Clone(fit)
 		maps.Copy(all, tc.with)
 		server := httptest.NewServer(all)
-		checks, err := Examine(t.Context(), caller.For(&rest.Config{Host: server.URL}, ""))
+		checks, err := Examine(t.Context(), client.For(&rest.Config{Host: server.URL}, ""))
 		server.Close()
 		if err != nil {
 			t.Fatal(err)

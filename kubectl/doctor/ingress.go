@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 type exposure struct {
@@ -22,7 +22,7 @@ var (
 )
 
 func (c cluster) checkIngress(ctx context.Context) finding {
-	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+	s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 	if err != nil && !kerrors.IsNotFound(err) {
 		return unread("ClusterProviderConfigs", err)
 	}
@@ -34,7 +34,7 @@ func (c cluster) checkIngress(ctx context.Context) finding {
 	if g := e.Ingress.GatewayRef; g != nil {
 		what, wanted = "Gateway "+g.Namespace+"/"+g.Name, named(gateways, g.Namespace, g.Name)
 	}
-	switch _, err := caller.Get[metav1.PartialObjectMetadata](ctx, c.Caller, wanted); {
+	switch _, err := client.Get[metav1.PartialObjectMetadata](ctx, c.Caller, wanted); {
 	case kerrors.IsNotFound(err):
 		return broken("the settings name %s, which does not exist: install it, or correct platformCluster.exposure.ingress", what)
 	case err != nil:
@@ -48,9 +48,9 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 	var offers []string
 	for _, kind := range []struct {
 		name string
-		ref  caller.Ref
+		ref  client.Ref
 	}{{"IngressClass", ingressClasses}, {"Gateway", gateways}} {
-		all, err := caller.List[metav1.PartialObjectMetadata](ctx, c.Caller, kind.ref)
+		all, err := client.List[metav1.PartialObjectMetadata](ctx, c.Caller, kind.ref)
 		if err != nil && !kerrors.IsNotFound(err) {
 			return unread(kind.ref.Resource.Resource, err)
 		}

@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // kitGrace is how late a kit may be, as for the alert SteadingRecoveryKitLate.
@@ -33,7 +33,7 @@ type kitStatus struct {
 }
 
 func (c cluster) checkKit(ctx context.Context) finding {
-	s, err := caller.Get[backupSettings](ctx, c.Caller, named(ref("backup.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig))
+	s, err := client.Get[backupSettings](ctx, c.Caller, named(ref("backup.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig))
 	switch {
 	case kerrors.IsNotFound(err):
 		return absent("it needs a bucket")

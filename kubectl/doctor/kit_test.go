@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
@@ -30,7 +30,7 @@ func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
 		scheduled("next: " + in(-3) + ", failure: full"):        {chain.Broken, "none yet, and the next is overdue: full"},
 	} {
 		server := httptest.NewServer(answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": config})
-		got := cluster{Caller: caller.For(&rest.Config{Host: server.URL}, "")}.checkKit(t.Context())
+		got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkKit(t.Context())
 		server.Close()
 		if got.state != want.state || !strings.Contains(got.text, want.text) {
 			t.Errorf("with %s: got %+v, want %+v", config, got, want)

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -20,7 +20,7 @@ const (
 type nodes []metav1.PartialObjectMetadata
 
 func (c cluster) nodes(ctx context.Context) (nodes, error) {
-	return caller.List[metav1.PartialObjectMetadata](ctx, c.Caller, ref("", "v1", "nodes"))
+	return client.List[metav1.PartialObjectMetadata](ctx, c.Caller, ref("", "v1", "nodes"))
 }
 
 // values returns those that the nodes have for a label, each once.
@@ -51,7 +51,7 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimeSettings) finding {
 
 // checkGate looks for what would let one drain close the addresses that have a login.
 func (c cluster) checkGate(ctx context.Context, _ *runtimeSettings) finding {
-	pods, err := caller.List[corev1.Pod](ctx, c.Caller, named(ref("", "v1", "pods"), names.GateNamespace, ""))
+	pods, err := client.List[corev1.Pod](ctx, c.Caller, named(ref("", "v1", "pods"), names.GateNamespace, ""))
 	if err != nil {
 		return unread("the gate's pods", err)
 	}

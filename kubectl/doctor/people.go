@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/invite"
 )
 
@@ -21,11 +21,11 @@ const maxSessions = 3
 
 // checkPeople looks for members whose name is not one person. Those who are members by a group show only by their environments.
 func (c cluster) checkPeople(ctx context.Context) finding {
-	tenants, err := caller.List[steading.Tenant](ctx, c.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace})
+	tenants, err := client.List[steading.Tenant](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil && !kerrors.IsNotFound(err) {
 		return unread("Tenants", err)
 	}
-	environments, err := caller.List[steading.Environment](ctx, c.Caller, caller.Ref{Resource: caller.Environments})
+	environments, err := client.List[steading.Environment](ctx, c.Caller, client.Ref{Resource: client.Environments})
 	if err != nil && !kerrors.IsNotFound(err) {
 		return unread("Environments", err)
 	}
@@ -44,9 +44,9 @@ func (c cluster) checkPeople(ctx context.Context) finding {
 		}
 	}
 	for _, e := range environments {
-		note(e.Spec.Person, "the person of "+caller.NameOf(&e))
+		note(e.Spec.Person, "the person of "+client.NameOf(&e))
 	}
-	note(c.UserName(ctx), "your own name")
+	note(c.Caller.UserName(ctx), "your own name")
 	if len(doubts) == 0 {
 		return c.checkAccounts(ctx, tenants)
 	}
@@ -60,7 +60,7 @@ func (c cluster) checkPeople(ctx context.Context) finding {
 func (c cluster) checkAccounts(ctx context.Context, tenants []steading.Tenant) finding {
 	free := invite.WithoutAccount(nil, tenants)
 	if len(free) > 0 {
-		accounts, err := caller.List[v1alpha1.Account](ctx, c.Caller, caller.Ref{Resource: v1alpha1.GroupVersion.WithResource("accounts")})
+		accounts, err := client.List[v1alpha1.Account](ctx, c.Caller, client.Ref{Resource: v1alpha1.GroupVersion.WithResource("accounts")})
 		if err != nil {
 			return unread("Accounts", err)
 		}

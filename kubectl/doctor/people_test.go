@@ -8,8 +8,8 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestANameThatIsNotOnePersonIsFound(t *testing.T) {
@@ -25,7 +25,7 @@ func TestANameThatIsNotOnePersonIsFound(t *testing.T) {
 			"acme/shop":   {"/apis/steading.dev/v1alpha1/environments": "items: [{metadata: {namespace: tenant-acme, name: shop}, spec: {person: '" + user + "'}}]"},
 		} {
 			server := httptest.NewServer(api)
-			got := cluster{Caller: caller.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
+			got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
 			server.Close()
 			if got.state != want || want != chain.Good && !strings.Contains(got.text, place) {
 				t.Errorf("%s in %s: got %+v, want %s", user, place, got, want)
@@ -40,7 +40,7 @@ func TestANameWithARoleAndNoAccountIsFound(t *testing.T) {
 		"/apis/runtime.steading.dev/v1alpha1/accounts":                   "items: [{metadata: {name: " + names.Account("login:ben") + "}}]",
 	})
 	defer server.Close()
-	got := cluster{Caller: caller.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
+	got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
 	if got.state != chain.Waiting || !strings.Contains(got.text, "role: login:ada. ") {
 		t.Errorf("got %+v", got)
 	}

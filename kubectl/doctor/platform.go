@@ -9,8 +9,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
@@ -18,7 +18,7 @@ var notInstalled = absent("Steading is not installed yet")
 
 // about reads the ConfigMap that the chart and the kustomization install.
 func (c cluster) about(ctx context.Context) (*corev1.ConfigMap, error) {
-	return caller.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), names.SystemNamespace, names.About))
+	return client.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), names.SystemNamespace, names.About))
 }
 
 func (c cluster) checkPackages(ctx context.Context) finding {
@@ -76,7 +76,7 @@ type class struct {
 // withSettings is for a check that judges provider-runtime's settings, and has nothing to say without them.
 func (c cluster) withSettings(check func(context.Context, *runtimeSettings) finding) func(context.Context) finding {
 	return func(ctx context.Context) finding {
-		s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+		s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 		switch {
 		case kerrors.IsNotFound(err):
 			return absent("it shows once provider-runtime has its settings")
@@ -88,7 +88,7 @@ func (c cluster) withSettings(check func(context.Context, *runtimeSettings) find
 }
 
 func (c cluster) checkSettings(ctx context.Context) finding {
-	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+	s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 	switch {
 	case kerrors.IsNotFound(err):
 		if _, err := c.about(ctx); kerrors.IsNotFound(err) {

@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // enforcers are the DaemonSets, by name, of the network plugins that enforce NetworkPolicies unless they are told not to.
@@ -20,7 +20,7 @@ var enforcers = []string{
 // checkPolicies goes by the network plugin. No API says whether policies are enforced, and a trial would have to run pods.
 func (c cluster) checkPolicies(ctx context.Context) finding {
 	const risk = "Without enforcement, tenants reach each other's pods"
-	all, err := caller.List[workload](ctx, c.Caller, ref("apps", "v1", "daemonsets"))
+	all, err := client.List[workload](ctx, c.Caller, ref("apps", "v1", "daemonsets"))
 	if err != nil {
 		return unread("DaemonSets", err)
 	}

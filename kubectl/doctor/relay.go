@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -22,15 +22,15 @@ const (
 )
 
 func (c cluster) checkRelay(ctx context.Context) finding {
-	ours := named(caller.Ref{Resource: caller.Pods, Labels: "app.kubernetes.io/name=" + names.ProviderRuntime}, crossplaneNamespace, "")
-	pods, err := caller.List[corev1.Pod](ctx, c.Caller, ours)
+	ours := named(client.Ref{Resource: client.Pods, Labels: "app.kubernetes.io/name=" + names.ProviderRuntime}, crossplaneNamespace, "")
+	pods, err := client.List[corev1.Pod](ctx, c.Caller, ours)
 	if err != nil {
 		return unread("pods", err)
 	}
 	if slices.ContainsFunc(pods, relayIsOff) {
 		return absent("it is turned off: logs and shells work only on clusters that their users reach")
 	}
-	trust, err := caller.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), metav1.NamespaceSystem, "extension-apiserver-authentication"))
+	trust, err := client.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), metav1.NamespaceSystem, "extension-apiserver-authentication"))
 	switch {
 	case kerrors.IsNotFound(err), err == nil && trust.Data["requestheader-client-ca-file"] == "":
 		return broken("the API server has no aggregation layer: give it --requestheader-client-ca-file, or %s", withoutRelay)
@@ -46,15 +46,15 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 
 // knock has the API server send a request to the relay's port, over the network that a relayed shell takes. That registers nothing:
 // an APIService that cannot be reached would block the deletion of namespaces.
-func (c cluster) knock(ctx context.Context, pod caller.Ref) finding {
-	client, err := c.REST()
+func (c cluster) knock(ctx context.Context, pod client.Ref) finding {
+	api, err := c.Caller.REST()
 	if err != nil {
 		return unread("pods", err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
 	defer cancel()
 	var code int
-	err = client.Get().AbsPath(pod.Path(), "proxy", names.RelayPath(names.ClusterRelay)).MaxRetries(0).Do(ctx).StatusCode(&code).Error()
+	err = api.Get().AbsPath(pod.Path(), "proxy", names.RelayPath(names.ClusterRelay)).MaxRetries(0).Do(ctx).StatusCode(&code).Error()
 	switch code {
 	case http.StatusOK:
 		return good("the API server reaches port %s of the providers", relayPort)

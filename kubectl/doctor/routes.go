@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 var noHosts = absent("environments here have no host names")
@@ -39,13 +39,13 @@ type routingClass struct {
 func (c cluster) classOf(ctx context.Context, ingress steading.ContextIngress) (*routingClass, error) {
 	g := ingress.GatewayRef
 	if g == nil {
-		return caller.Get[routingClass](ctx, c.Caller, named(ingressClasses, "", ingress.ClassName))
+		return client.Get[routingClass](ctx, c.Caller, named(ingressClasses, "", ingress.ClassName))
 	}
-	gateway, err := caller.Get[routingClass](ctx, c.Caller, named(gateways, g.Namespace, g.Name))
+	gateway, err := client.Get[routingClass](ctx, c.Caller, named(gateways, g.Namespace, g.Name))
 	if err != nil {
 		return nil, err
 	}
-	return caller.Get[routingClass](ctx, c.Caller, named(ref(gateways.Resource.Group, "v1", "gatewayclasses"), "", gateway.Spec.GatewayClassName))
+	return client.Get[routingClass](ctx, c.Caller, named(ref(gateways.Resource.Group, "v1", "gatewayclasses"), "", gateway.Spec.GatewayClassName))
 }
 
 // checkRoutes knows the controllers whose defaults get in the way.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/version"
 )
@@ -14,7 +14,7 @@ import (
 // Options are those of the command doctor.
 type Options struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	Format string
 }
 

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 type storageClass struct {
@@ -22,7 +22,7 @@ type storageClass struct {
 const defaultClass = "storageclass.kubernetes.io/is-default-class"
 
 func (c cluster) checkStorage(ctx context.Context) finding {
-	all, err := caller.List[storageClass](ctx, c.Caller, ref("storage.k8s.io", "v1", "storageclasses"))
+	all, err := client.List[storageClass](ctx, c.Caller, ref("storage.k8s.io", "v1", "storageclasses"))
 	if err != nil {
 		return unread("StorageClasses", err)
 	}
@@ -71,6 +71,6 @@ func (c cluster) hasZones(ctx context.Context) bool {
 
 // raisesVolumes is false before Steading is installed.
 func (c cluster) raisesVolumes(ctx context.Context) bool {
-	s, err := caller.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+	s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
 	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c class) bool { return c.MinVolumeSize != "" })
 }

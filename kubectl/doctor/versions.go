@@ -6,7 +6,7 @@ import (
 
 	utilversion "k8s.io/apimachinery/pkg/util/version"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A Range is the minor versions of a program that Steading is tested with. Older ones do not work.
@@ -40,7 +40,7 @@ func (c cluster) checkKubernetes(context.Context) finding {
 }
 
 func (c cluster) checkCrossplane(ctx context.Context) finding {
-	all, err := caller.List[workload](ctx, c.Caller, named(deploymentsRef, crossplaneNamespace, ""))
+	all, err := client.List[workload](ctx, c.Caller, named(deploymentsRef, crossplaneNamespace, ""))
 	if err != nil {
 		return unread("Deployments", err)
 	}

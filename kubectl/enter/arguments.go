@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
@@ -31,12 +31,12 @@ func oneService(cmd *cobra.Command, s project.Subject) error {
 }
 
 // subjectWithPart reads [ENVIRONMENT] [PART] in the current folder. A lone argument that cannot name an environment is the part.
-func subjectWithPart(cmd *cobra.Command, c *caller.Caller, args []string) (project.Subject, error) {
+func subjectWithPart(cmd *cobra.Command, c *client.Client, args []string) (project.Subject, error) {
 	s, err := subjectOf(cmd, c, &project.Files{}, args)
 	if err == nil || len(args) != 1 || args[0] == "" {
 		return s, err
 	}
-	_, notAName := caller.ParseEnvironment(args[0])
+	_, notAName := client.ParseEnvironment(args[0])
 	_, notAPort := strconv.ParseUint(args[0], 10, 16)
 	if notAName == nil && notAPort != nil {
 		return s, err
@@ -47,14 +47,14 @@ func subjectWithPart(cmd *cobra.Command, c *caller.Caller, args []string) (proje
 }
 
 // explainService helps those who name only a service, as they would with docker compose. Other errors stay as they are.
-func explainService(ctx context.Context, c *caller.Caller, command string, err error) error {
-	var missing *caller.NotFoundError
+func explainService(ctx context.Context, c *client.Client, command string, err error) error {
+	var missing *client.NotFoundError
 	if !errors.As(err, &missing) || errors.As(err, new(project.UnreadError)) {
 		return err
 	}
-	var claims []caller.Claim
+	var claims []client.Claim
 	if scope, failure := c.ScopeOf(ctx, missing.Name.Tenant); failure == nil {
-		claims, _ = c.Claims(ctx, scope, caller.Environments, "") // Without them there is only no hint.
+		claims, _ = c.Claims(ctx, scope, client.Environments, "") // Without them there is only no hint.
 	}
 	if lines := commandsFor(claims, command, missing.Name.Name); len(lines) > 0 {
 		return fmt.Errorf("%s is a service: name its environment first, as in %s", missing.Name.Name, strings.Join(lines[:min(len(lines), 3)], ", or "))
@@ -63,11 +63,11 @@ func explainService(ctx context.Context, c *caller.Caller, command string, err e
 }
 
 // commandsFor returns the command line for each environment that has a service.
-func commandsFor(claims []caller.Claim, command, service string) (lines []string) {
+func commandsFor(claims []client.Claim, command, service string) (lines []string) {
 	for _, claim := range claims {
 		if env, ok := claim.(*steading.Environment); ok && len(env.Spec.Services) > 0 {
 			if _, found := serviceCalled(env, service); found {
-				lines = append(lines, fmt.Sprintf("kubectl steading %s %s/%s %s", command, caller.TenantOf(env), env.Name, service))
+				lines = append(lines, fmt.Sprintf("kubectl steading %s %s/%s %s", command, client.TenantOf(env), env.Name, service))
 			}
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -16,7 +16,7 @@ import (
 // A UserCommand is that of run or exec.
 type UserCommand struct {
 	terminal.Streams
-	Caller      *caller.Caller
+	Caller      *client.Client
 	Environment *steading.Environment
 	// Files say how the project is read.
 	Files project.Files
@@ -36,7 +36,7 @@ func addBackFlag(cmd *cobra.Command) {
 }
 
 // call runs a command of run or exec, which has the flag --back.
-func (a Around) call(cmd *cobra.Command, c *caller.Caller, files project.Files, s project.Subject, run func(terminal.Streams) error) error {
+func (a Around) call(cmd *cobra.Command, c *client.Client, files project.Files, s project.Subject, run func(terminal.Streams) error) error {
 	command := UserCommand{
 		Streams: cmdline.Streams(cmd), Caller: c, Environment: s.Environment, Files: files, Service: cmp.Or(s.Rest...), OneOff: cmd.Name() == "run",
 	}

@@ -14,7 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/remotecommand"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -30,7 +30,7 @@ type attachment struct {
 	noStdin    bool
 }
 
-func attachCommand(c *caller.Caller) *cobra.Command {
+func attachCommand(c *client.Client) *cobra.Command {
 	var (
 		ch    = choice{wakes: true}
 		files project.Files

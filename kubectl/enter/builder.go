@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // An ImageRequest names an image of a builder. With a digest, it asks the platform to push that image.
@@ -26,7 +26,7 @@ type BuiltImage struct {
 }
 
 // AskForImage has provider-runtime look an image of a builder up, or push it. Only a push needs a builder that runs.
-func AskForImage(ctx context.Context, c *caller.Caller, builder *steading.Environment, image ImageRequest) (BuiltImage, error) {
+func AskForImage(ctx context.Context, c *client.Client, builder *steading.Environment, image ImageRequest) (BuiltImage, error) {
 	answer, err := requestAccess(ctx, c, builder.Namespace, "builder "+builder.Name, requestSpec{Environment: builder.Name, Type: "Image", Image: &image})
 	if err != nil {
 		return BuiltImage{}, err
@@ -43,7 +43,7 @@ type BuilderPod struct {
 	// Container is BuildKit's. It is zero until the kubelet tells of it.
 	Container corev1.ContainerStatus
 
-	login func(context.Context) (*caller.Caller, error)
+	login func(context.Context) (*client.Client, error)
 }
 
 // BuilderPod fails with an error of [Lacks] while there is none.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
@@ -31,7 +31,7 @@ func serviceAndCommand(cmd *cobra.Command, args []string) error {
 }
 
 // completeService completes an environment's name, and then those of its services.
-func completeService(c *caller.Caller) cobra.CompletionFunc {
+func completeService(c *client.Client) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) != 1 {
 			return c.CompleteEnvironment(cmd, args, typed)

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -90,7 +90,7 @@ func TestAServiceAloneLeadsToItsEnvironment(t *testing.T) {
 	shop, plain := environment(t, stack), environment(t, `version: "1"`)
 	shop.Namespace, shop.Name = "tenant-acme", "shop"
 	for service, want := range map[string]string{"web": "kubectl steading logs acme/shop web", "cache": ""} {
-		if got := strings.Join(commandsFor([]caller.Claim{plain, shop}, "logs", service), ", "); got != want {
+		if got := strings.Join(commandsFor([]client.Claim{plain, shop}, "logs", service), ", "); got != want {
 			t.Errorf("%s: got %q, want %q", service, got, want)
 		}
 	}

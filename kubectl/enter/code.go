@@ -15,12 +15,12 @@ import (
 	"github.com/spf13/cobra"
 
 	agent "github.com/steading-dev/steading/agent/session"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 )
 
-func codeCommand(c *caller.Caller) *cobra.Command {
+func codeCommand(c *client.Client) *cobra.Command {
 	var (
 		ch     choice
 		f      sshFiles

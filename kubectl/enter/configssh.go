@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 )
 
@@ -17,7 +17,7 @@ func (f *sshFiles) addFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVar(&f.suffix, "suffix", sshconfig.DefaultSuffix, "End of the host names; give each platform its own")
 }
 
-func configSSHCommand(c *caller.Caller) *cobra.Command {
+func configSSHCommand(c *client.Client) *cobra.Command {
 	var (
 		ch             choice
 		f              sshFiles
@@ -60,7 +60,7 @@ func configSSHCommand(c *caller.Caller) *cobra.Command {
 	return cmd
 }
 
-func (ch *choice) addHosts(cmd *cobra.Command, c *caller.Caller, config sshconfig.Config, suffix string, dryRun bool) (string, error) {
+func (ch *choice) addHosts(cmd *cobra.Command, c *client.Client, config sshconfig.Config, suffix string, dryRun bool) (string, error) {
 	hosts, err := ch.hosts(cmd, c, suffix)
 	if err != nil {
 		return "", err

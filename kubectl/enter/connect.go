@@ -17,12 +17,12 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-func connectCommand(c *caller.Caller) *cobra.Command {
+func connectCommand(c *client.Client) *cobra.Command {
 	var ch choice
 	cmd := &cobra.Command{
 		Use:   "connect [ENVIRONMENT] [-- COMMAND...]",

@@ -14,12 +14,12 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/crypto/ssh"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/files"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-func cpCommand(c *caller.Caller) *cobra.Command {
+func cpCommand(c *client.Client) *cobra.Command {
 	var (
 		ch    choice
 		quiet bool

@@ -15,12 +15,12 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
 // credentialCommand is what the kubeconfig of connect runs for each token.
-func credentialCommand(c *caller.Caller) *cobra.Command {
+func credentialCommand(c *client.Client) *cobra.Command {
 	return &cobra.Command{
 		Use:    "credential ENVIRONMENT UID",
 		Short:  "Print a token of an environment as an ExecCredential",
@@ -50,7 +50,7 @@ type pinnedLogin struct {
 	files, flags []string
 }
 
-func pinLogin(cmd *cobra.Command, c *caller.Caller) (pinnedLogin, error) {
+func pinLogin(cmd *cobra.Command, c *client.Client) (pinnedLogin, error) {
 	self, err := credential.Program()
 	if err != nil {
 		return pinnedLogin{}, err

@@ -12,8 +12,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
@@ -40,8 +40,8 @@ func (d *Definition) resolveAddresses(ctx context.Context, n *namespace) error {
 	if err != nil {
 		return err
 	}
-	ref := caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.namespace(), Name: names.Addresses(n.tenant)}
-	addresses, err := caller.Get[corev1.ConfigMap](ctx, c, ref)
+	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.namespace(), Name: names.Addresses(n.tenant)}
+	addresses, err := client.Get[corev1.ConfigMap](ctx, c, ref)
 	if kerrors.IsNotFound(err) {
 		return nil
 	}

@@ -15,7 +15,7 @@ import (
 
 	agent "github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // SSHOptions say how [SSH] connects.
@@ -29,7 +29,7 @@ type SSHOptions struct {
 }
 
 // SSH connects to the agent in an environment's runtime or in one of its services, by NAME or TENANT/NAME. The connection lasts until it is closed or ctx ends.
-func SSH(ctx context.Context, c *caller.Caller, name string, o SSHOptions) (*ssh.Client, error) {
+func SSH(ctx context.Context, c *client.Client, name string, o SSHOptions) (*ssh.Client, error) {
 	if o.Progress == nil {
 		o.Progress = io.Discard
 	}

@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -25,7 +25,7 @@ import (
 )
 
 // Commands returns the commands.
-func Commands(c *caller.Caller, provide Provide, define Define, around Around) []*cobra.Command {
+func Commands(c *client.Client, provide Provide, define Define, around Around) []*cobra.Command {
 	return []*cobra.Command{
 		logsCommand(c), execCommand(c, around), runCommand(c, provide, define, around), waitCommand(c), attachCommand(c), openCommand(c), tokenCommand(c),
 		connectCommand(c), credentialCommand(c), sshCommand(c), configSSHCommand(c), codeCommand(c), cpCommand(c),
@@ -73,14 +73,14 @@ func (ch *choice) addContainerFlags(cmd *cobra.Command) {
 // A visit is one command's way into an environment.
 type visit struct {
 	choice
-	platform *caller.Caller
+	platform *client.Client
 	env      *steading.Environment
 	tenant   string
 	stderr   io.Writer
 }
 
 // visit reads [ENVIRONMENT] for a command that takes a whole environment.
-func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, args []string) (*visit, error) {
+func (ch *choice) visit(cmd *cobra.Command, c *client.Client, args []string) (*visit, error) {
 	name, err := project.Named(cmd.Context(), c, args)
 	if err != nil {
 		return nil, err
@@ -88,7 +88,7 @@ func (ch *choice) visit(cmd *cobra.Command, c *caller.Caller, args []string) (*v
 	return ch.find(cmd.Context(), c, name, cmd.ErrOrStderr())
 }
 
-func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stderr io.Writer) (*visit, error) {
+func (ch *choice) find(ctx context.Context, c *client.Client, name string, stderr io.Writer) (*visit, error) {
 	env, err := c.Environment(ctx, name)
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func (ch *choice) find(ctx context.Context, c *caller.Caller, name string, stder
 	return ch.visitOf(c, env, stderr)
 }
 
-func (ch *choice) visitOf(c *caller.Caller, env *steading.Environment, stderr io.Writer) (*visit, error) {
+func (ch *choice) visitOf(c *client.Client, env *steading.Environment, stderr io.Writer) (*visit, error) {
 	v := &visit{choice: *ch, platform: c, env: env, stderr: stderr}
 	v.tenant, _ = names.TenantOf(env.Namespace)
 	if err := v.resolveService(); err != nil {
@@ -112,7 +112,7 @@ func (ch *choice) visitOf(c *caller.Caller, env *steading.Environment, stderr io
 }
 
 // subjectOf reads [ENVIRONMENT] [SERVICE] for a command, also in a project's folder.
-func subjectOf(cmd *cobra.Command, c *caller.Caller, files *project.Files, args []string) (project.Subject, error) {
+func subjectOf(cmd *cobra.Command, c *client.Client, files *project.Files, args []string) (project.Subject, error) {
 	s, err := files.Find(cmd.Context(), c, args, cmd.ErrOrStderr())
 	if err != nil {
 		return s, explainService(cmd.Context(), c, cmd.Name(), err)
@@ -121,7 +121,7 @@ func subjectOf(cmd *cobra.Command, c *caller.Caller, files *project.Files, args 
 }
 
 // enter finds the place of an environment, or of the one service that follows it.
-func (ch *choice) enter(ctx context.Context, c *caller.Caller, s project.Subject, stderr io.Writer) (place, error) {
+func (ch *choice) enter(ctx context.Context, c *client.Client, s project.Subject, stderr io.Writer) (place, error) {
 	ch.service = cmp.Or(s.Rest...)
 	v, err := ch.visitOf(c, s.Environment, stderr)
 	if err != nil {
@@ -138,7 +138,7 @@ func (ch *choice) enter(ctx context.Context, c *caller.Caller, s project.Subject
 func (v *visit) place(ctx context.Context) (place, error) {
 	if v.onPlatform() {
 		if allowed, err := v.mayExec(ctx); err != nil || allowed {
-			return &namespace{visit: v, login: func(context.Context) (*caller.Caller, error) { return v.platform, nil }}, err
+			return &namespace{visit: v, login: func(context.Context) (*client.Client, error) { return v.platform, nil }}, err
 		}
 	}
 	onMachine, err := v.onMachine(ctx)
@@ -159,7 +159,7 @@ func (v *visit) onMachine(ctx context.Context) (bool, error) {
 	if v.onPlatform() {
 		return false, nil
 	}
-	on, err := caller.Get[steading.Context](ctx, v.platform, caller.Ref{Resource: caller.Contexts, Namespace: v.env.Namespace, Name: v.env.Status.Context.Name})
+	on, err := client.Get[steading.Context](ctx, v.platform, client.Ref{Resource: client.Contexts, Namespace: v.env.Namespace, Name: v.env.Status.Context.Name})
 	return err == nil && on.Spec.Machine != nil, err
 }
 

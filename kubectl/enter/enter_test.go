@@ -16,7 +16,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/podlog"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -70,7 +70,7 @@ func TestThePodThatServesComesFirst(t *testing.T) {
 
 func TestAKubeconfigRepeatsTheLoginButNoSecret(t *testing.T) {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	caller.New(flags)
+	client.New(flags)
 	parsed := flags.Parse(strings.Fields("--kubeconfig mine --as erin --as-group a,b --as-group c"))
 	got, err := loginFlags(flags)
 	if want := []string{"--as=erin", "--as-group=a,b", "--as-group=c", "--kubeconfig=" + absolute("mine")}; errors.Join(parsed, err) != nil || !slices.Equal(got, want) {

@@ -16,7 +16,7 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 
 	"github.com/steading-dev/steading/agent/service"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -27,7 +27,7 @@ var errNoSettings = errors.New("-u, -w and -e need the agent of a service or run
 
 var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}
 
-func execCommand(c *caller.Caller, around Around) *cobra.Command {
+func execCommand(c *client.Client, around Around) *cobra.Command {
 	var (
 		ch                = choice{wakes: true}
 		files             project.Files

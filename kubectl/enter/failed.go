@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/internal/podlog"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func (p pod) holdingUp(container string) string { return podlog.HoldingUp(&p.Pod, container) }
@@ -48,7 +48,7 @@ func (n *namespace) keptLog(ctx context.Context, configMap, of string, query url
 	if err != nil {
 		return err
 	}
-	kept, err := caller.Get[corev1.ConfigMap](ctx, c, caller.Ref{
+	kept, err := client.Get[corev1.ConfigMap](ctx, c, client.Ref{
 		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.namespace(), Name: configMap,
 	})
 	if kerrors.IsNotFound(err) {

@@ -157,11 +157,11 @@ func (f *followed) wasCut(c container) bool {
 
 // stream follows the container's log, or prints that of its previous run. It reports no failure, since the next update tries again.
 func (c container) stream(ctx context.Context, lines *stamped, previous bool) {
-	client, err := c.pod.via.REST()
+	api, err := c.pod.via.REST()
 	if err != nil {
 		return
 	}
-	request := client.Get().AbsPath(c.pod.path("log")).Param("container", c.Name).Param("follow", strconv.FormatBool(!previous))
+	request := api.Get().AbsPath(c.pod.path("log")).Param("container", c.Name).Param("follow", strconv.FormatBool(!previous))
 	if previous {
 		request.Param("previous", "true")
 	}

@@ -12,11 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-func logsCommand(c *caller.Caller) *cobra.Command {
+func logsCommand(c *client.Client) *cobra.Command {
 	var (
 		ch                           choice
 		files                        project.Files
@@ -85,7 +85,7 @@ func logsCommand(c *caller.Caller) *cobra.Command {
 	return cmd
 }
 
-func (ch *choice) printLogs(cmd *cobra.Command, c *caller.Caller, s project.Subject, query url.Values) error {
+func (ch *choice) printLogs(cmd *cobra.Command, c *client.Client, s project.Subject, query url.Values) error {
 	ch.service = cmp.Or(s.Rest...)
 	v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 	if err != nil {
@@ -175,7 +175,7 @@ type LogOptions struct {
 }
 
 // Logs writes the end of the log of an environment, by NAME or TENANT/NAME. A relay that it needs lasts until ctx ends.
-func Logs(ctx context.Context, c *caller.Caller, name string, o LogOptions, out io.Writer) error {
+func Logs(ctx context.Context, c *client.Client, name string, o LogOptions, out io.Writer) error {
 	v, err := (&choice{service: o.Service, component: o.Component, relay: o.Relay, rolledBack: o.RolledBack}).find(ctx, c, name, out)
 	if err != nil {
 		return err

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
@@ -139,7 +139,7 @@ func (m *Monitor) isSettled(ctx context.Context, all []container) (bool, error) 
 	if slices.ContainsFunc(all, container.runsCommand) && !outdated {
 		return false, nil
 	}
-	env, err := caller.Get[steading.Environment](ctx, m.stack.platform, caller.RefOf(m.stack.env))
+	env, err := client.Get[steading.Environment](ctx, m.stack.platform, client.RefOf(m.stack.env))
 	if kerrors.IsNotFound(err) {
 		return true, nil
 	}

@@ -15,13 +15,13 @@ import (
 	"k8s.io/client-go/transport/spdy"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A namespace holds the pods of an environment on a cluster.
 type namespace struct {
 	*visit
-	login func(context.Context) (*caller.Caller, error)
+	login func(context.Context) (*client.Client, error)
 }
 
 func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) error {
@@ -38,7 +38,7 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 	if err != nil {
 		return err
 	}
-	client, err := p.via.REST()
+	api, err := p.via.REST()
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) e
 		n.say("Container %s has not started. This is the log of %s, which runs before it.", container, first)
 		container = first
 	}
-	request := client.Get().AbsPath(p.path("log")).Param("container", container)
+	request := api.Get().AbsPath(p.path("log")).Param("container", container)
 	if p.rests(container) && !query.Has("previous") { // The output is that of the run before.
 		request.Param("previous", "true")
 	}

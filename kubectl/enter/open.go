@@ -10,14 +10,14 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
 // mcp is the port of the default image, and the default of spec.expose.services.
 var mcp = steading.Port{Name: "mcp", Port: 17000}
 
-func openCommand(c *caller.Caller) *cobra.Command {
+func openCommand(c *client.Client) *cobra.Command {
 	var (
 		ch        choice
 		localPort uint16

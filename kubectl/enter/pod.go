@@ -11,7 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/internal/podlog"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 var errSimulated = errors.New("this cluster only simulates pods, so there is nothing to enter: " +
@@ -20,13 +20,13 @@ var errSimulated = errors.New("this cluster only simulates pods, so there is not
 // A pod comes with the login that found it.
 type pod struct {
 	corev1.Pod
-	via *caller.Caller
+	via *client.Client
 	// session marks the connections to the agent, so that they are closed when that session ends. It may be empty.
 	session string
 }
 
 func (p pod) path(subresource string) string {
-	return caller.Ref{Resource: caller.Pods, Namespace: p.Namespace, Name: p.Name}.Path() + "/" + subresource
+	return client.Ref{Resource: client.Pods, Namespace: p.Namespace, Name: p.Name}.Path() + "/" + subresource
 }
 
 func (p pod) runs(container string) bool {
@@ -76,7 +76,7 @@ func (n *namespace) pod(ctx context.Context, selector string) (pod, error) {
 	if err != nil {
 		return pod{}, err
 	}
-	all, err := caller.List[corev1.Pod](ctx, c, caller.Ref{Resource: caller.Pods, Namespace: n.namespace(), Labels: selector})
+	all, err := client.List[corev1.Pod](ctx, c, client.Ref{Resource: client.Pods, Namespace: n.namespace(), Labels: selector})
 	if err != nil {
 		return pod{}, err
 	}

@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/remotecommand"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestAProxyThatRefusesSPDYIsAskedForAWebSocket(t *testing.T) {
@@ -21,7 +21,7 @@ func TestAProxyThatRefusesSPDYIsAskedForAWebSocket(t *testing.T) {
 		http.Error(w, "no "+r.Header.Get("Upgrade"), http.StatusBadRequest)
 	}))
 	defer proxy.Close()
-	p := pod{via: caller.For(&rest.Config{Host: proxy.URL}, "dev")}
+	p := pod{via: client.For(&rest.Config{Host: proxy.URL}, "dev")}
 	p.Namespace, p.Name = "dev", "runtime"
 	input := strings.NewReader("greeting")
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 )
@@ -73,10 +73,10 @@ func (p preparation) startOthers(ctx context.Context, w change.Writer, e *steadi
 		return e, nil
 	}
 	if err := start.Check(e); err != nil {
-		return nil, fmt.Errorf("cannot start %s: %w", caller.NameOf(e), err)
+		return nil, fmt.Errorf("cannot start %s: %w", client.NameOf(e), err)
 	}
 	if _, err := w.Switch(ctx, e, start, switches); err != nil {
 		return nil, err
 	}
-	return caller.Get[steading.Environment](ctx, w.Caller, caller.RefOf(e))
+	return client.Get[steading.Environment](ctx, w.Caller, client.RefOf(e))
 }

@@ -16,12 +16,12 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A relay is a provider's aggregated API, for one claim or Workload.
 type relay struct {
-	platform *caller.Caller
+	platform *client.Client
 	// object is resource/name.
 	group, namespace, object string
 	// request creates an AccessRequest in the namespace.
@@ -66,12 +66,12 @@ func unregistered(err error) bool {
 func (r *relay) await(ctx context.Context) error {
 	r.awaiting.Lock()
 	defer r.awaiting.Unlock()
-	client, err := r.platform.REST()
+	api, err := r.platform.REST()
 	if err != nil {
 		return err
 	}
 	served := func() (bool, error) {
-		if err := client.Get().AbsPath(names.RelayPath(r.group)).Do(ctx).Error(); !unregistered(err) {
+		if err := api.Get().AbsPath(names.RelayPath(r.group)).Do(ctx).Error(); !unregistered(err) {
 			return true, err
 		}
 		return false, nil
@@ -82,7 +82,7 @@ func (r *relay) await(ctx context.Context) error {
 	if _, err := r.request(ctx, requestSpec{Type: "Relay"}); err != nil {
 		return err
 	}
-	if err := caller.Poll(ctx, patience, served); !errors.Is(err, caller.ErrTimeout) {
+	if err := client.Poll(ctx, patience, served); !errors.Is(err, client.ErrTimeout) {
 		return err
 	}
 	return fmt.Errorf("the platform does not serve %s: ask its operator whether the API server reaches the provider's port 9443", r.group)
@@ -96,7 +96,7 @@ func (r *relay) carrier(query url.Values) carrier {
 }
 
 // locate returns a caller's config, and the URL of a path on its server.
-func locate(c *caller.Caller, absPath string, query url.Values) (*rest.Config, *url.URL, error) {
+func locate(c *client.Client, absPath string, query url.Values) (*rest.Config, *url.URL, error) {
 	cfg, err := c.Config()
 	if err != nil {
 		return nil, nil, err

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -106,21 +106,21 @@ func (v *visit) request(ctx context.Context, spec requestSpec) (*requestStatus, 
 }
 
 // requestAccess creates an AccessRequest and waits for its answer. It leaves only one that keeps a relay registered.
-func requestAccess(ctx context.Context, c *caller.Caller, namespace, subject string, spec requestSpec) (*requestStatus, error) {
+func requestAccess(ctx context.Context, c *client.Client, namespace, subject string, spec requestSpec) (*requestStatus, error) {
 	spec.Session = c.Session(ctx)
 	q := &accessRequest{
 		TypeMeta:   metav1.TypeMeta{APIVersion: accessRequests.GroupVersion().String(), Kind: "AccessRequest"},
 		ObjectMeta: metav1.ObjectMeta{GenerateName: cmp.Or(spec.Environment, "workload") + "-"},
 		Spec:       spec,
 	}
-	ref := caller.Ref{Resource: accessRequests, Namespace: namespace}
+	ref := client.Ref{Resource: accessRequests, Namespace: namespace}
 	var err error
-	_ = caller.Poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
+	_ = client.Poll(ctx, patience, func() (bool, error) { // The last answer says more than a timeout.
 		err = c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 			q.Spec.Requester = who
 			return c.Create(ctx, ref, q)
 		})
-		return !caller.QuotaIsBusy(err), nil
+		return !client.QuotaIsBusy(err), nil
 	})
 	if err != nil {
 		return nil, fmt.Errorf("cannot ask for access to %s: %w", subject, err)
@@ -130,15 +130,15 @@ func requestAccess(ctx context.Context, c *caller.Caller, namespace, subject str
 	if spec.Image != nil && spec.Image.Digest != "" {
 		timeout += pushTimeout
 	}
-	err = caller.Poll(ctx, timeout, func() (_ bool, err error) {
-		q, err = caller.Get[accessRequest](ctx, c, ref)
+	err = client.Poll(ctx, timeout, func() (_ bool, err error) {
+		q, err = client.Get[accessRequest](ctx, c, ref)
 		return err == nil && q.Status != requestStatus{}, err
 	})
 	if err != nil || q.Status.Relay == "" {
 		withdraw(ctx, c, ref)
 	}
 	switch {
-	case errors.Is(err, caller.ErrTimeout):
+	case errors.Is(err, client.ErrTimeout):
 		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", timeout)
 	case err != nil:
 		return nil, err
@@ -153,7 +153,7 @@ func requestAccess(ctx context.Context, c *caller.Caller, namespace, subject str
 }
 
 // withdraw deletes a request, also after an interrupt, since that ends a push.
-func withdraw(ctx context.Context, c *caller.Caller, ref caller.Ref) {
+func withdraw(ctx context.Context, c *client.Client, ref client.Ref) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
 	defer cancel()
 	_ = c.Delete(ctx, ref) // The provider deletes it otherwise.

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
@@ -32,7 +32,7 @@ type RestartOptions struct {
 }
 
 // Restart gives services new pods, and runs the one-off services among them again.
-func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o RestartOptions) error {
+func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o RestartOptions) error {
 	containers, err := ContainerNames(env, o.Services)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func Restart(ctx context.Context, c *caller.Caller, env *steading.Environment, o
 }
 
 // AwaitRestart waits for the new pods of containers whose restart annotation has been set to asked, as [Restart] does.
-func AwaitRestart(ctx context.Context, c *caller.Caller, env *steading.Environment, asked string, o RestartOptions) error {
+func AwaitRestart(ctx context.Context, c *client.Client, env *steading.Environment, asked string, o RestartOptions) error {
 	v, err := new(choice).visitOf(c, env, o.Progress)
 	if err != nil {
 		return err
@@ -102,7 +102,7 @@ func dependenciesFirst(spec steading.EnvironmentSpec, containers []string) []str
 func (v *visit) annotate(ctx context.Context, annotations map[string]*string, dryRun bool) error {
 	var patch power.AnnotationPatch
 	patch.Metadata.Annotations = annotations
-	ref := caller.RefOf(v.env)
+	ref := client.RefOf(v.env)
 	ref.DryRun = dryRun
 	return v.platform.Patch(ctx, ref, patch)
 }
@@ -121,7 +121,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		n.say("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.name())
 	})
 	defer slow.Stop()
-	err := caller.Poll(ctx, timeout, func() (_ bool, err error) {
+	err := client.Poll(ctx, timeout, func() (_ bool, err error) {
 		p, err = n.servicePod(ctx, container)
 		switch {
 		case errors.As(err, new(lackError)):
@@ -143,7 +143,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 			return false, nil
 		}
 	})
-	if errors.Is(err, caller.ErrTimeout) {
+	if errors.Is(err, client.ErrTimeout) {
 		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.name())
 	}
 	return p, err

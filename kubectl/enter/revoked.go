@@ -7,7 +7,7 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // recheck is how long a connection outlives its user's access.
@@ -51,14 +51,14 @@ func (v *visit) mayEnter(ctx context.Context) (bool, error) {
 			return allowed, err
 		}
 	}
-	allowed, err := v.platform.May(ctx, "create", caller.Ref{Resource: accessRequests, Namespace: v.env.Namespace})
+	allowed, err := v.platform.May(ctx, "create", client.Ref{Resource: accessRequests, Namespace: v.env.Namespace})
 	if !allowed || !v.platform.InTeam(ctx, v.env.Namespace) {
 		return allowed, err
 	}
-	if member, err := v.platform.May(ctx, "patch", caller.RefOf(v.env)); !member {
+	if member, err := v.platform.May(ctx, "patch", client.RefOf(v.env)); !member {
 		return false, err
 	}
-	now, err := caller.Get[steading.Environment](ctx, v.platform, caller.RefOf(v.env))
+	now, err := client.Get[steading.Environment](ctx, v.platform, client.RefOf(v.env))
 	if err != nil {
 		return false, err
 	}

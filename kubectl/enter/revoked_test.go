@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
@@ -57,7 +57,7 @@ func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
 				}
 			}))
 			defer server.Close()
-			v := &visit{platform: caller.For(&rest.Config{Host: server.URL}, ""), env: &steading.Environment{}}
+			v := &visit{platform: client.For(&rest.Config{Host: server.URL}, ""), env: &steading.Environment{}}
 			v.env.Spec.Person = "ada"
 			v.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 			err := v.whileAllowed(ctx, time.Millisecond, func(ctx context.Context) error {
@@ -77,7 +77,7 @@ func TestAConnectionToTheOwnersEnvironmentCostsNoRequest(t *testing.T) {
 			t.Error("it has sent a request")
 			return nil, net.ErrClosed
 		}
-		v := &visit{platform: caller.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), env: &steading.Environment{}}
+		v := &visit{platform: client.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), env: &steading.Environment{}}
 		v.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 		_ = v.whileAllowed(t.Context(), recheck, func(context.Context) error {
 			time.Sleep(2 * recheck)

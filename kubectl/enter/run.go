@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -47,7 +47,7 @@ type oneOff struct {
 	definition *Definition
 }
 
-func runCommand(c *caller.Caller, provide Provide, define Define, around Around) *cobra.Command {
+func runCommand(c *client.Client, provide Provide, define Define, around Around) *cobra.Command {
 	var (
 		ch         choice
 		prepare    = preparation{provide: provide, define: define}
@@ -124,7 +124,7 @@ So this also works before the first up, and for a service behind a profile.`,
 }
 
 // subjectOfRun takes a lone argument for the project's service, even if an environment has that name, since run needs a service.
-func subjectOfRun(cmd *cobra.Command, c *caller.Caller, files *project.Files, args []string) (project.Subject, error) {
+func subjectOfRun(cmd *cobra.Command, c *client.Client, files *project.Files, args []string) (project.Subject, error) {
 	if len(args) == 1 && !strings.Contains(args[0], "/") {
 		if p, err := files.Read(cmd.Context()); err == nil && p.Has(args[0]) {
 			e, err := p.Environment(cmd.Context(), c)
@@ -260,11 +260,11 @@ func (n *namespace) imageOf(ctx context.Context, spec steading.Container) (i ima
 	if err != nil {
 		return i, err
 	}
-	ref := caller.Ref{Resource: appsv1.SchemeGroupVersion.WithResource("deployments"), Namespace: n.namespace(), Name: names.ServiceWorkload(n.tenant, spec.Name)}
+	ref := client.Ref{Resource: appsv1.SchemeGroupVersion.WithResource("deployments"), Namespace: n.namespace(), Name: names.ServiceWorkload(n.tenant, spec.Name)}
 	if spec.IsRuntime() {
 		ref.Name = names.Release(n.tenant)
 	}
-	d, err := caller.Get[metav1.PartialObjectMetadata](ctx, c, ref)
+	d, err := client.Get[metav1.PartialObjectMetadata](ctx, c, ref)
 	if err != nil {
 		return i, err
 	}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // backend returns the pod and the port number that a connection goes to now.
@@ -46,7 +46,7 @@ func (n *namespace) findService(ctx context.Context, name string) (corev1.Servic
 	if err != nil {
 		return corev1.Service{}, err
 	}
-	all, err := caller.List[corev1.Service](ctx, c, caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("services"), Namespace: n.namespace()})
+	all, err := client.List[corev1.Service](ctx, c, client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("services"), Namespace: n.namespace()})
 	if err != nil {
 		return corev1.Service{}, err
 	}

@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -49,7 +49,7 @@ func (v *visit) mayExec(ctx context.Context) (bool, error) {
 			Verb: "create", Resource: "pods", Subresource: "exec", Namespace: v.namespace(),
 		}},
 	}
-	err := v.platform.Create(ctx, caller.Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews")}, review)
+	err := v.platform.Create(ctx, client.Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews")}, review)
 	return review.Status.Allowed, err
 }
 
@@ -93,7 +93,7 @@ func (s *session) use(t token) {
 }
 
 // caller returns a client with a token that is good for some minutes.
-func (s *session) caller(ctx context.Context) (*caller.Caller, error) {
+func (s *session) caller(ctx context.Context) (*client.Client, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.refused.Load() || time.Now().After(s.renewAt) {
@@ -106,7 +106,7 @@ func (s *session) caller(ctx context.Context) (*caller.Caller, error) {
 	cfg := rest.CopyConfig(s.server)
 	cfg.BearerToken = s.bearer
 	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return notingRefusals{next, &s.refused} })
-	return caller.For(cfg, s.visit.namespace()), nil
+	return client.For(cfg, s.visit.namespace()), nil
 }
 
 type notingRefusals struct {
@@ -124,7 +124,7 @@ func (n notingRefusals) RoundTrip(r *http.Request) (*http.Response, error) {
 
 // renewedToken refuses a later environment of the same name, whose token would be sent to the cluster of the first.
 func (v *visit) renewedToken(ctx context.Context, uid string) (token, error) {
-	now, err := caller.Get[metav1.PartialObjectMetadata](ctx, v.platform, caller.Ref{Resource: caller.Environments, Namespace: v.env.Namespace, Name: v.env.Name})
+	now, err := client.Get[metav1.PartialObjectMetadata](ctx, v.platform, client.Ref{Resource: client.Environments, Namespace: v.env.Namespace, Name: v.env.Name})
 	if err != nil {
 		return token{}, err
 	}
@@ -141,10 +141,10 @@ func (s *session) check(ctx context.Context, timeout time.Duration) error {
 		return err
 	}
 	defer s.refused.Store(false)
-	_ = caller.Poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
+	_ = client.Poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
-		_, err = caller.Get[corev1.ServiceAccount](ctx, c, caller.Ref{
+		_, err = client.Get[corev1.ServiceAccount](ctx, c, client.Ref{
 			Resource: corev1.SchemeGroupVersion.WithResource("serviceaccounts"), Namespace: s.visit.namespace(), Name: names.Visitor,
 		})
 		return !kerrors.IsForbidden(err) && !kerrors.IsUnauthorized(err), nil

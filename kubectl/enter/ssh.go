@@ -15,14 +15,14 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-func sshCommand(c *caller.Caller) *cobra.Command {
+func sshCommand(c *client.Client) *cobra.Command {
 	var (
 		ch    choice
 		stdio bool
@@ -68,7 +68,7 @@ func sshCommand(c *caller.Caller) *cobra.Command {
 
 // visitHost reads [ENVIRONMENT] [SERVICE], where the environment may be a host's name. OpenSSH's proxy runs in any folder, and so
 // never means the project there.
-func (ch *choice) visitHost(cmd *cobra.Command, c *caller.Caller, args []string, proxy bool) (*visit, error) {
+func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string, proxy bool) (*visit, error) {
 	if proxy || len(args) > 0 && strings.Contains(args[0], ".") {
 		host := sshconfig.HostOf(args[0])
 		ch.service = cmp.Or(args[1:]...)
@@ -141,7 +141,7 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 }
 
 // hosts returns the settings that make ssh run this program with the caller's login of now.
-func (ch *choice) hosts(cmd *cobra.Command, c *caller.Caller, suffix string) (sshconfig.Hosts, error) {
+func (ch *choice) hosts(cmd *cobra.Command, c *client.Client, suffix string) (sshconfig.Hosts, error) {
 	h := sshconfig.Hosts{Suffix: suffix, System: runtime.GOOS}
 	if _, err := c.Config(); err != nil {
 		return h, err

@@ -19,7 +19,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A Stack is one login to the services of an environment, for a command that does several things there.
@@ -32,7 +32,7 @@ type Stack struct {
 }
 
 // OpenStack logs in. A relay that it needs lasts until ctx ends.
-func OpenStack(ctx context.Context, c *caller.Caller, e *steading.Environment, stderr io.Writer) (*Stack, error) {
+func OpenStack(ctx context.Context, c *client.Client, e *steading.Environment, stderr io.Writer) (*Stack, error) {
 	v, err := new(choice).visitOf(c, e, stderr)
 	if err != nil {
 		return nil, err
@@ -188,7 +188,7 @@ func (s *Stack) containers(ctx context.Context) (all []container, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	pods, err := caller.List[corev1.Pod](ctx, c, caller.Ref{Resource: caller.Pods, Namespace: s.visit.namespace(), Labels: names.LabelService + ",!" + names.LabelComponent})
+	pods, err := client.List[corev1.Pod](ctx, c, client.Ref{Resource: client.Pods, Namespace: s.visit.namespace(), Labels: names.LabelService + ",!" + names.LabelComponent})
 	for _, p := range pods {
 		for _, status := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
 			if status.Name == names.ServiceContainer && p.DeletionTimestamp == nil {

@@ -11,7 +11,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -29,7 +29,7 @@ type ticketRequest struct {
 	Seconds int64    `json:"seconds"`
 }
 
-func tokenCommand(c *caller.Caller) *cobra.Command {
+func tokenCommand(c *client.Client) *cobra.Command {
 	var lasts string
 	cmd := &cobra.Command{
 		Use:   "token [ENVIRONMENT]",

@@ -10,15 +10,15 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-func waitCommand(c *caller.Caller) *cobra.Command {
+func waitCommand(c *client.Client) *cobra.Command {
 	var (
 		files project.Files
 		w     = change.Writer{Caller: c, Wait: true}
@@ -62,7 +62,7 @@ func waitForServices(ctx context.Context, w change.Writer, s project.Subject, do
 		return err
 	}
 	if err := stop.Check(env); down && err != nil {
-		return fmt.Errorf("--down-project cannot stop %s: %w", caller.NameOf(env), err)
+		return fmt.Errorf("--down-project cannot stop %s: %w", client.NameOf(env), err)
 	}
 	stack, err := OpenStack(ctx, w.Caller, env, w.Err)
 	if err != nil {
@@ -91,7 +91,7 @@ func waitForServices(ctx context.Context, w change.Writer, s project.Subject, do
 // awaitExits prints the exit of each service, and returns the last exit code that is not 0.
 func (s *Stack) awaitExits(ctx context.Context, w change.Writer, services []string) (code int, _ error) {
 	m, first := s.monitor(slices.Compact(slices.Sorted(slices.Values(services)))), true
-	err := caller.Poll(ctx, w.Timeout, func() (bool, error) {
+	err := client.Poll(ctx, w.Timeout, func() (bool, error) {
 		seen, err := m.Poll(ctx)
 		if first { // An earlier crash of a service that runs again is not the exit to wait for.
 			seen.Exits = slices.DeleteFunc(seen.Exits, func(e Exit) bool { return e.Superseded })
@@ -114,7 +114,7 @@ func (s *Stack) awaitExits(ctx context.Context, w change.Writer, services []stri
 		}
 		return len(m.services) == 0, err
 	})
-	if errors.Is(err, caller.ErrTimeout) {
+	if errors.Is(err, client.ErrTimeout) {
 		return 0, fmt.Errorf("%s did not exit within %s: raise --timeout, or run kubectl steading ps %s", strings.Join(m.services, ", "), w.Timeout, s.name())
 	}
 	return code, err

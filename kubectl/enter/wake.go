@@ -8,8 +8,8 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/show"
 )
@@ -58,7 +58,7 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 		d    door
 		said string
 	)
-	err = caller.Poll(ctx, startTimeout, func() (bool, error) {
+	err = client.Poll(ctx, startTimeout, func() (bool, error) {
 		if !asleep(v.env) {
 			var err error
 			if d, err = p.door(ctx); !errors.As(err, new(lackError)) || !starting(v.env, woken) {
@@ -69,13 +69,13 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 				v.say("%s: %s", s.Phase, cmp.Or(s.Message, "waiting for its container"))
 			}
 		}
-		now, err := caller.Get[steading.Environment](ctx, v.platform, caller.RefOf(v.env))
+		now, err := client.Get[steading.Environment](ctx, v.platform, client.RefOf(v.env))
 		if err == nil {
 			v.env = now
 		}
 		return false, err
 	})
-	if errors.Is(err, caller.ErrTimeout) {
+	if errors.Is(err, client.ErrTimeout) {
 		err = fmt.Errorf("environment %s did not start within %s: run kubectl steading why %s", v.env.Name, startTimeout, v.name())
 	}
 	return d, err
@@ -88,7 +88,7 @@ func (v *visit) wake(ctx context.Context) error {
 		why = "idle"
 	}
 	patch := power.Waking(v.env).Edit(v.env.DeepCopy())
-	if err := v.platform.Patch(ctx, caller.RefOf(v.env), patch); err != nil {
+	if err := v.platform.Patch(ctx, client.RefOf(v.env), patch); err != nil {
 		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.env.Name, why, err)
 	}
 	until := patch.Metadata.Annotations.AwakeUntil

@@ -19,7 +19,7 @@ import (
 
 	agent "github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -32,7 +32,7 @@ var forEnvironments = []string{"component", "container", "service", "previous", 
 type workload struct{ *relay }
 
 // workloadNamed reads workload/NAME. A tenant may be called workload, and then its environments come first.
-func workloadNamed(ctx context.Context, c *caller.Caller, args []string) (name string, ok bool) {
+func workloadNamed(ctx context.Context, c *client.Client, args []string) (name string, ok bool) {
 	if len(args) != 1 {
 		return "", false
 	}
@@ -46,13 +46,13 @@ func workloadNamed(ctx context.Context, c *caller.Caller, args []string) (name s
 }
 
 // inWorkload checks the command's flags and finds the Workload, before it calls use.
-func inWorkload(cmd *cobra.Command, c *caller.Caller, name string, use func(workload) error) error {
+func inWorkload(cmd *cobra.Command, c *client.Client, name string, use func(workload) error) error {
 	for _, flag := range forEnvironments {
 		if cmd.Flags().Changed(flag) {
 			return terminal.UsageError(fmt.Sprintf("--%s is for environments: leave it out for a Workload", flag))
 		}
 	}
-	_, err := caller.Get[metav1.PartialObjectMetadata](cmd.Context(), c, caller.Ref{Resource: workloads, Namespace: names.SystemNamespace, Name: name})
+	_, err := client.Get[metav1.PartialObjectMetadata](cmd.Context(), c, client.Ref{Resource: workloads, Namespace: names.SystemNamespace, Name: name})
 	switch {
 	case kerrors.IsForbidden(err):
 		return errors.New("only operators enter Workloads: name an environment, as kubectl steading status lists them")

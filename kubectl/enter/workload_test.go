@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestATenantCalledWorkloadKeepsItsNames(t *testing.T) {
@@ -22,7 +22,7 @@ func TestATenantCalledWorkloadKeepsItsNames(t *testing.T) {
 		_, _ = io.WriteString(w, `{`+shop+`, "items": [{`+shop+`}]}`)
 	}))
 	defer api.Close()
-	c := caller.For(&rest.Config{Host: api.URL}, "")
+	c := client.For(&rest.Config{Host: api.URL}, "")
 	for arg, want := range map[string]bool{
 		"workload/cache": true, "workloads/a.b": true, "workload.engine.steading.dev/cache": true,
 		"workload/shop": false, "workload": false, "workload/": false, "workload/../secrets": false, "acme/cache": false,

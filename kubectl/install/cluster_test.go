@@ -17,7 +17,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -68,7 +68,7 @@ func (a answers) with(more ...answers) answers {
 }
 
 // serve starts the API server, and returns its client. Line names the caller in failures.
-func (a answers) serve(t *testing.T, line string) *caller.Caller {
+func (a answers) serve(t *testing.T, line string) *client.Client {
 	t.Helper()
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet && !strings.HasSuffix(r.URL.Path, "reviews") {
@@ -92,7 +92,7 @@ func (a answers) serve(t *testing.T, line string) *caller.Caller {
 	server.EnableHTTP2 = true
 	server.StartTLS()
 	t.Cleanup(server.Close)
-	return caller.For(&rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, "")
+	return client.For(&rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, "")
 }
 
 // run returns all output of a command line of the plugin v0.5.0, followed by its error.

@@ -7,14 +7,14 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/install/helm"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the command install.
-func Command(c *caller.Caller) *cobra.Command { return (&Install{Caller: c}).command() }
+func Command(c *client.Client) *cobra.Command { return (&Install{Caller: c}).command() }
 
 func (o *Install) command() *cobra.Command {
 	cmd := &cobra.Command{
@@ -108,7 +108,7 @@ func (o *Install) sourceFlags(f *pflag.FlagSet) {
 }
 
 // UninstallCommand returns the command uninstall.
-func UninstallCommand(c *caller.Caller) *cobra.Command {
+func UninstallCommand(c *client.Client) *cobra.Command {
 	o := &Uninstall{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "uninstall",
@@ -141,7 +141,7 @@ func runFlags(f *pflag.FlagSet, dryRun, yes *bool, h *helm.Program) {
 
 // helmVariables direct Helm at the plugin's cluster, as the plugin's user. They name the context even if no flag does, since the
 // current one may change in the minutes that this takes.
-func helmVariables(f *pflag.FlagSet, c *caller.Caller) (env []string, _ error) {
+func helmVariables(f *pflag.FlagSet, c *client.Client) (env []string, _ error) {
 	for _, name := range []string{"cluster", "user", "client-certificate", "client-key", "username", "password", "proxy-url", "as-uid"} {
 		if f.Changed(name) {
 			return nil, terminal.UsageError("helm cannot be given --" + name + ": put it into a context of the kubeconfig")

@@ -11,7 +11,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // setup is the name of the chart's hook, which installs the packages.
@@ -25,7 +25,7 @@ const slowVolume = 30 * time.Second
 
 // A follower prints what happens during a wait: the log of the chart's hook, pods that cannot start, and volumes that are not provisioned.
 type follower struct {
-	*caller.Caller
+	Caller *client.Client
 	*progress
 	// idle is printed after a long silence. Optional.
 	idle string
@@ -116,11 +116,11 @@ func (f follower) newsOf(ctx context.Context, pod corev1.Pod) []string {
 	if why := stuck(pod); why != "" {
 		return []string{fmt.Sprintf("pod %s waits: %s", pod.Name, why)}
 	}
-	client, err := f.REST()
+	api, err := f.Caller.REST()
 	if err != nil || !isSetup(pod) {
 		return nil
 	}
-	log, err := client.Get().AbsPath(named(pods, pod.Namespace, pod.Name).Path(), "log").DoRaw(ctx)
+	log, err := api.Get().AbsPath(named(pods, pod.Namespace, pod.Name).Path(), "log").DoRaw(ctx)
 	if err != nil {
 		return nil
 	}

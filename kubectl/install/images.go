@@ -19,7 +19,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/internal/pullsecret"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const registryTimeout = 20 * time.Second
@@ -103,7 +103,7 @@ func (o *Install) loginsFor(ctx context.Context, a artifact) pullsecret.Logins {
 	for _, secret := range a.secrets {
 		config := o.Source.credential
 		if secret != registrySecret || config == nil {
-			has, err := caller.Get[corev1.Secret](ctx, o.Caller, named(secrets, a.namespace, secret))
+			has, err := client.Get[corev1.Secret](ctx, o.Caller, named(secrets, a.namespace, secret))
 			if err != nil {
 				continue // The kubelet ignores a missing pull Secret too.
 			}

@@ -11,8 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/doctor"
 	"github.com/steading-dev/steading/kubectl/install/helm"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -27,7 +27,7 @@ const (
 // Install has the options of the command install.
 type Install struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	Helm   helm.Program
 
 	Source    Source

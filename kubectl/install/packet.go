@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -45,9 +45,9 @@ func (p proof) blocksPackets(ctx context.Context, e *steading.Environment, s *ru
 	image := cmp.Or(s.AgentImage, registryOf(p.plan.values, p.plan.at.steading)+"/agent") + ":" + s.RuntimeChart.Version
 	ref := named(pods, probeNamespace, "probe")
 	err = p.await(ctx, "a packet to the environment", func(ctx context.Context) error {
-		pod, err := caller.Get[corev1.Pod](ctx, p.Caller, ref)
+		pod, err := client.Get[corev1.Pod](ctx, p.Caller, ref)
 		if kerrors.IsNotFound(err) { // Pods are refused until the namespace has its ServiceAccount.
-			return cmp.Or(p.Create(ctx, ref, probePod(ref, image, &running[i])), errJustCreated)
+			return cmp.Or(p.Caller.Create(ctx, ref, probePod(ref, image, &running[i])), errJustCreated)
 		}
 		if err != nil {
 			return err
@@ -70,14 +70,14 @@ func listens(pod corev1.Pod) bool {
 // makeNeighbour creates the probe's namespace, with the pull Secrets of the environment's pod.
 func (p proof) makeNeighbour(ctx context.Context, target *corev1.Pod) error {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: probeNamespace, Labels: map[string]string{labelPartOf: partOf}}}
-	if err := p.Create(ctx, namespaces, namespace); err != nil {
+	if err := p.Caller.Create(ctx, namespaces, namespace); err != nil {
 		return fmt.Errorf("cannot create the namespace %s: %w", probeNamespace, err)
 	}
 	for _, ref := range target.Spec.ImagePullSecrets {
-		s, err := caller.Get[corev1.Secret](ctx, p.Caller, named(secrets, target.Namespace, ref.Name))
+		s, err := client.Get[corev1.Secret](ctx, p.Caller, named(secrets, target.Namespace, ref.Name))
 		if err == nil {
 			s.ObjectMeta = metav1.ObjectMeta{Name: ref.Name}
-			err = p.Create(ctx, named(secrets, probeNamespace, ""), s)
+			err = p.Caller.Create(ctx, named(secrets, probeNamespace, ""), s)
 		}
 		if err != nil && !kerrors.IsNotFound(err) {
 			return fmt.Errorf("cannot copy the pull Secret %s: %w", ref.Name, err)
@@ -87,7 +87,7 @@ func (p proof) makeNeighbour(ctx context.Context, target *corev1.Pod) error {
 }
 
 // probePod runs the agent's check of a port against the API server, and then against the target.
-func probePod(ref caller.Ref, image string, target *corev1.Pod) *corev1.Pod {
+func probePod(ref client.Ref, image string, target *corev1.Pod) *corev1.Pod {
 	connect := func(name, address, port string) []corev1.Container {
 		return []corev1.Container{{
 			Name: name, Image: image, Args: []string{probe.Command, port},

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -53,7 +53,7 @@ type finalError struct{ error }
 func (p *progress) await(ctx context.Context, what string, check func(context.Context) error) error {
 	var obstacle error
 	said, shown := time.Now(), ""
-	err := caller.Poll(ctx, p.timeout, func() (bool, error) {
+	err := client.Poll(ctx, p.timeout, func() (bool, error) {
 		obstacle = check(ctx)
 		if obstacle == nil || errors.As(obstacle, new(finalError)) {
 			return true, obstacle
@@ -64,7 +64,7 @@ func (p *progress) await(ctx context.Context, what string, check func(context.Co
 		}
 		return false, nil
 	})
-	if errors.Is(err, caller.ErrTimeout) {
+	if errors.Is(err, client.ErrTimeout) {
 		return fmt.Errorf("gave up waiting for %s after %s: %w", what, p.timeout, obstacle)
 	}
 	return err

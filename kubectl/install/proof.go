@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/install/helm"
 	"github.com/steading-dev/steading/kubectl/manifest"
@@ -35,7 +35,7 @@ const (
 
 // A proof tries the platform with one small environment.
 type proof struct {
-	*caller.Caller
+	Caller *client.Client
 	*progress
 	plan *plan
 }
@@ -109,9 +109,9 @@ func (p proof) start(ctx context.Context, e *steading.Environment) error {
 		return err
 	}
 	err := p.await(ctx, "the environment", func(ctx context.Context) error {
-		has, err := caller.Get[steading.Environment](ctx, p.Caller, caller.RefOf(e))
+		has, err := client.Get[steading.Environment](ctx, p.Caller, client.RefOf(e))
 		if kerrors.IsNotFound(err) {
-			return cmp.Or(refusal(p.Create(ctx, caller.RefOf(e), manifest.Of(e))), errJustCreated)
+			return cmp.Or(refusal(p.Caller.Create(ctx, client.RefOf(e), manifest.Of(e))), errJustCreated)
 		}
 		if err != nil {
 			return err
@@ -162,7 +162,7 @@ func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeS
 
 func (p proof) awaitLink(ctx context.Context, e *steading.Environment, certified bool) (link string, _ error) {
 	err := p.await(ctx, "its address", func(ctx context.Context) error {
-		has, err := caller.Get[steading.Environment](ctx, p.Caller, caller.RefOf(e))
+		has, err := client.Get[steading.Environment](ctx, p.Caller, client.RefOf(e))
 		if err != nil {
 			return err
 		}
@@ -205,7 +205,7 @@ func visit(ctx context.Context, link, body string, want int) error {
 // remove takes away what this proof has made, or an earlier one that was interrupted.
 func (p proof) remove(ctx context.Context) error {
 	ref := named(tenants, names.SystemNamespace, proofTenant)
-	has, err := caller.Get[steading.Tenant](ctx, p.Caller, ref)
+	has, err := client.Get[steading.Tenant](ctx, p.Caller, ref)
 	if err != nil && !kerrors.IsNotFound(err) {
 		return err
 	}

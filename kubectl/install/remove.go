@@ -11,7 +11,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A leaving object says why it is still there.
@@ -29,7 +29,7 @@ func (l leaving) obstacle() error {
 }
 
 // remove deletes objects together, and waits until they are gone. They may be gone already.
-func remove(ctx context.Context, c *caller.Caller, p *progress, refs ...caller.Ref) error {
+func remove(ctx context.Context, c *client.Client, p *progress, refs ...client.Ref) error {
 	for _, ref := range refs {
 		if err := c.Delete(ctx, ref); err != nil {
 			return fmt.Errorf("cannot delete %s/%s: %w", ref.Resource.Resource, ref.Name, err)
@@ -37,7 +37,7 @@ func remove(ctx context.Context, c *caller.Caller, p *progress, refs ...caller.R
 	}
 	for _, ref := range refs {
 		err := p.await(ctx, ref.Resource.Resource+"/"+ref.Name, func(ctx context.Context) error {
-			switch l, err := caller.Get[leaving](ctx, c, ref); {
+			switch l, err := client.Get[leaving](ctx, c, ref); {
 			case kerrors.IsNotFound(err):
 				return nil
 			case err != nil:
@@ -54,9 +54,9 @@ func remove(ctx context.Context, c *caller.Caller, p *progress, refs ...caller.R
 }
 
 // refsOf returns those of some objects of a kind.
-func refsOf(kind caller.Ref, all []object) (refs []caller.Ref) {
+func refsOf(kind client.Ref, all []object) (refs []client.Ref) {
 	for _, o := range all {
-		refs = append(refs, caller.Ref{Resource: kind.Resource, Namespace: o.Namespace, Name: o.Name})
+		refs = append(refs, client.Ref{Resource: kind.Resource, Namespace: o.Namespace, Name: o.Name})
 	}
 	return refs
 }

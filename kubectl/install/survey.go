@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/install/helm"
 	"github.com/steading-dev/steading/kubectl/version"
 )
@@ -55,16 +55,16 @@ type cluster struct {
 // An object is one of any kind.
 type object = metav1.PartialObjectMetadata
 
-func kind(group, version, resource string) caller.Ref {
-	return caller.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
+func kind(group, version, resource string) client.Ref {
+	return client.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
 }
 
-func named(r caller.Ref, namespace, name string) caller.Ref {
+func named(r client.Ref, namespace, name string) client.Ref {
 	r.Namespace, r.Name = namespace, name
 	return r
 }
 
-func selected(r caller.Ref, labels, fields string) caller.Ref {
+func selected(r client.Ref, labels, fields string) client.Ref {
 	r.Labels, r.Fields = labels, fields
 	return r
 }
@@ -74,32 +74,32 @@ var (
 	namespaces     = kind("", "v1", "namespaces")
 	pods           = kind("", "v1", "pods")
 	clusterIssuers = kind("cert-manager.io", "v1", "clusterissuers")
-	tenants        = caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace}
+	tenants        = client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace}
 	packageSecret  = selected(named(secrets, names.CrossplaneNamespace, ""), "", "metadata.name="+registrySecret)
 )
 
 // list takes a kind that the cluster does not serve for one without objects.
-func list[T any](ctx context.Context, c *caller.Caller, ref caller.Ref) ([]T, error) {
-	all, err := caller.List[T](ctx, c, ref)
+func list[T any](ctx context.Context, c *client.Client, ref client.Ref) ([]T, error) {
+	all, err := client.List[T](ctx, c, ref)
 	if err != nil && !kerrors.IsNotFound(err) {
 		return nil, fmt.Errorf("cannot list %s: %w", ref.Resource.GroupResource(), err)
 	}
 	return all, nil
 }
 
-func into[T any](c *caller.Caller, to *[]T, ref caller.Ref) func(context.Context) error {
+func into[T any](c *client.Client, to *[]T, ref client.Ref) func(context.Context) error {
 	return func(ctx context.Context) (err error) {
 		*to, err = list[T](ctx, c, ref)
 		return err
 	}
 }
 
-func configsOf(provider string) caller.Ref {
+func configsOf(provider string) client.Ref {
 	return kind(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs")
 }
 
 // settingsInto reads the spec of a provider's ClusterProviderConfig, if there is one.
-func settingsInto[T any](c *caller.Caller, to *T, provider string) func(context.Context) error {
+func settingsInto[T any](c *client.Client, to *T, provider string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		type config struct {
 			Spec T `json:"spec"`
@@ -112,7 +112,7 @@ func settingsInto[T any](c *caller.Caller, to *T, provider string) func(context.
 	}
 }
 
-func survey(ctx context.Context, c *caller.Caller) (*cluster, error) {
+func survey(ctx context.Context, c *client.Client) (*cluster, error) {
 	at := &cluster{}
 	if err := at.connect(ctx, c); err != nil {
 		return nil, err
@@ -157,7 +157,7 @@ func survey(ctx context.Context, c *caller.Caller) (*cluster, error) {
 }
 
 // connect finds out whose cluster it is, and refuses a caller who could only do a part of the work.
-func (at *cluster) connect(ctx context.Context, c *caller.Caller) (err error) {
+func (at *cluster) connect(ctx context.Context, c *client.Client) (err error) {
 	at.config, err = c.Config()
 	if err != nil {
 		return err
@@ -177,8 +177,8 @@ func (at *cluster) connect(ctx context.Context, c *caller.Caller) (err error) {
 	return err
 }
 
-func (at *cluster) readIssuers(ctx context.Context, c *caller.Caller) (err error) {
-	at.issuers, err = caller.List[clusterIssuer](ctx, c, clusterIssuers)
+func (at *cluster) readIssuers(ctx context.Context, c *client.Client) (err error) {
+	at.issuers, err = client.List[clusterIssuer](ctx, c, clusterIssuers)
 	if kerrors.IsNotFound(err) {
 		return nil
 	}
@@ -186,7 +186,7 @@ func (at *cluster) readIssuers(ctx context.Context, c *caller.Caller) (err error
 	return err
 }
 
-func (at *cluster) readPorts(ctx context.Context, c *caller.Caller) error {
+func (at *cluster) readPorts(ctx context.Context, c *client.Client) error {
 	type endpointSlice struct {
 		Ports []corev1.EndpointPort `json:"ports"`
 	}

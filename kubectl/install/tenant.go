@@ -20,7 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -150,7 +150,7 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 			return nil, err
 		}
 		steps = append(steps, step{"Give the tenant " + has.Name + " " + strings.Join(gains, ", and "), func(ctx context.Context) error {
-			return o.Caller.Patch(ctx, caller.RefOf(want), patch)
+			return o.Caller.Patch(ctx, client.RefOf(want), patch)
 		}})
 	}
 	if o.Team.Name == "" || at.tenant(o.Team.Name) != nil {
@@ -174,10 +174,10 @@ func tenantPatch(has, want *steading.Tenant) (json.RawMessage, error) {
 }
 
 // createTenant waits until the tenant is ready.
-func createTenant(ctx context.Context, c *caller.Caller, p *progress, t *tenantManifest) error {
+func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantManifest) error {
 	ref := named(tenants, names.SystemNamespace, t.Metadata.Name)
 	return p.await(ctx, "the tenant "+ref.Name, func(ctx context.Context) error {
-		has, err := caller.Get[steading.Tenant](ctx, c, ref)
+		has, err := client.Get[steading.Tenant](ctx, c, ref)
 		if kerrors.IsNotFound(err) {
 			return cmp.Or(refusal(c.Create(ctx, ref, new(*t))), errJustCreated)
 		}
@@ -192,7 +192,7 @@ var errJustCreated = errors.New("it has just been created")
 
 // refusal marks the answer to a write that would be the same the next time.
 func refusal(err error) error {
-	if (kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err)) && !caller.QuotaIsBusy(err) {
+	if (kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err)) && !client.QuotaIsBusy(err) {
 		return finalError{err}
 	}
 	return err

@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/install/helm"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -24,7 +24,7 @@ import (
 // Uninstall has the options of the command uninstall.
 type Uninstall struct {
 	terminal.Streams
-	Caller      *caller.Caller
+	Caller      *client.Client
 	Helm        helm.Program
 	DryRun, Yes bool
 
@@ -80,11 +80,11 @@ func (o *Uninstall) Run(ctx context.Context) error {
 
 // refuseData fails while anything exists that has somebody's files.
 func (o *Uninstall) refuseData(ctx context.Context) error {
-	environments, err1 := list[object](ctx, o.Caller, caller.Ref{Resource: caller.Environments})
+	environments, err1 := list[object](ctx, o.Caller, client.Ref{Resource: client.Environments})
 	onMachines, err2 := list[object](ctx, o.Caller, selected(workloads, "!"+names.LabelTenant, ""))
 	var commands []string
 	for _, e := range environments {
-		if tenant := caller.TenantOf(&e); tenant != proofTenant {
+		if tenant := client.TenantOf(&e); tenant != proofTenant {
 			commands = append(commands, "  kubectl steading delete "+tenant+"/"+e.Name)
 		}
 	}
@@ -145,8 +145,8 @@ func keySteps(at *cluster) []step {
 }
 
 // removeAll deletes the objects of some kinds together.
-func (o *Uninstall) removeAll(ctx context.Context, kinds ...caller.Ref) error {
-	var refs []caller.Ref
+func (o *Uninstall) removeAll(ctx context.Context, kinds ...client.Ref) error {
+	var refs []client.Ref
 	for _, kind := range kinds {
 		all, err := list[object](ctx, o.Caller, kind)
 		if err != nil {
@@ -158,11 +158,11 @@ func (o *Uninstall) removeAll(ctx context.Context, kinds ...caller.Ref) error {
 }
 
 func (o *Uninstall) removeClaims(ctx context.Context) error {
-	var machines []caller.Ref
+	var machines []client.Ref
 	for _, resource := range []string{"executions", "imagebuilds", "rawoperations", "enginegroups", "enginenodes"} {
 		machines = append(machines, kind(workloads.Resource.Group, "v1alpha1", resource))
 	}
-	for _, kinds := range [][]caller.Ref{{{Resource: caller.RunnerPools}, {Resource: caller.Contexts}}, {tenants, accounts}, machines, {madeNamespaces}} {
+	for _, kinds := range [][]client.Ref{{{Resource: client.RunnerPools}, {Resource: client.Contexts}}, {tenants, accounts}, machines, {madeNamespaces}} {
 		if err := o.removeAll(ctx, kinds...); err != nil {
 			return err
 		}
@@ -175,7 +175,7 @@ func (o *Uninstall) removeClaims(ctx context.Context) error {
 var packageKinds = []string{"functions", "providers", "configurations"}
 
 // packages returns Steading's, and counts the others.
-func (o *Uninstall) packages(ctx context.Context) (ours []caller.Ref, others int, _ error) {
+func (o *Uninstall) packages(ctx context.Context) (ours []client.Ref, others int, _ error) {
 	type installed struct {
 		Metadata metav1.ObjectMeta `json:"metadata"`
 		Spec     struct {
@@ -206,7 +206,7 @@ func (o *Uninstall) packages(ctx context.Context) (ours []caller.Ref, others int
 	return ours, others, nil
 }
 
-func (o *Uninstall) removePackages(ctx context.Context, packages []caller.Ref) error {
+func (o *Uninstall) removePackages(ctx context.Context, packages []client.Ref) error {
 	if err := o.removeHook(ctx); err != nil {
 		return err
 	}
@@ -214,7 +214,7 @@ func (o *Uninstall) removePackages(ctx context.Context, packages []caller.Ref) e
 		return err
 	}
 	for _, resource := range slices.Backward(packageKinds) {
-		alike := slices.DeleteFunc(slices.Clone(packages), func(ref caller.Ref) bool { return ref.Resource.Resource != resource })
+		alike := slices.DeleteFunc(slices.Clone(packages), func(ref client.Ref) bool { return ref.Resource.Resource != resource })
 		if err := remove(ctx, o.Caller, o.progress, alike...); err != nil {
 			return err
 		}

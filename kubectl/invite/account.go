@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // accountOf returns a user's Account, or nil.
@@ -19,8 +19,8 @@ func accountOf(all []v1alpha1.Account, user string) *v1alpha1.Account {
 	return nil
 }
 
-func create(ctx context.Context, c *caller.Caller, spec v1alpha1.AccountSpec) error {
-	return c.Create(ctx, caller.Ref{Resource: accounts}, &v1alpha1.Account{
+func create(ctx context.Context, c *client.Client, spec v1alpha1.AccountSpec) error {
+	return c.Create(ctx, client.Ref{Resource: accounts}, &v1alpha1.Account{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.AccountKind},
 		ObjectMeta: metav1.ObjectMeta{Name: names.Account(spec.User)}, Spec: spec,
 	})

@@ -3,14 +3,14 @@ package invite
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the command invite.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Invite{Caller: c}
 	out := &SignOut{Caller: c}
 	var list, revoke, signOut bool

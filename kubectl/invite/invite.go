@@ -19,8 +19,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/share"
@@ -39,7 +39,7 @@ var accounts = v1alpha1.GroupVersion.WithResource("accounts")
 // Invite has the options of the command invite.
 type Invite struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Name of the person, with or without the platform's prefix.
 	Name string
 	// Tenant may be empty if only one can be meant.
@@ -77,7 +77,7 @@ func (o *Invite) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	all, err := caller.List[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts})
+	all, err := client.List[v1alpha1.Account](ctx, o.Caller, client.Ref{Resource: accounts})
 	if err != nil {
 		return err
 	}
@@ -124,7 +124,7 @@ func (o *Invite) check(user string) (time.Duration, error) {
 
 // loginURL warns if the login does not answer, which may be this computer's fault alone.
 func (o *Invite) loginURL(ctx context.Context) (string, error) {
-	config, err := caller.Get[v1alpha1.ClusterProviderConfig](ctx, o.Caller, caller.Ref{
+	config, err := client.Get[v1alpha1.ClusterProviderConfig](ctx, o.Caller, client.Ref{
 		Resource: v1alpha1.GroupVersion.WithResource("clusterproviderconfigs"), Name: names.DefaultProviderConfig,
 	})
 	if err != nil {
@@ -184,7 +184,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 
 func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1alpha1.AccountSpec) error {
 	if earlier.Name != "" {
-		if err := o.Caller.Delete(ctx, caller.Ref{Resource: accounts, Name: earlier.Name, UID: earlier.UID}); err != nil {
+		if err := o.Caller.Delete(ctx, client.Ref{Resource: accounts, Name: earlier.Name, UID: earlier.UID}); err != nil {
 			return err
 		}
 		terminal.Say(o.Err, "The earlier invitation of this name has ended.")

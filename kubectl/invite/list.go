@@ -12,14 +12,14 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // List has the options of invite --list.
 type List struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Name selects the user whose sessions are listed. Default: the invitations are listed.
 	Name string
 }
@@ -30,7 +30,7 @@ func (o *List) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	all, err := caller.List[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts})
+	all, err := client.List[v1alpha1.Account](ctx, o.Caller, client.Ref{Resource: accounts})
 	if err != nil {
 		return err
 	}

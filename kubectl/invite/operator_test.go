@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // An operator runs invite against an API server with the Tenants acme and globex.
@@ -87,7 +87,7 @@ func (o *operator) serve(method, at string, body []byte) any {
 func (o *operator) want(line string, succeeds bool, phrase string) {
 	o.Helper()
 	var out bytes.Buffer
-	cmd := Command(caller.For(&rest.Config{Host: o.url}, ""))
+	cmd := Command(client.For(&rest.Config{Host: o.url}, ""))
 	cmd.SetArgs(strings.Fields(line))
 	cmd.SetOut(&out)
 	cmd.SetErr(&out)

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -17,7 +17,7 @@ import (
 // Revoke has the options of invite --revoke.
 type Revoke struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	Name   string
 }
 
@@ -28,7 +28,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	all, err := caller.List[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts})
+	all, err := client.List[v1alpha1.Account](ctx, o.Caller, client.Ref{Resource: accounts})
 	if err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	}
 	final, failed := o.removeRoles(ctx, tenants, user)
 	if a != nil {
-		if err := o.Caller.Delete(ctx, caller.Ref{Resource: accounts, Name: a.Name, UID: a.UID}); err != nil {
+		if err := o.Caller.Delete(ctx, client.Ref{Resource: accounts, Name: a.Name, UID: a.UID}); err != nil {
 			return errors.Join(failed, err)
 		}
 		terminal.Sayf(o.Out, "Revoked the invitation of %s. Their environments stay.", user)
@@ -73,7 +73,7 @@ func (o *Revoke) removeRoles(ctx context.Context, tenants []steading.Tenant, use
 		if err == nil {
 			terminal.Sayf(o.Out, "Removed %s from the Tenant %s.", user, tenants[i].Name)
 		}
-		final = final && err == nil && !caller.TrackedByArgo(&tenants[i])
+		final = final && err == nil && !client.TrackedByArgo(&tenants[i])
 		failed = errors.Join(failed, err)
 	}
 	return final, failed

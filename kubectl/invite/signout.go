@@ -12,14 +12,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // SignOut has the options of invite --sign-out.
 type SignOut struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Name is empty if All is true.
 	Name string
 	All  bool
@@ -32,7 +32,7 @@ func (o *SignOut) Run(ctx context.Context) error {
 	if err := checkOperator(ctx, o.Caller); err != nil {
 		return err
 	}
-	all, err := caller.List[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts})
+	all, err := client.List[v1alpha1.Account](ctx, o.Caller, client.Ref{Resource: accounts})
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (o *SignOut) signOut(ctx context.Context, a *v1alpha1.Account) error {
 }
 
 func (o *SignOut) revoke(ctx context.Context, account string) error {
-	a, err := caller.Get[v1alpha1.Account](ctx, o.Caller, caller.Ref{Resource: accounts, Name: account})
+	a, err := client.Get[v1alpha1.Account](ctx, o.Caller, client.Ref{Resource: accounts, Name: account})
 	switch {
 	case err != nil:
 		return err
@@ -92,5 +92,5 @@ func (o *SignOut) revoke(ctx context.Context, account string) error {
 	default:
 		validity.Revoke(&a.Status, o.Session, time.Now())
 	}
-	return o.Caller.Replace(ctx, caller.Ref{Resource: accounts, Name: account, Subresource: "status"}, a)
+	return o.Caller.Replace(ctx, client.Ref{Resource: accounts, Name: account, Subresource: "status"}, a)
 }

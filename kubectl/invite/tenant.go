@@ -13,14 +13,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // checkOperator is the first request of each operation, so that other users get a clear error.
-func checkOperator(ctx context.Context, c *caller.Caller) error {
-	may, err := c.May(ctx, "create", caller.Ref{Resource: accounts})
+func checkOperator(ctx context.Context, c *client.Client) error {
+	may, err := c.May(ctx, "create", client.Ref{Resource: accounts})
 	if err == nil && !may {
 		return errors.New("only the platform's operators invite: ask one, or choose an operator's context with --context")
 	}
@@ -28,11 +28,11 @@ func checkOperator(ctx context.Context, c *caller.Caller) error {
 }
 
 // listTenants returns all Tenants to an operator.
-func listTenants(ctx context.Context, c *caller.Caller) ([]steading.Tenant, error) {
+func listTenants(ctx context.Context, c *client.Client) ([]steading.Tenant, error) {
 	if err := checkOperator(ctx, c); err != nil {
 		return nil, err
 	}
-	return caller.List[steading.Tenant](ctx, c, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace})
+	return client.List[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 }
 
 // choose returns the named Tenant. Without a name it is the first that has the user, or else the only one.
@@ -72,10 +72,10 @@ func remove(spec *steading.TenantSpec, user string) {
 
 // changePeople edits who a Tenant names, and leaves the result in it. It starts anew after a conflict, so that it brings back nobody who
 // was removed meanwhile.
-func changePeople(ctx context.Context, c *caller.Caller, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
-	ref := caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: tenant.Name}
+func changePeople(ctx context.Context, c *client.Client, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
+	ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: tenant.Name}
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		now, err := caller.Get[steading.Tenant](ctx, c, ref)
+		now, err := client.Get[steading.Tenant](ctx, c, ref)
 		if err != nil {
 			return err
 		}
@@ -89,7 +89,7 @@ func changePeople(ctx context.Context, c *caller.Caller, notes io.Writer, tenant
 	if err != nil {
 		return fmt.Errorf("cannot change the people of the Tenant %s: %w", tenant.Name, err)
 	}
-	if caller.TrackedByArgo(tenant) {
+	if client.TrackedByArgo(tenant) {
 		terminal.Sayf(notes, "Warning: Argo CD applies the Tenant %s. Make this change in git too, or its next sync undoes it.", tenant.Name)
 	}
 	return nil

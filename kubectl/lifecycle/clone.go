@@ -13,9 +13,9 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -75,22 +75,22 @@ func (o *Clone) Run(ctx context.Context) error {
 // freeNames checks the copies' names before a backup is made for them.
 func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, texts []string) (free []string, _ error) {
 	for _, text := range texts {
-		name, err := caller.ParseEnvironment(text)
+		name, err := client.ParseEnvironment(text)
 		if err != nil {
 			return nil, err
 		}
-		if tenant := caller.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
+		if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
 			return nil, fmt.Errorf("a copy stays in tenant %s: write %s without a tenant", tenant, name.Name)
 		}
 		e := &steading.Environment{
 			ObjectMeta: metav1.ObjectMeta{Namespace: source.Namespace, Name: name.Name}, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime},
 		}
-		ref := caller.RefOf(e)
+		ref := client.RefOf(e)
 		ref.DryRun = true
 		err = o.Caller.CreateOwn(ctx, e, func() error { return o.Caller.Create(ctx, ref, manifest.Of(e)) })
 		if kerrors.IsAlreadyExists(err) || slices.Contains(free, name.Name) {
 			return nil, fmt.Errorf("the name %s is taken in tenant %s: choose another, or replace its data with kubectl steading restore",
-				name.Name, caller.TenantOf(source))
+				name.Name, client.TenantOf(source))
 		}
 		if err != nil {
 			return nil, err

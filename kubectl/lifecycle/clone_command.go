@@ -4,15 +4,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // CloneCommand returns the command clone.
-func CloneCommand(c *caller.Caller) *cobra.Command {
+func CloneCommand(c *client.Client) *cobra.Command {
 	o := &Clone{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "clone [[TENANT/]NAME] NEW...",

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/settings"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -54,7 +54,7 @@ func (o *Create) Run(ctx context.Context) error {
 		terminal.Say(o.Err, "Address: "+a.URL+" ("+chain.Audience(seen.Spec.People, a)+")")
 	}
 	if len(chain.Addresses(seen)) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
-		terminal.Say(o.Err, "It is getting an address, which is "+comingAudience(seen)+": kubectl steading status "+caller.NameOf(e))
+		terminal.Say(o.Err, "It is getting an address, which is "+comingAudience(seen)+": kubectl steading status "+client.NameOf(e))
 	}
 	return nil
 }

@@ -3,13 +3,13 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // CreateCommand returns the command create.
-func CreateCommand(c *caller.Caller) *cobra.Command {
+func CreateCommand(c *client.Client) *cobra.Command {
 	o := &Create{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "create [TENANT/]NAME --image IMAGE [flags] [-- COMMAND...]",

@@ -13,9 +13,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -85,14 +85,14 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 		return err
 	}
 	if o.BacksUp(e) && !o.IsDryRun() {
-		terminal.Sayf(o.Err, "%s gets a last backup, which stays for %s.", caller.NameOf(e), e.Status.KeepDeleted)
+		terminal.Sayf(o.Err, "%s gets a last backup, which stays for %s.", client.NameOf(e), e.Status.KeepDeleted)
 	}
 	return nil
 }
 
 // skipBackup tries the deletion first, so that an environment which stays also keeps its last backup.
 func (o *Delete) skipBackup(ctx context.Context, e *steading.Environment) error {
-	trial := caller.RefOf(e)
+	trial := client.RefOf(e)
 	trial.DryRun = true
 	if err := o.Caller.Delete(ctx, trial); err != nil {
 		return err
@@ -122,15 +122,15 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 	var all []*steading.Environment
 	for _, name := range o.Names {
 		switch e, err := o.Caller.Environment(ctx, name); {
-		case o.IgnoreNotFound && errors.As(err, new(*caller.NotFoundError)):
+		case o.IgnoreNotFound && errors.As(err, new(*client.NotFoundError)):
 		case err != nil:
 			return nil, err
 		case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
 			return nil, fmt.Errorf("cannot delete %s: it is protected. To lift that: kubectl annotate environment %s -n %s %s-",
-				caller.NameOf(e), e.Name, e.Namespace, names.AnnotationProtected)
-		case !o.Force && e.DeletionTimestamp == nil && caller.TrackedByArgo(e):
+				client.NameOf(e), e.Name, e.Namespace, names.AnnotationProtected)
+		case !o.Force && e.DeletionTimestamp == nil && client.TrackedByArgo(e):
 			return nil, fmt.Errorf("cannot delete %s: git has it, and Argo CD would create it again without its data. "+
-				"Remove it from git, or pass --force", caller.NameOf(e))
+				"Remove it from git, or pass --force", client.NameOf(e))
 		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
 			all = append(all, e)
 		}

@@ -3,13 +3,13 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // DeleteCommand returns the command delete.
-func DeleteCommand(c *caller.Caller) *cobra.Command {
+func DeleteCommand(c *client.Client) *cobra.Command {
 	o := &Delete{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "delete [TENANT/]NAME...",

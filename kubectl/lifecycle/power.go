@@ -9,8 +9,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -96,7 +96,7 @@ func (o *Power) change(ctx context.Context, e *steading.Environment, services []
 	case !stops:
 		return o.Switch(ctx, e, o.To, power.Starting(e, services))
 	case slices.Contains(services, names.RuntimeContainer):
-		return false, fmt.Errorf("the runtime stops only with its environment: run kubectl steading stop %s", caller.NameOf(e))
+		return false, fmt.Errorf("the runtime stops only with its environment: run kubectl steading stop %s", client.NameOf(e))
 	default:
 		return o.Stop(ctx, e, services)
 	}

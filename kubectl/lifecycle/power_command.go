@@ -4,14 +4,14 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
 // StopCommand returns the command stop.
-func StopCommand(c *caller.Caller) *cobra.Command {
+func StopCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "stop [[TENANT/]NAME] [SERVICE...]",
@@ -28,7 +28,7 @@ func StopCommand(c *caller.Caller) *cobra.Command {
 }
 
 // StartCommand returns the command start.
-func StartCommand(c *caller.Caller) *cobra.Command {
+func StartCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning}}
 	cmd := powerCommand(o, &cobra.Command{
 		Use:   "start [[TENANT/]NAME] [SERVICE...]",
@@ -47,7 +47,7 @@ func StartCommand(c *caller.Caller) *cobra.Command {
 }
 
 // RestartCommand returns the command restart.
-func RestartCommand(c *caller.Caller) *cobra.Command {
+func RestartCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning, Restart: true}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "restart [[TENANT/]NAME] [SERVICE...]",

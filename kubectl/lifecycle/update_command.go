@@ -3,14 +3,14 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // UpdateCommand returns the command update.
-func UpdateCommand(c *caller.Caller) *cobra.Command {
+func UpdateCommand(c *client.Client) *cobra.Command {
 	o := &Update{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "update [[TENANT/]NAME]",

@@ -5,18 +5,18 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Commands returns login, logout, whoami, and the command that a kubeconfig runs for its tokens.
-func Commands(c *caller.Caller) []*cobra.Command {
+func Commands(c *client.Client) []*cobra.Command {
 	return []*cobra.Command{loginCommand(c), logoutCommand(c), whoAmICommand(c), tokenCommand()}
 }
 
-func loginCommand(c *caller.Caller) *cobra.Command {
+func loginCommand(c *client.Client) *cobra.Command {
 	var link, noBrowser bool
 	cmd := &cobra.Command{
 		Use:   "login [ADDRESS | INVITATION]",
@@ -55,7 +55,7 @@ func loginCommand(c *caller.Caller) *cobra.Command {
 	return cmd
 }
 
-func logoutCommand(c *caller.Caller) *cobra.Command {
+func logoutCommand(c *client.Client) *cobra.Command {
 	o := &Logout{Caller: c}
 	cmd := &cobra.Command{
 		Use:     "logout",
@@ -72,7 +72,7 @@ func logoutCommand(c *caller.Caller) *cobra.Command {
 	return cmd
 }
 
-func whoAmICommand(c *caller.Caller) *cobra.Command {
+func whoAmICommand(c *client.Client) *cobra.Command {
 	o := &WhoAmI{Caller: c}
 	cmd := &cobra.Command{
 		Use:     "whoami",

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
@@ -16,7 +16,7 @@ const endTimeout = 5 * time.Second
 
 // A Job is signed in for the lifetime of one process. It writes neither a kubeconfig nor a session file.
 type Job struct {
-	Caller  *caller.Caller
+	Caller  *client.Client
 	session *credential.Memory
 }
 
@@ -38,7 +38,7 @@ func BeginJob(ctx context.Context, link string) (*Job, error) {
 		return nil, err
 	}
 	session := credential.InMemory(login, answer)
-	j := &Job{Caller: caller.SignedIn(platform, session.Grant), session: session}
+	j := &Job{Caller: client.SignedIn(platform, session.Grant), session: session}
 	awaitRoles(ctx, j.Caller, answer.Tenants)
 	return j, nil
 }

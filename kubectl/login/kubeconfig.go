@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
@@ -22,7 +22,7 @@ import (
 type kubeconfig struct{ clientcmd.ConfigAccess }
 
 // openKubeconfig makes sure that a session and its context can be written.
-func openKubeconfig(c *caller.Caller) (kubeconfig, error) {
+func openKubeconfig(c *client.Client) (kubeconfig, error) {
 	k := kubeconfig{c.Kubeconfig().ConfigAccess()}
 	if _, err := k.GetStartingConfig(); err != nil {
 		return k, fmt.Errorf("cannot use the kubeconfig: %w", err)
@@ -144,7 +144,7 @@ func (k kubeconfig) remove(name, previous string) error {
 }
 
 // current returns the name and the session of the caller's context.
-func current(c *caller.Caller) (string, credential.File, error) {
+func current(c *client.Client) (string, credential.File, error) {
 	config, err := c.Kubeconfig().RawConfig()
 	if err != nil {
 		return "", "", fmt.Errorf("cannot use the kubeconfig: %w", err)

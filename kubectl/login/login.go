@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/site"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -30,7 +30,7 @@ const rolesTimeout = 20 * time.Second
 type Login struct {
 	terminal.Streams
 	// Caller says which kubeconfig to write. It has to be unused so far, if it is to act as the new person.
-	Caller *caller.Caller
+	Caller *client.Client
 	// Address is the platform's zone, the login's URL, or the link of an invitation.
 	Address string
 	// Browser opens a URL. Nil: the URL is only printed.
@@ -80,16 +80,16 @@ func (o *Login) Run(ctx context.Context) error {
 
 // awaitRoles gives a Tenant time to bind its roles to somebody whom it has named a moment ago. The session is kept already, so
 // whatever else goes wrong is left for the next command to report.
-func awaitRoles(ctx context.Context, c *caller.Caller, tenants []string) {
+func awaitRoles(ctx context.Context, c *client.Client, tenants []string) {
 	ctx, cancel := context.WithTimeout(ctx, rolesTimeout)
 	defer cancel()
 	for _, tenant := range tenants {
-		_ = caller.Poll(ctx, 0, func() (bool, error) {
+		_ = client.Poll(ctx, 0, func() (bool, error) {
 			own, err := c.OwnTenants(ctx)
 			if err != nil || !slices.Contains(own, tenant) {
 				return false, err
 			}
-			return c.May(ctx, "list", caller.Ref{Resource: caller.Environments, Namespace: names.TenantNamespace(tenant)})
+			return c.May(ctx, "list", client.Ref{Resource: client.Environments, Namespace: names.TenantNamespace(tenant)})
 		})
 	}
 }
@@ -163,7 +163,7 @@ func find(ctx context.Context, logins []string) (string, signin.Platform, error)
 // Link has the options of login --link.
 type Link struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 }
 
 // Run prints a link that signs a browser in as the current context's person.

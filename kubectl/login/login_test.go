@@ -26,7 +26,7 @@ import (
 
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/site"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -124,9 +124,9 @@ func (l *laptop) check(err error) {
 	}
 }
 
-func (l *laptop) caller() *caller.Caller {
+func (l *laptop) caller() *client.Client {
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	c := caller.New(flags)
+	c := client.New(flags)
 	l.check(flags.Set("kubeconfig", l.kubeconfig))
 	return c
 }

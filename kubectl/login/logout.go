@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -14,7 +14,7 @@ import (
 // Logout has the options of the command logout.
 type Logout struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Force forgets the session even if the login cannot end it.
 	Force bool
 	// Yes skips the question to an invited person, who needs it without a terminal.

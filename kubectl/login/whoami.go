@@ -8,14 +8,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // WhoAmI has the options of the command whoami.
 type WhoAmI struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Output is JSON or YAML. Default: text for people.
 	Output string
 }
@@ -73,7 +73,7 @@ func (o *WhoAmI) read(ctx context.Context) (identity, error) {
 	}
 	groups := slices.DeleteFunc(append([]string{}, user.Groups...), func(g string) bool { return g == "system:authenticated" })
 	who := identity{Name: user.Username, Groups: groups, Roles: []role{}}
-	who.Operator, err = o.Caller.May(ctx, "create", caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace})
+	who.Operator, err = o.Caller.May(ctx, "create", client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil {
 		return who, err
 	}
@@ -82,7 +82,7 @@ func (o *WhoAmI) read(ctx context.Context) (identity, error) {
 		return who, err
 	}
 	for _, name := range tenants {
-		tenant, err := caller.Get[steading.Tenant](ctx, o.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: name})
+		tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: name})
 		if err != nil {
 			return who, err
 		}

@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const maxForwards = 64
@@ -37,10 +37,10 @@ func (s *server) address(ctx context.Context, in portQuery) (address, error) {
 	}
 	to := destination{container: conn.container, port: cmp.Or(int(in.Port), firstPort(e, conn.service))}
 	if to.port == 0 {
-		return address{}, fmt.Errorf("%s declares no port: set port", cmp.Or(conn.service, caller.NameOf(e)))
+		return address{}, fmt.Errorf("%s declares no port: set port", cmp.Or(conn.service, client.NameOf(e)))
 	}
 	lasting := context.WithoutCancel(ctx)
-	local, err := s.forwards.listen(ctx, to, func(client net.Conn) { s.carry(lasting, e, to, client) })
+	local, err := s.forwards.listen(ctx, to, func(peer net.Conn) { s.carry(lasting, e, to, peer) })
 	if err != nil {
 		return address{}, err
 	}
@@ -76,9 +76,9 @@ func outsideURL(e *steading.Environment, service string) string {
 }
 
 // carry connects a local client to the port. Like any other use it wakes the environment, and it ends with the agent's reach.
-func (s *server) carry(ctx context.Context, e *steading.Environment, to destination, client net.Conn) {
-	defer client.Close() //nolint:errcheck // The client sees what it got.
-	now, conn, err := s.enter(ctx, place{target: target{Environment: caller.NameOf(e)}, Service: to.service})
+func (s *server) carry(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
+	defer peer.Close() //nolint:errcheck // The client sees what it got.
+	now, conn, err := s.enter(ctx, place{target: target{Environment: client.NameOf(e)}, Service: to.service})
 	if err != nil || now.UID != to.environment {
 		return
 	}
@@ -88,14 +88,14 @@ func (s *server) carry(ctx context.Context, e *steading.Environment, to destinat
 	}
 	defer remote.Close() //nolint:errcheck // As above.
 	go func() {
-		_, err := io.Copy(remote, client)
+		_, err := io.Copy(remote, peer)
 		if half, ok := remote.(interface{ CloseWrite() error }); ok && err == nil {
 			_ = half.CloseWrite() // The answer may still come.
 		} else {
 			_ = remote.Close()
 		}
 	}()
-	_, _ = io.Copy(client, remote)
+	_, _ = io.Copy(peer, remote)
 }
 
 type destination struct {

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/settings"
@@ -15,7 +15,7 @@ import (
 )
 
 // Command returns the command mcp.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	var o Options
 	s := settings.Settings{CPU: "1", Memory: "1Gi", Storage: "5Gi", StopAfterIdle: "30m", ExpireAfter: "7d", Isolated: true}
 	cmd := &cobra.Command{

@@ -13,8 +13,8 @@ import (
 
 	"github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
@@ -116,7 +116,7 @@ func (s *server) enter(ctx context.Context, at place) (*steading.Environment, *c
 	}
 	c, err := s.connect(ctx, e, to)
 	if err != nil {
-		return nil, nil, fmt.Errorf("cannot get into environment %s, which is %s: %w", caller.NameOf(e), state(e), err)
+		return nil, nil, fmt.Errorf("cannot get into environment %s, which is %s: %w", client.NameOf(e), state(e), err)
 	}
 	return e, s.connections.keep(to, c), nil
 }
@@ -124,14 +124,14 @@ func (s *server) enter(ctx context.Context, at place) (*steading.Environment, *c
 // awaken starts an environment that sleeps, and waits for one that starts. One that has failed may still have a container to look into.
 func (s *server) awaken(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
 	if e.Spec.State == steading.StateStopped {
-		return nil, fmt.Errorf("environment %s was stopped: call start_environment", caller.NameOf(e))
+		return nil, fmt.Errorf("environment %s was stopped: call start_environment", client.NameOf(e))
 	}
 	if hasContainer(e) {
 		return e, nil
 	}
 	e, err := s.change(ctx, e, steading.StateRunning)
 	if err == nil && !hasContainer(e) {
-		err = fmt.Errorf("environment %s is still %s. Call again", caller.NameOf(e), state(e))
+		err = fmt.Errorf("environment %s is still %s. Call again", client.NameOf(e), state(e))
 	}
 	return e, err
 }
@@ -157,18 +157,18 @@ func (s *server) connect(ctx context.Context, e *steading.Environment, to contai
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, end)()
-	client, err := enter.SSH(lasting, s.caller, caller.ArgumentFor(e), enter.SSHOptions{Service: to.service, Progress: io.Discard})
+	conn, err := enter.SSH(lasting, s.caller, client.ArgumentFor(e), enter.SSHOptions{Service: to.service, Progress: io.Discard})
 	if err != nil {
 		return nil, err
 	}
 	// The connection was made by name, which may have passed to another environment meanwhile.
-	now, err := s.find(ctx, caller.NameOf(e))
+	now, err := s.find(ctx, client.NameOf(e))
 	if err != nil {
 		return nil, err
 	}
 	if now.UID != e.UID {
-		return nil, fmt.Errorf("environment %s was deleted and created again", caller.NameOf(e))
+		return nil, fmt.Errorf("environment %s was deleted and created again", client.NameOf(e))
 	}
-	project, err := session.Project(client)
-	return &connection{Client: client, container: to, project: project, end: end}, err
+	project, err := session.Project(conn)
+	return &connection{Client: conn, container: to, project: project, end: end}, err
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A creation is all that the agent may choose. Size, network, exposure and Secrets are its user's.
@@ -65,8 +65,8 @@ func (s *server) create(ctx context.Context, in creation) (environment, error) {
 	return s.launch(ctx, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name.Name}, Spec: spec})
 }
 
-func newName(text string) (caller.Name, error) {
-	return caller.ParseEnvironment("environment/" + cmp.Or(text, "agent-"+rand.String(5)))
+func newName(text string) (client.Name, error) {
+	return client.ParseEnvironment("environment/" + cmp.Or(text, "agent-"+rand.String(5)))
 }
 
 func (in creation) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentSpec, error) {
@@ -113,7 +113,7 @@ func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
 	if err != nil {
 		return environment{}, err
 	}
-	if tenant := caller.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
+	if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
 		return environment{}, fmt.Errorf("a copy stays in the tenant %s: leave the tenant out of its name", tenant)
 	}
 	if err := s.checkRoom(ctx); err != nil { // Before the backup, which takes long.
@@ -165,9 +165,9 @@ func (s *server) submit(ctx context.Context, e *steading.Environment) error {
 	e.TypeMeta = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
 	metav1.SetMetaDataLabel(&e.ObjectMeta, names.LabelAgent, s.reach.mark)
 	s.caller.Sign(ctx, e)
-	err := s.caller.CreateOwn(ctx, e, func() error { return s.caller.Create(ctx, caller.RefOf(e), e) })
+	err := s.caller.CreateOwn(ctx, e, func() error { return s.caller.Create(ctx, client.RefOf(e), e) })
 	if kerrors.IsAlreadyExists(err) {
-		return fmt.Errorf("the name %s is taken: choose another, or leave it out", caller.NameOf(e))
+		return fmt.Errorf("the name %s is taken: choose another, or leave it out", client.NameOf(e))
 	}
 	return err
 }

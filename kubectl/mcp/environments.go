@@ -9,8 +9,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
@@ -41,7 +41,7 @@ type environment struct {
 func (s *server) describe(e *steading.Environment) environment {
 	summary, status := chain.Summarize(e), e.Status
 	d := environment{
-		Name: caller.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.made(e), URL: status.URL,
+		Name: client.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.made(e), URL: status.URL,
 		Commands: s.commands.runningIn(e.UID),
 	}
 	if e.Spec.State == steading.StateRunning && power.Asleep(e) {
@@ -111,11 +111,11 @@ func (s *server) change(ctx context.Context, e *steading.Environment, state stea
 		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
 	}
 	if err := to.Check(e); err != nil {
-		return nil, fmt.Errorf("environment %s cannot be made %s: %w", caller.NameOf(e), state, err)
+		return nil, fmt.Errorf("environment %s cannot be made %s: %w", client.NameOf(e), state, err)
 	}
 	patch := to.Edit(e)
 	if patch != (power.Patch{}) {
-		if err := s.caller.Patch(ctx, caller.RefOf(e), patch); err != nil {
+		if err := s.caller.Patch(ctx, client.RefOf(e), patch); err != nil {
 			return nil, err
 		}
 	}
@@ -141,10 +141,10 @@ func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, 
 	waiting, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	var outcome error
-	err := chain.Follow(waiting, s.caller, caller.RefOf(e), func(c *chain.Chain) bool {
+	err := chain.Follow(waiting, s.caller, client.RefOf(e), func(c *chain.Chain) bool {
 		now, ok := c.Claim.(*steading.Environment)
 		if !ok || now.UID != e.UID {
-			outcome = kerrors.NewNotFound(caller.Environments.GroupResource(), e.Name)
+			outcome = kerrors.NewNotFound(client.Environments.GroupResource(), e.Name)
 			return true
 		}
 		switch e = now; {
@@ -169,13 +169,13 @@ func (s *server) delete(ctx context.Context, in target) (environment, error) {
 		return environment{}, err
 	}
 	if !s.reach.made(e) {
-		return environment{}, fmt.Errorf("you did not make environment %s, so only your user can delete it", caller.NameOf(e))
+		return environment{}, fmt.Errorf("you did not make environment %s, so only your user can delete it", client.NameOf(e))
 	}
 	return s.remove(ctx, e)
 }
 
 func (s *server) remove(ctx context.Context, e *steading.Environment) (environment, error) {
-	ref := caller.RefOf(e)
+	ref := client.RefOf(e)
 	ref.UID = e.UID
 	if err := s.caller.Delete(ctx, ref); err != nil {
 		return environment{}, err
@@ -184,7 +184,7 @@ func (s *server) remove(ctx context.Context, e *steading.Environment) (environme
 	never := func(*chain.Chain) bool { return false }
 	e, err := s.await(ctx, e, never, never)
 	if kerrors.IsNotFound(err) {
-		return environment{Name: caller.NameOf(e), Phase: "Deleted", Yours: true}, nil
+		return environment{Name: client.NameOf(e), Phase: "Deleted", Yours: true}, nil
 	}
 	return s.describe(e), err
 }

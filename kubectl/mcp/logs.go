@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
@@ -25,6 +25,6 @@ func (s *server) readLogs(ctx context.Context, in logQuery) (log, error) {
 		return log{}, err
 	}
 	out, o := &output{}, enter.LogOptions{Service: in.Service, Component: in.Component, Lines: int(cmp.Or(in.Lines, 200)), Previous: in.Previous}
-	err = enter.Logs(ctx, s.caller, caller.ArgumentFor(e), o, out)
+	err = enter.Logs(ctx, s.caller, client.ArgumentFor(e), o, out)
 	return log{Log: out.take(false)}, err
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A reach is what the agent may touch. It is fixed when the server starts.
@@ -20,13 +20,13 @@ type reach struct {
 	// mark is the value of names.LabelAgent on the agent's own environments.
 	mark string
 	// scope has the tenants in which the agent makes environments.
-	scope caller.Scope
-	named []caller.Ref
+	scope client.Scope
+	named []client.Ref
 }
 
-func newReach(ctx context.Context, c *caller.Caller, o Options) (reach, error) {
+func newReach(ctx context.Context, c *client.Client, o Options) (reach, error) {
 	user := &authenticationv1.SelfSubjectReview{}
-	if err := c.Create(ctx, caller.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, user); err != nil {
+	if err := c.Create(ctx, client.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, user); err != nil {
 		return reach{}, err
 	}
 	scope, err := c.Scope(ctx)
@@ -39,7 +39,7 @@ func newReach(ctx context.Context, c *caller.Caller, o Options) (reach, error) {
 		if err != nil {
 			return reach{}, err
 		}
-		r.named = append(r.named, caller.RefOf(e))
+		r.named = append(r.named, client.RefOf(e))
 		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // A clone is made beside its source.
 			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
 		}
@@ -52,9 +52,9 @@ func (r reach) made(e *steading.Environment) bool { return e.Labels[names.LabelA
 // own lists the environments that the agent made.
 func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
 	var all []*steading.Environment
-	for _, ref := range s.reach.scope.Refs(caller.Environments) {
+	for _, ref := range s.reach.scope.Refs(client.Environments) {
 		ref.Labels = names.LabelAgent + "=" + s.reach.mark
-		found, err := caller.List[*steading.Environment](ctx, s.caller, ref)
+		found, err := client.List[*steading.Environment](ctx, s.caller, ref)
 		if err != nil {
 			return nil, err
 		}
@@ -70,7 +70,7 @@ func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error)
 		return nil, err
 	}
 	for _, ref := range s.reach.named {
-		switch e, err := caller.Get[steading.Environment](ctx, s.caller, ref); {
+		switch e, err := client.Get[steading.Environment](ctx, s.caller, ref); {
 		case kerrors.IsNotFound(err):
 		case err != nil:
 			return nil, err
@@ -92,7 +92,7 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 		known []string
 	)
 	for _, e := range all {
-		if known = append(known, caller.NameOf(e)); name == caller.NameOf(e) || name == e.Name {
+		if known = append(known, client.NameOf(e)); name == client.NameOf(e) || name == e.Name {
 			found = append(found, e)
 		}
 	}
@@ -100,7 +100,7 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 	case len(found) == 1:
 		return found[0], nil
 	case len(found) > 1:
-		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, caller.NameOf(found[0]), caller.NameOf(found[1]))
+		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, client.NameOf(found[0]), client.NameOf(found[1]))
 	case len(known) == 0:
 		known = []string{"none"}
 	}

@@ -9,8 +9,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -24,9 +24,9 @@ type Answer struct {
 func (a Answer) Show(out io.Writer, format string, e *steading.Environment) (err error) {
 	admitted, steps := a.Verdict.Admitted, a.Steps
 	if format != "" {
-		err = terminal.Encode(out, format, map[string]any{"tenant": caller.TenantOf(e), "name": e.Name, "admitted": admitted, "steps": steps})
+		err = terminal.Encode(out, format, map[string]any{"tenant": client.TenantOf(e), "name": e.Name, "admitted": admitted, "steps": steps})
 	} else {
-		s, table := terminal.NewScreen(out), terminal.Rows{{"For " + caller.NameOf(e) + ", the platform would:"}}
+		s, table := terminal.NewScreen(out), terminal.Rows{{"For " + client.NameOf(e) + ", the platform would:"}}
 		for i, step := range steps {
 			// A refusal keeps its exact amounts, since rounding could hide the excess.
 			if admitted || i < len(steps)-1 {

@@ -3,14 +3,14 @@ package plan
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Command returns the command plan.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "plan [[TENANT/]NAME | -f FILE] [flags] [-- COMMAND...]",

@@ -11,9 +11,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -34,21 +34,21 @@ func draftOf(e *steading.Environment) *steading.Environment {
 }
 
 // Ask creates a draft of an environment, waits for its plan and deletes it, also after an interrupt.
-func Ask(ctx context.Context, c *caller.Caller, e *steading.Environment, timeout time.Duration) (answer Answer, err error) {
+func Ask(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (answer Answer, err error) {
 	sweep(ctx, c, e.Namespace)
 	draft, lasting := draftOf(e), context.WithoutCancel(ctx)
 	if err := (&change.Writer{Caller: c}).Submit(lasting, draft); err != nil {
 		return answer, err
 	}
 	defer func() {
-		if failure := c.Delete(lasting, caller.RefOf(draft)); failure != nil {
+		if failure := c.Delete(lasting, client.RefOf(draft)); failure != nil {
 			err = fmt.Errorf("cannot delete the temporary environment %s in %s; delete it with kubectl: %w", draft.Name, draft.Namespace, failure)
 		}
 	}()
-	ctx, cancel := caller.WithTimeout(ctx, timeout)
+	ctx, cancel := client.WithTimeout(ctx, timeout)
 	defer cancel()
 	ignored := false
-	err = chain.Until(ctx, c, caller.RefOf(draft), func(now *chain.Chain) bool {
+	err = chain.Until(ctx, c, client.RefOf(draft), func(now *chain.Chain) bool {
 		if planned, ok := now.Claim.(*steading.Environment); ok && len(planned.Status.Plan) > 0 {
 			answer = Answer{Steps: planned.Status.Plan, Verdict: *chain.VerdictOf(planned.Status)}
 			ignored = chain.IgnoresPlanFor(planned)
@@ -65,17 +65,17 @@ func Ask(ctx context.Context, c *caller.Caller, e *steading.Environment, timeout
 }
 
 // sweep deletes drafts that were left behind. If that fails, the next plan tries again.
-func sweep(ctx context.Context, c *caller.Caller, namespace string) {
-	drafts, _ := caller.List[*steading.Environment](ctx, c, caller.Ref{Resource: caller.Environments, Namespace: namespace, Labels: draftLabel})
+func sweep(ctx context.Context, c *client.Client, namespace string) {
+	drafts, _ := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace, Labels: draftLabel})
 	for _, d := range drafts {
 		if IsDraft(d) && d.Status.Phase == steading.EnvironmentRegistered && time.Since(d.CreationTimestamp.Time) > draftLifetime {
-			_ = c.Delete(ctx, caller.RefOf(d))
+			_ = c.Delete(ctx, client.RefOf(d))
 		}
 	}
 }
 
 // IsDraft reports whether a claim is a temporary one of [Ask]. A claim that was placed never counts, since it may have data.
-func IsDraft(claim caller.Claim) bool {
+func IsDraft(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)
 	return ok && e.Labels[draftLabel] != "" && e.Spec.State == steading.StatePlanned && e.Status.Context == nil
 }

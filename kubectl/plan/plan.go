@@ -12,8 +12,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/settings"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -62,7 +62,7 @@ func (o *Options) subject(ctx context.Context) (*steading.Environment, error) {
 		return nil, terminal.UsageError("give one name, or -f")
 	}
 	e, err := o.Caller.Environment(ctx, o.Names[0])
-	if errors.As(err, new(*caller.NotFoundError)) && o.Settings.NamesImage() {
+	if errors.As(err, new(*client.NotFoundError)) && o.Settings.NamesImage() {
 		return o.Caller.NewEnvironment(ctx, o.Names[0])
 	}
 	return e, err
@@ -97,7 +97,7 @@ func (o *Options) fromFile(ctx context.Context) (*steading.Environment, error) {
 
 // validate has the API server check what a draft cannot show: the name, and the fields that an existing environment may not change.
 func (o *Options) validate(ctx context.Context, e *steading.Environment) error {
-	ref := caller.RefOf(e)
+	ref := client.RefOf(e)
 	ref.DryRun = true
 	err := o.Caller.Create(ctx, ref, manifest.Of(e))
 	if kerrors.IsAlreadyExists(err) {

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestArgoSetsTheStateOnlyIfTheManifestHasIt(t *testing.T) {
@@ -15,8 +15,8 @@ func TestArgoSetsTheStateOnlyIfTheManifestHasIt(t *testing.T) {
 		manager, applied string
 		want             bool
 	}{
-		{caller.ArgoManager, `{"spec": {"state": "Running"}}`, true},
-		{caller.ArgoManager, `{"spec": {}}`, false},
+		{client.ArgoManager, `{"spec": {"state": "Running"}}`, true},
+		{client.ArgoManager, `{"spec": {}}`, false},
 		{"kubectl-client-side-apply", `{"spec": {"state": "Running"}}`, false},
 	} {
 		e := &steading.Environment{}

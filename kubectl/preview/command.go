@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/login"
@@ -17,7 +17,7 @@ import (
 )
 
 // Command returns the command preview.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c, Settings: settings.Settings{
 		Access: string(steading.AccessTeam), Isolated: true, Wake: new(true), StopAfterIdle: "2h", ExpireAfter: "14d",
 	}}

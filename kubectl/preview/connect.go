@@ -3,13 +3,13 @@ package preview
 import (
 	"context"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // connect returns who acts on the platform. An invitation signs in for this job alone, and the session stays in memory.
-func (o *Options) connect(ctx context.Context) (*caller.Caller, error) {
+func (o *Options) connect(ctx context.Context) (*client.Client, error) {
 	if o.Invitation == "" {
 		return o.Caller, nil
 	}

@@ -14,9 +14,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/share"
@@ -73,7 +73,7 @@ func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Ad
 	return o.awaitLinks(ctx, c, e, log)
 }
 
-func (o *Options) upFor(c *caller.Caller, t *turn, p *project.Project, log io.Writer) *up.Options {
+func (o *Options) upFor(c *client.Client, t *turn, p *project.Project, log io.Writer) *up.Options {
 	operation := &up.Options{
 		Writer:  change.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
 		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true, InCI: true,
@@ -113,7 +113,7 @@ func (o *Options) exposed(p *project.Project) (all []string) {
 }
 
 // awaitLinks waits for routes and certificates, which up does not. A reviewer may open the link at once.
-func (o *Options) awaitLinks(ctx context.Context, c *caller.Caller, e *steading.Environment, log io.Writer) ([]steading.Address, error) {
+func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.Environment, log io.Writer) ([]steading.Address, error) {
 	settled := []chain.State{chain.Good, chain.Off}
 	_, err := show.Await(ctx, c, e, o.Timeout, log, func(now *chain.Chain) bool {
 		if claim, ok := now.Claim.(*steading.Environment); ok {
@@ -127,5 +127,5 @@ func (o *Options) awaitLinks(ctx context.Context, c *caller.Caller, e *steading.
 	if links := chain.Addresses(e); (err == nil || late) && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
 		return links, nil
 	}
-	return nil, errors.Join(err, fmt.Errorf("%s runs, but has no address: %s", caller.NameOf(e), exposed.Message))
+	return nil, errors.Join(err, fmt.Errorf("%s runs, but has no address: %s", client.NameOf(e), exposed.Message))
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/settings"
@@ -24,7 +24,7 @@ import (
 type Options struct {
 	terminal.Streams
 	// Caller acts unless there is an Invitation.
-	Caller *caller.Caller
+	Caller *client.Client
 	// Invitation is the link with which CI signs in, or empty.
 	Invitation string
 	Job        forge.Job
@@ -56,7 +56,7 @@ type Options struct {
 	// scratch is a folder that goes when the job ends.
 	scratch string
 	// connected is the caller, once the platform was needed.
-	connected *caller.Caller
+	connected *client.Client
 	signOut   func()
 }
 
@@ -90,7 +90,7 @@ func (o *Options) check() error {
 	if steading.Period(o.Settings.ExpireAfter).Duration() <= 0 {
 		return terminal.UsageError("write --expire-after as a number and a unit, such as 14d")
 	}
-	if _, err := caller.ParseEnvironment(cmp.Or(o.Name, "any")); err != nil {
+	if _, err := client.ParseEnvironment(cmp.Or(o.Name, "any")); err != nil {
 		return terminal.UsageError("--name: " + err.Error())
 	}
 	if len(o.PassEnv) > 0 && !o.ComposeFromPullRequest {
@@ -182,7 +182,7 @@ func (o *Options) cleanUp() {
 
 // nameOf returns the name of a pull request's environment, with the tenant if that was given.
 func (o *Options) nameOf(number int) string {
-	given, _ := caller.ParseEnvironment(o.Name) // It is checked, or empty.
+	given, _ := client.ParseEnvironment(o.Name) // It is checked, or empty.
 	name := names.ComposeEnvironment(cmp.Or(given.Name, path.Base(o.Job.Repository)) + "-pr-" + strconv.Itoa(number))
 	return path.Join("environment", given.Tenant, name)
 }

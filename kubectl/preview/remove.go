@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/up"
@@ -46,28 +46,28 @@ func (o *Options) editComment(ctx context.Context, text string) error {
 }
 
 // lookUp returns the preview as it is stored, or else without a UID.
-func (o *Options) lookUp(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, err := c.NewEnvironment(ctx, o.nameOf(o.Job.Number))
-	if errors.Is(err, caller.ErrWhichTenant) {
+	if errors.Is(err, client.ErrWhichTenant) {
 		return nil, fmt.Errorf("this account has several tenants: pass --name TENANT/%s", names.ComposeEnvironment(path.Base(o.Job.Repository)))
 	}
 	if err != nil {
 		return nil, err
 	}
-	switch e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty)); {
+	switch e, err := client.Get[steading.Environment](ctx, c, client.RefOf(empty)); {
 	case kerrors.IsNotFound(err):
 		return empty, nil
 	case err != nil:
 		return nil, err
 	case e.Annotations[chain.AnnotationPullRequest] != o.Job.URL():
-		return nil, fmt.Errorf("%s exists, and is not this pull request's: delete it, or choose another --name", caller.NameOf(e))
+		return nil, fmt.Errorf("%s exists, and is not this pull request's: delete it, or choose another --name", client.NameOf(e))
 	default:
 		return e, nil
 	}
 }
 
 // makeRoom is [Options.lookUp] once the name is free of a preview that has ended. It also removes the repository's other expired previews.
-func (o *Options) makeRoom(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (o *Options) makeRoom(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := o.lookUp(ctx, c)
 	if err != nil {
 		return nil, err
@@ -85,8 +85,8 @@ func (o *Options) makeRoom(ctx context.Context, c *caller.Caller) (*steading.Env
 }
 
 // sweep removes what expiry leaves of other previews: the claim, the Secret and the builder.
-func (o *Options) sweep(ctx context.Context, c *caller.Caller, namespace string) error {
-	all, err := caller.List[*steading.Environment](ctx, c, caller.Ref{Resource: caller.Environments, Namespace: namespace})
+func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string) error {
+	all, err := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	for _, e := range all {
 		address := e.Annotations[chain.AnnotationPullRequest]
 		number, _ := strconv.Atoi(path.Base(address))
@@ -99,10 +99,10 @@ func (o *Options) sweep(ctx context.Context, c *caller.Caller, namespace string)
 }
 
 // remove deletes a preview with its Secrets and its builder. Those may be there without the claim.
-func (o *Options) remove(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
+func (o *Options) remove(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	down := up.Down{
 		Writer:    change.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout},
-		Arguments: []string{caller.ArgumentFor(e)}, Volumes: true, Yes: true, SkipBackup: true,
+		Arguments: []string{client.ArgumentFor(e)}, Volumes: true, Yes: true, SkipBackup: true,
 	}
 	return errors.Join(build.RemoveBuilders(ctx, c, e.Namespace, names.BuilderScope(e.Name)), down.Run(ctx))
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -33,7 +33,7 @@ func (e UnreadError) Unwrap() error { return e.error }
 
 // Find reads [ENVIRONMENT] [SERVICE...]. A first argument that [Project.MeansService] is no environment, and the environment is then
 // the project's. If the project has none yet, the error is a [NotUpError], and the subject lacks only its environment.
-func (f *Files) Find(ctx context.Context, c *caller.Caller, args []string, notes io.Writer) (Subject, error) {
+func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes io.Writer) (Subject, error) {
 	if len(args) == 0 {
 		p, e, err := f.environment(ctx, c)
 		return Subject{Environment: e, InFolder: true, Project: p}, err
@@ -61,28 +61,28 @@ func (f *Files) Find(ctx context.Context, c *caller.Caller, args []string, notes
 			return Subject{Environment: e, Rest: args, InFolder: true, Project: p}, nil
 		}
 	}
-	if services := p.Services(); errors.As(err, new(*caller.NotFoundError)) && len(services) > 0 {
+	if services := p.Services(); errors.As(err, new(*client.NotFoundError)) && len(services) > 0 {
 		return s, fmt.Errorf("%w\nNor is it a service of this project, which has %s", err, strings.Join(slices.Sorted(slices.Values(services)), ", "))
 	}
 	return s, err
 }
 
-func named(ctx context.Context, c *caller.Caller, args []string) (Subject, error) {
+func named(ctx context.Context, c *client.Client, args []string) (Subject, error) {
 	e, err := c.Environment(ctx, args[0])
 	return Subject{Environment: e, Rest: args[1:]}, err
 }
 
 // namedWithout is for a folder whose project could not be read. If it has one, a lone name may be a service of it.
-func namedWithout(ctx context.Context, c *caller.Caller, args []string, unread error) (Subject, error) {
+func namedWithout(ctx context.Context, c *client.Client, args []string, unread error) (Subject, error) {
 	s, err := named(ctx, c, args)
 	switch {
 	case errors.Is(unread, compose.ErrNoFile), len(args) > 1:
 		return s, err
-	case errors.As(err, new(*caller.NotFoundError)):
+	case errors.As(err, new(*client.NotFoundError)):
 		return Subject{}, fmt.Errorf("%w\nIf it is a service: %w", err, UnreadError{unread})
 	case err == nil && c.Colleague(ctx, s.Environment) != "":
 		return Subject{}, fmt.Errorf("%s may be a service of this project: correct its files, or write %s for that environment: %w",
-			args[0], caller.NameOf(s.Environment), unread)
+			args[0], client.NameOf(s.Environment), unread)
 	default:
 		return s, err
 	}
@@ -90,7 +90,7 @@ func namedWithout(ctx context.Context, c *caller.Caller, args []string, unread e
 
 // MeansService reports whether a word is a service of the project. It is, unless an environment of the caller's own has that name, and
 // notes then gets a warning.
-func (p *Project) MeansService(ctx context.Context, c *caller.Caller, word string, notes io.Writer) (bool, error) {
+func (p *Project) MeansService(ctx context.Context, c *client.Client, word string, notes io.Writer) (bool, error) {
 	if !p.Has(word) {
 		return false, nil
 	}
@@ -98,14 +98,14 @@ func (p *Project) MeansService(ctx context.Context, c *caller.Caller, word strin
 	if err != nil {
 		return false, err
 	}
-	namesakes, err := c.Claims(ctx, scope, caller.Environments, word)
+	namesakes, err := c.Claims(ctx, scope, client.Environments, word)
 	for _, claim := range namesakes {
 		e, _ := claim.(*steading.Environment)
 		if !isOwn(ctx, c, e) {
 			continue
 		}
 		if other, _ := p.Environment(ctx, c); other != nil && other.Name != word {
-			terminal.Sayf(notes, "Warning: %s means your environment %s. For this project's service, write: %s %[1]s", word, caller.NameOf(e), other.Name)
+			terminal.Sayf(notes, "Warning: %s means your environment %s. For this project's service, write: %s %[1]s", word, client.NameOf(e), other.Name)
 		}
 		return false, nil
 	}
@@ -122,7 +122,7 @@ func HasService(e *steading.Environment, name string) bool {
 
 // Named reads [ENVIRONMENT] for a command that takes a whole environment. It returns the name as it is, or without one that of the
 // project's environment. It refuses a name that means a service.
-func Named(ctx context.Context, c *caller.Caller, args []string) (string, error) {
+func Named(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if len(args) == 0 {
 		return Around(ctx, c, nil)
 	}
@@ -142,7 +142,7 @@ func Named(ctx context.Context, c *caller.Caller, args []string) (string, error)
 
 // Around is [Named] for a command that only reads, and shows a service with the environment around it. KIND NAME is KIND/NAME, as with
 // kubectl get.
-func Around(ctx context.Context, c *caller.Caller, args []string) (string, error) {
+func Around(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if name := strings.Join(args, "/"); len(args) > 0 {
 		p := projectFor(ctx, name)
 		if p == nil {
@@ -159,7 +159,7 @@ func Around(ctx context.Context, c *caller.Caller, args []string) (string, error
 	if err != nil {
 		return "", err
 	}
-	return caller.ArgumentFor(e), nil
+	return client.ArgumentFor(e), nil
 }
 
 // WholeOnly is the error for a service's name where only an environment's can stand.
@@ -178,7 +178,7 @@ func projectFor(ctx context.Context, word string) *Project {
 }
 
 // environment returns the folder's project and its environment. A folder with a compose file may have brought up only its dev container.
-func (f *Files) environment(ctx context.Context, c *caller.Caller) (*Project, *steading.Environment, error) {
+func (f *Files) environment(ctx context.Context, c *client.Client) (*Project, *steading.Environment, error) {
 	p, err := f.Read(ctx)
 	if errors.Is(err, compose.ErrNoFile) {
 		return nil, nil, terminal.UsageError("name an environment, or run this in a folder with a compose file or a dev container")
@@ -205,20 +205,20 @@ func (e NotUpError) Error() string {
 }
 
 // Environment returns the one that up would change if it were given no name.
-func (p *Project) Environment(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (p *Project) Environment(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := Target{Project: p.Name, Folder: p.Folder}.Lookup(ctx, c)
 	switch {
-	case errors.Is(err, caller.ErrWhichTenant):
+	case errors.Is(err, client.ErrWhichTenant):
 		return nil, NotUpError(names.ComposeEnvironment(p.Name))
 	case err != nil:
 		return nil, err
 	case e.UID == "":
 		return nil, NotUpError(e.Name)
 	case e.Annotations[names.AnnotationProject] != p.Name:
-		return nil, fmt.Errorf("%s does not come from this project: name the environment first", caller.NameOf(e))
+		return nil, fmt.Errorf("%s does not come from this project: name the environment first", client.NameOf(e))
 	}
 	if by := c.Colleague(ctx, e); by != "" { // A team's checkouts all have the same name.
-		return nil, fmt.Errorf("%s was created by %s: write %[1]s first, or name your own environment", caller.NameOf(e), by)
+		return nil, fmt.Errorf("%s was created by %s: write %[1]s first, or name your own environment", client.NameOf(e), by)
 	}
 	return e, nil
 }

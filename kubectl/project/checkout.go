@@ -10,17 +10,17 @@ import (
 	"strings"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Remember makes the named environment the one that commands in the project's folder mean from now on. A colleague's is not
 // remembered, so that it has to be named each time.
-func (t Target) Remember(ctx context.Context, c *caller.Caller, e *steading.Environment, notes io.Writer) {
+func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Environment, notes io.Writer) {
 	if t.Name == "" || c.Colleague(ctx, e) != "" {
 		return
 	}
-	name, before := caller.ArgumentFor(e), t.recalled(ctx, c)
+	name, before := client.ArgumentFor(e), t.recalled(ctx, c)
 	if name == before {
 		return
 	}
@@ -32,22 +32,22 @@ func (t Target) Remember(ctx context.Context, c *caller.Caller, e *steading.Envi
 		err = os.WriteFile(file, []byte(name+"\n"), 0o600)
 	}
 	if err != nil {
-		terminal.Sayf(notes, "Warning: the next commands need the name %s too, since it cannot be stored: %v", caller.NameOf(e), err)
+		terminal.Sayf(notes, "Warning: the next commands need the name %s too, since it cannot be stored: %v", client.NameOf(e), err)
 		return
 	}
-	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", caller.NameOf(e))
+	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", client.NameOf(e))
 }
 
 // recalled returns the environment that the checkout remembers, or "". That may have been deleted: a second down --volumes then finds
 // nothing, and not the environment with the default name.
-func (t Target) recalled(ctx context.Context, c *caller.Caller) string {
+func (t Target) recalled(ctx context.Context, c *client.Client) string {
 	file, err := t.recordFile(ctx, c)
 	if err != nil {
 		return ""
 	}
 	content, _ := os.ReadFile(filepath.Clean(file)) // Most checkouts have none.
 	text := strings.TrimSpace(string(content))
-	name, err := caller.ParseEnvironment(text)
+	name, err := client.ParseEnvironment(text)
 	if err != nil || name.Tenant == "" {
 		return ""
 	}
@@ -59,7 +59,7 @@ func (t Target) recalled(ctx context.Context, c *caller.Caller) string {
 
 // withTenant adds the tenant to the name that the checkout remembers, for a caller with several tenants. Once that environment is deleted,
 // the bare name would otherwise find its namesake in another tenant.
-func (t Target) withTenant(ctx context.Context, c *caller.Caller, name string) string {
+func (t Target) withTenant(ctx context.Context, c *client.Client, name string) string {
 	remembered := t.recalled(ctx, c)
 	if !strings.HasSuffix(remembered, "/"+name) {
 		return name
@@ -71,7 +71,7 @@ func (t Target) withTenant(ctx context.Context, c *caller.Caller, name string) s
 }
 
 // recordFile is one for each folder, project, platform and user. It lies outside the folder, where git and the sync would find it.
-func (t Target) recordFile(ctx context.Context, c *caller.Caller) (string, error) {
+func (t Target) recordFile(ctx context.Context, c *client.Client) (string, error) {
 	settings, err := os.UserConfigDir()
 	if err != nil {
 		return "", err

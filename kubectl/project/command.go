@@ -5,12 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // InFolder applies [Named] to a command whose first argument is an environment. If the command's check of its arguments misses one,
 // it gets the project's environment.
-func InFolder(c *caller.Caller, cmd *cobra.Command) *cobra.Command {
+func InFolder(c *client.Client, cmd *cobra.Command) *cobra.Command {
 	check, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
 		if check(cmd, slices.Concat([]string{"environment"}, args)) == nil {

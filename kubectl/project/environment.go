@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A Target says which environment a command in a project's folder means.
@@ -31,7 +31,7 @@ type Target struct {
 }
 
 // Empty returns the environment without a spec and a UID. It does not look whether the environment exists.
-func (t Target) Empty(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (t Target) Empty(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	if t.Name == "" {
 		t.Name = t.recalled(ctx, c)
 	}
@@ -39,9 +39,9 @@ func (t Target) Empty(ctx context.Context, c *caller.Caller) (*steading.Environm
 }
 
 // locate is [Target.Empty], but a caller with several tenants need not name the one in which their environment of the project is.
-func (t Target) locate(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (t Target) locate(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, err := c.NewEnvironment(ctx, t.name())
-	if !errors.Is(err, caller.ErrWhichTenant) {
+	if !errors.Is(err, client.ErrWhichTenant) {
 		return empty, err
 	}
 	scope, failure := c.Scope(ctx)
@@ -53,18 +53,18 @@ func (t Target) locate(ctx context.Context, c *caller.Caller) (*steading.Environ
 		candidates = append(candidates, names.PersonalEnvironment(t.Project, c.UserName(ctx)))
 	}
 	for _, name := range candidates {
-		namesakes, _ := c.Claims(ctx, scope, caller.Environments, name) // Without them the caller names the tenant.
-		namesakes = slices.DeleteFunc(namesakes, func(claim caller.Claim) bool {
+		namesakes, _ := c.Claims(ctx, scope, client.Environments, name) // Without them the caller names the tenant.
+		namesakes = slices.DeleteFunc(namesakes, func(claim client.Claim) bool {
 			e, ok := claim.(*steading.Environment)
 			return !ok || e.Annotations[names.AnnotationProject] != t.Project || c.Colleague(ctx, e) != ""
 		})
 		if len(namesakes) == 1 {
-			return c.NewEnvironment(ctx, "environment/"+caller.TenantOf(namesakes[0])+"/"+name)
+			return c.NewEnvironment(ctx, "environment/"+client.TenantOf(namesakes[0])+"/"+name)
 		}
 	}
 	if t.Name == "" {
 		if given, _ := handedOver(ctx, c, scope, t.Project); given != nil {
-			return c.NewEnvironment(ctx, caller.ArgumentFor(given))
+			return c.NewEnvironment(ctx, client.ArgumentFor(given))
 		}
 	}
 	return nil, err
@@ -73,7 +73,7 @@ func (t Target) locate(ctx context.Context, c *caller.Caller) (*steading.Environ
 func (t Target) name() string { return cmp.Or(t.Name, names.ComposeEnvironment(t.Project)) }
 
 // Lookup returns the environment as it is stored, or else without a spec and a UID.
-func (t Target) Lookup(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (t Target) Lookup(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, e, err := t.read(ctx, c)
 	if empty != nil && kerrors.IsNotFound(err) {
 		return empty, nil
@@ -82,7 +82,7 @@ func (t Target) Lookup(ctx context.Context, c *caller.Caller) (*steading.Environ
 }
 
 // read returns the environment without a spec, if it can be named, and as it is stored.
-func (t Target) read(ctx context.Context, c *caller.Caller) (empty, stored *steading.Environment, err error) {
+func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *steading.Environment, err error) {
 	if t.Name == "" {
 		t.Name = t.recalled(ctx, c)
 	}
@@ -95,14 +95,14 @@ func (t Target) read(ctx context.Context, c *caller.Caller) (empty, stored *stea
 }
 
 // ToChange is [Target.Lookup], and refuses an environment that is not the caller's to change.
-func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Environment, error) {
+func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := t.Lookup(ctx, c)
 	if err != nil || e.UID == "" || t.Force {
 		return e, err
 	}
 	project := e.Annotations[names.AnnotationProject]
-	switch full, named := caller.NameOf(e), t.Name != ""; {
-	case caller.TrackedByArgo(e):
+	switch full, named := client.NameOf(e), t.Name != ""; {
+	case client.TrackedByArgo(e):
 		return nil, fmt.Errorf("git has %s, and Argo CD would undo a change: commit it, give another name, or pass --force", full)
 	case project == "", project != t.Project && !named:
 		return nil, fmt.Errorf("%s exists, and does not come from this project: give another name, or pass --force", full)
@@ -113,7 +113,7 @@ func (t Target) ToChange(ctx context.Context, c *caller.Caller) (*steading.Envir
 
 // ForSecrets returns [Target.Empty], for a command that writes only the Secrets. The claim may be git's, or not exist yet, but a
 // colleague's has to be named.
-func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Writer) (*steading.Environment, error) {
+func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Writer) (*steading.Environment, error) {
 	switch empty, e, err := t.read(ctx, c); {
 	case empty == nil:
 		return nil, err
@@ -132,17 +132,17 @@ func (t Target) ForSecrets(ctx context.Context, c *caller.Caller, notes io.Write
 
 // find reads the environment. For a member who has named none, it renames empty to the member's own default, unless the
 // environment with the project's name is that member's, or the member has only one that was handed over.
-func (t Target) find(ctx context.Context, c *caller.Caller, empty *steading.Environment) (*steading.Environment, error) {
-	e, err := caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+func (t Target) find(ctx context.Context, c *client.Client, empty *steading.Environment) (*steading.Environment, error) {
+	e, err := client.Get[steading.Environment](ctx, c, client.RefOf(empty))
 	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !t.isMember(ctx, c, empty) {
 		return e, err
 	}
 	empty.Name = names.PersonalEnvironment(t.Project, c.UserName(ctx))
-	e, err = caller.Get[steading.Environment](ctx, c, caller.RefOf(empty))
+	e, err = client.Get[steading.Environment](ctx, c, client.RefOf(empty))
 	if !kerrors.IsNotFound(err) {
 		return e, err
 	}
-	given, ambiguous := handedOver(ctx, c, caller.Scope{Namespaces: []string{empty.Namespace}}, t.Project)
+	given, ambiguous := handedOver(ctx, c, client.Scope{Namespaces: []string{empty.Namespace}}, t.Project)
 	if given == nil {
 		return nil, cmp.Or(ambiguous, err)
 	}
@@ -150,19 +150,19 @@ func (t Target) find(ctx context.Context, c *caller.Caller, empty *steading.Envi
 	return given, nil
 }
 
-func (t Target) isMember(ctx context.Context, c *caller.Caller, e *steading.Environment) bool {
+func (t Target) isMember(ctx context.Context, c *client.Client, e *steading.Environment) bool {
 	if t.IsMember != nil {
 		return t.IsMember(ctx, e)
 	}
 	return c.InTeam(ctx, e.Namespace)
 }
 
-func isOwn(ctx context.Context, c *caller.Caller, e *steading.Environment) bool {
-	return e != nil && caller.PersonOf(e) == c.UserName(ctx)
+func isOwn(ctx context.Context, c *client.Client, e *steading.Environment) bool {
+	return e != nil && client.PersonOf(e) == c.UserName(ctx)
 }
 
 // checkPerson refuses a colleague's environment unless the caller has named it, since a team's checkouts all have the same name.
-func (t Target) checkPerson(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
+func (t Target) checkPerson(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	if t.Name != "" || t.Force {
 		return t.checkRecipient(ctx, c, e)
 	}
@@ -170,8 +170,8 @@ func (t Target) checkPerson(ctx context.Context, c *caller.Caller, e *steading.E
 	case "":
 		return nil
 	case e.Spec.Person: // It may have been handed over, and naming it grants nothing.
-		return fmt.Errorf("%s belongs to %s: give a name of your own, such as %s-mine", caller.NameOf(e), by, t.Project)
+		return fmt.Errorf("%s belongs to %s: give a name of your own, such as %s-mine", client.NameOf(e), by, t.Project)
 	default:
-		return fmt.Errorf("%s was created by %s: give a name of your own, such as %s-mine, or write %[1]s to share it", caller.NameOf(e), by, e.Name)
+		return fmt.Errorf("%s was created by %s: give a name of your own, such as %s-mine, or write %[1]s to share it", client.NameOf(e), by, e.Name)
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // AddFlags adds all flags. The size, the periods and the isolation that are already set become their defaults.
-func (s *Settings) AddFlags(cmd *cobra.Command, c *caller.Caller) {
+func (s *Settings) AddFlags(cmd *cobra.Command, c *client.Client) {
 	s.addRuntimeFlags(cmd)
 	s.AddEnvironmentFlags(cmd, c)
 }
@@ -36,7 +36,7 @@ func (s *Settings) addRuntimeFlags(cmd *cobra.Command) {
 }
 
 // AddEnvironmentFlags adds the flags that hold whatever runs: size, place, times, network and access.
-func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *caller.Caller) {
+func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *client.Client) {
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.StringVar(&s.CPU, "cpu", s.CPU, "CPU, such as 500m")
@@ -63,7 +63,7 @@ func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *caller.Caller) {
 	f.StringSliceVar(&s.Routes, "route", nil, "Path that another service answers, as `[HOST]/PATH=SERVICE[:PORT]`, such as web/api=api (repeatable)")
 	cmdline.CompleteFlag(cmd, "on", func(cmd *cobra.Command) []string {
 		offers := []string{steading.PlatformContext}
-		for _, name := range c.Complete(cmd.Context(), "", "", caller.Contexts) {
+		for _, name := range c.Complete(cmd.Context(), "", "", client.Contexts) {
 			offers = append(offers, path.Base(name))
 		}
 		return offers

@@ -4,14 +4,14 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Command returns the command share.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Share{Writer: change.Writer{Caller: c}, May: steading.MayOpen}
 	var work, copies, logs, end bool
 	cmd := &cobra.Command{
@@ -59,7 +59,7 @@ func Command(c *caller.Caller) *cobra.Command {
 }
 
 // HandOverCommand returns the command hand-over.
-func HandOverCommand(c *caller.Caller) *cobra.Command {
+func HandOverCommand(c *client.Client) *cobra.Command {
 	o := &HandOver{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "hand-over [[TENANT/]NAME] --to USER",

@@ -7,8 +7,8 @@ import (
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -31,11 +31,11 @@ func (o *HandOver) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if !o.Force && caller.TrackedByArgo(e) {
-		return fmt.Errorf("git has %s, and Argo CD would undo a handover or fail on it: set spec.person in git, or pass --force", caller.NameOf(e))
+	if !o.Force && client.TrackedByArgo(e) {
+		return fmt.Errorf("git has %s, and Argo CD would undo a handover or fail on it: set spec.person in git, or pass --force", client.NameOf(e))
 	}
 	to := identify(ctx, &o.Writer, e, steading.MayWork, o.To)[0]
-	terminal.Sayf(o.Err, "%s goes from %s to %s.", caller.NameOf(e), cmp.Or(caller.PersonOf(e), "the tenant's owners"), to)
+	terminal.Sayf(o.Err, "%s goes from %s to %s.", client.NameOf(e), cmp.Or(client.PersonOf(e), "the tenant's owners"), to)
 	terminal.Sayf(o.Err, "Its files and all Secrets that it names go along: %s can then read them.", to)
 	if !o.Yes && !o.IsDryRun() && terminal.Is(o.In) {
 		switch yes, err := o.Confirm(ctx, "Hand "+o.Name+" over?"); {

@@ -11,8 +11,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -47,13 +47,13 @@ func (o *Share) Run(ctx context.Context) error {
 	case o.May == "":
 		return o.Report(e, "configured")
 	case o.May == steading.MayWork:
-		terminal.Sayf(o.Err, "If they are members of %s, they can work in it, and so read its files and all Secrets that it names.", caller.TenantOf(e))
+		terminal.Sayf(o.Err, "If they are members of %s, they can work in it, and so read its files and all Secrets that it names.", client.TenantOf(e))
 	case o.May == steading.MayCopy:
-		terminal.Sayf(o.Err, "If they are members of %s, they can read the backups that are made of it from now on.", caller.TenantOf(e))
+		terminal.Sayf(o.Err, "If they are members of %s, they can read the backups that are made of it from now on.", client.TenantOf(e))
 	case o.May == steading.MayLogs:
-		terminal.Sayf(o.Err, "If they are members of %s, they can read its logs. This replaces what was shared with them before.", caller.TenantOf(e))
+		terminal.Sayf(o.Err, "If they are members of %s, they can read its logs. This replaces what was shared with them before.", client.TenantOf(e))
 	default:
-		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", caller.TenantOf(e))
+		terminal.Sayf(o.Err, "If they are members or viewers of %s, they pass the login of its addresses.", client.TenantOf(e))
 	}
 	return o.Report(e, "shared")
 }
@@ -91,9 +91,9 @@ func (o *Share) colleagues(kind string, named []string) (all []steading.Colleagu
 
 // write edits an environment's people. It starts anew after a conflict, so that it brings back nobody who was removed meanwhile.
 func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
-	ref, before := caller.RefOf(e), e.Spec.Invited()
+	ref, before := client.RefOf(e), e.Spec.Invited()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
-		if e, err = caller.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
+		if e, err = client.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
 			return err
 		}
 		if err := edit(&e.Spec.People); err != nil || w.DryRun == change.DryRunClient {

@@ -9,15 +9,15 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // identify returns the names to write for those that were typed. It warns of users who cannot use what they are given, as after a typo.
 // That is no error, since they may join later.
 func identify(ctx context.Context, w *change.Writer, e *steading.Environment, may steading.Permission, typed ...string) []string {
-	tenant, err := caller.Get[steading.Tenant](ctx, w.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: caller.TenantOf(e)})
+	tenant, err := client.Get[steading.Tenant](ctx, w.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
 		return typed
 	}

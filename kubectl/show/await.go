@@ -7,29 +7,29 @@ import (
 	"io"
 	"time"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Await follows a claim until done is true of its last change, and returns its last chain. Each step gets a line on steps.
 func Await(
-	ctx context.Context, c *caller.Caller, claim caller.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
+	ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
 ) (*chain.Chain, error) {
 	return AwaitSince(ctx, time.Now(), c, claim, timeout, steps, done)
 }
 
 // AwaitSince is [Await] for a command that waits more than once, and shows one clock.
 func AwaitSince(
-	ctx context.Context, began time.Time, c *caller.Caller, claim caller.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
+	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
 ) (*chain.Chain, error) {
-	ctx, cancel := caller.WithTimeout(ctx, timeout)
+	ctx, cancel := client.WithTimeout(ctx, timeout)
 	defer cancel()
 	var (
 		last  *chain.Chain
 		lines progressLines
 	)
-	err := chain.Until(ctx, c, caller.RefOf(claim), func(now *chain.Chain) bool {
+	err := chain.Until(ctx, c, client.RefOf(claim), func(now *chain.Chain) bool {
 		line := lines.next(now)
 		if line != "" {
 			s := terminal.NewScreen(steps)

@@ -5,13 +5,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the command usage.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c, Format: formatTable}
 	cmd := &cobra.Command{
 		Use:   "usage [TENANT | [TENANT/]ENVIRONMENT]",
@@ -36,7 +36,7 @@ Deleted environments are included. A stopped one counts with what it still holds
 			if len(args) > 0 || strings.Contains(typed, "/") {
 				return c.CompleteEnvironment(cmd, args, typed)
 			}
-			return c.Complete(cmd.Context(), "", typed, caller.Tenants), cobra.ShellCompDirectiveNoFileComp
+			return c.Complete(cmd.Context(), "", typed, client.Tenants), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)

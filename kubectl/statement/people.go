@@ -6,19 +6,19 @@ import (
 
 	"github.com/steading-dev/steading/apis/usage"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // People says whose each living environment is, by TENANT/NAME.
 type People map[string]string
 
 // readPeople reads the claims that are older than the period's end. Without the right to list claims it knows nobody.
-func readPeople(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) People {
+func readPeople(ctx context.Context, c *client.Client, scope client.Scope, p Period) People {
 	people := People{}
-	claims, _ := c.Claims(ctx, scope, caller.Environments, "")
+	claims, _ := c.Claims(ctx, scope, client.Environments, "")
 	for _, claim := range claims {
-		if e, ok := claim.(*steading.Environment); ok && caller.PersonOf(e) != "" && !e.CreationTimestamp.After(p.To) {
-			people[caller.NameOf(e)] = caller.PersonOf(e)
+		if e, ok := claim.(*steading.Environment); ok && client.PersonOf(e) != "" && !e.CreationTimestamp.After(p.To) {
+			people[client.NameOf(e)] = client.PersonOf(e)
 		}
 	}
 	return people

@@ -8,7 +8,7 @@ import (
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -20,7 +20,7 @@ const (
 // Options are those of the command usage.
 type Options struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Name is TENANT, [TENANT/]ENVIRONMENT, or empty for all that the caller may see.
 	Name    string
 	Request Request
@@ -42,7 +42,7 @@ func (o *Options) Run(ctx context.Context) error {
 	s, err := readUsage(ctx, o.Caller, name, period)
 	if bare := o.Name != "" && !strings.Contains(o.Name, "/"); bare && len(s.Tenants) == 0 { // It may be an environment, as for other commands.
 		if e, missing := o.Caller.Environment(ctx, name); missing == nil {
-			name = caller.NameOf(e)
+			name = client.NameOf(e)
 			s, err = readUsage(ctx, o.Caller, name, period)
 		} else if kerrors.IsForbidden(err) {
 			err = fmt.Errorf("you have no tenant and no environment called %s; write a deleted one as TENANT/%[1]s: %w", name, err)
@@ -86,9 +86,9 @@ func (o *Options) write(s Statement) error {
 }
 
 // readUsage looks up no claim, since the name may be that of a deleted one.
-func readUsage(ctx context.Context, c *caller.Caller, name string, p Period) (Statement, error) {
+func readUsage(ctx context.Context, c *client.Client, name string, p Period) (Statement, error) {
 	tenant, environment, _ := strings.Cut(name, "/")
-	if _, err := caller.ParseName(name); name != "" && (err != nil || strings.Contains(environment, "/")) {
+	if _, err := client.ParseName(name); name != "" && (err != nil || strings.Contains(environment, "/")) {
 		return Statement{}, fmt.Errorf("%q is not a name: write TENANT or TENANT/ENVIRONMENT in lower-case letters, digits and hyphens", name)
 	}
 	scope, err := c.ScopeOf(ctx, tenant)

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/usage"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 var usageDays = v1alpha1.GroupVersion.WithResource("usagedays")
@@ -33,8 +33,8 @@ func New(days []v1alpha1.UsageDay, p Period) Statement {
 }
 
 // Days reads a period's days. Operators get the originals, which include deleted tenants. Owners get their tenants' copies.
-func Days(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) ([]v1alpha1.UsageDay, error) {
-	ref := caller.Ref{Resource: usageDays, Namespace: names.SystemNamespace, Labels: usage.Between(p.From, p.To)}
+func Days(ctx context.Context, c *client.Client, scope client.Scope, p Period) ([]v1alpha1.UsageDay, error) {
+	ref := client.Ref{Resource: usageDays, Namespace: names.SystemNamespace, Labels: usage.Between(p.From, p.To)}
 	if !scope.All {
 		tenants := make([]string, len(scope.Namespaces))
 		for i, namespace := range scope.Namespaces {
@@ -42,7 +42,7 @@ func Days(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) (
 		}
 		ref.Labels += "," + names.LabelTenant + " in (" + strings.Join(tenants, ",") + ")"
 	}
-	days, err := caller.List[v1alpha1.UsageDay](ctx, c, ref)
+	days, err := client.List[v1alpha1.UsageDay](ctx, c, ref)
 	if kerrors.IsNotFound(err) {
 		return nil, fmt.Errorf("this platform keeps no sums of usage: ask its operator to upgrade it: %w", err)
 	}
@@ -60,13 +60,13 @@ func Days(ctx context.Context, c *caller.Caller, scope caller.Scope, p Period) (
 }
 
 // Copies reads a period's days in a tenant's namespace. It leaves out those of an earlier tenant, from which the namespace was adopted.
-func Copies(ctx context.Context, c *caller.Caller, namespace string, p Period) ([]v1alpha1.UsageDay, error) {
-	days, err := caller.List[v1alpha1.UsageDay](ctx, c, caller.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
+func Copies(ctx context.Context, c *client.Client, namespace string, p Period) ([]v1alpha1.UsageDay, error) {
+	days, err := client.List[v1alpha1.UsageDay](ctx, c, client.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
 	if err != nil || len(days) == 0 {
 		return nil, err
 	}
 	name, _ := names.TenantOf(namespace)
-	tenant, err := caller.Get[steading.Tenant](ctx, c, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: name})
+	tenant, err := client.Get[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: name})
 	switch {
 	case kerrors.IsForbidden(err): // A custom role may cover the namespace alone.
 		return days, nil

@@ -14,7 +14,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/usage"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 var now = time.Date(2026, 12, 26, 7, 0, 0, 0, time.UTC)
@@ -108,7 +108,7 @@ func TestAnAdoptedNamespaceBringsNoUsageOfTheEarlierTenant(t *testing.T) {
 		_, _ = io.WriteString(w, answers[r.URL.Path])
 	}))
 	defer server.Close()
-	days, err := Copies(t.Context(), caller.For(&rest.Config{Host: server.URL}, ""), "tenant-acme", Period{From: now.AddDate(0, -1, 0), To: now})
+	days, err := Copies(t.Context(), client.For(&rest.Config{Host: server.URL}, ""), "tenant-acme", Period{From: now.AddDate(0, -1, 0), To: now})
 	if err != nil || len(days) != 1 || days[0].Spec.TenantUID != "later" {
 		t.Errorf("got %+v, want the later tenant's day: %v", days, err)
 	}

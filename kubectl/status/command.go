@@ -3,13 +3,13 @@ package status
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
 // Command returns the command status.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "status [[KIND/][TENANT/]NAME]",
@@ -46,7 +46,7 @@ func Command(c *caller.Caller) *cobra.Command {
 }
 
 // WhyCommand returns the command why.
-func WhyCommand(c *caller.Caller) *cobra.Command {
+func WhyCommand(c *client.Client) *cobra.Command {
 	o := &Why{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "why [[KIND/][TENANT/]NAME]",
@@ -72,7 +72,7 @@ func WhyCommand(c *caller.Caller) *cobra.Command {
 }
 
 // PSCommand returns the command ps.
-func PSCommand(c *caller.Caller) *cobra.Command {
+func PSCommand(c *client.Client) *cobra.Command {
 	o := &PS{Caller: c}
 	cmd := &cobra.Command{
 		Use:   "ps [ENVIRONMENT] [SERVICE...]",

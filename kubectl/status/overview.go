@@ -14,8 +14,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -35,28 +35,28 @@ var sections = []struct {
 	resource schema.GroupVersionResource
 	columns  []string
 }{
-	{steading.TenantKind, caller.Tenants, []string{"ENVIRONMENTS", "CPU", "MEMORY", "STORAGE"}},
-	{steading.ContextKind, caller.Contexts, []string{"ENVIRONMENTS", "VERSION"}},
-	{steading.RunnerPoolKind, caller.RunnerPools, []string{"RUNNERS", "WAITING"}},
-	{steading.EnvironmentKind, caller.Environments, []string{"CONTEXT", "VERSION"}},
+	{steading.TenantKind, client.Tenants, []string{"ENVIRONMENTS", "CPU", "MEMORY", "STORAGE"}},
+	{steading.ContextKind, client.Contexts, []string{"ENVIRONMENTS", "VERSION"}},
+	{steading.RunnerPoolKind, client.RunnerPools, []string{"RUNNERS", "WAITING"}},
+	{steading.EnvironmentKind, client.Environments, []string{"CONTEXT", "VERSION"}},
 }
 
 // An entry is a claim in the overview.
 type entry struct {
 	chain.Summary
-	claim caller.Claim
+	claim client.Claim
 	// colleagues is whether it belongs to another person than the caller.
 	colleagues bool
 }
 
 // readOverview lists the claims of a scope, and nothing else. The most urgent come first.
-func readOverview(ctx context.Context, c *caller.Caller, scope caller.Scope) ([]entry, error) {
-	claims, errs := make([][]caller.Claim, len(sections)), make([]error, len(sections))
+func readOverview(ctx context.Context, c *client.Client, scope client.Scope) ([]entry, error) {
+	claims, errs := make([][]client.Claim, len(sections)), make([]error, len(sections))
 	var lists sync.WaitGroup
 	for i, section := range sections {
 		lists.Go(func() {
 			claims[i], errs[i] = c.Claims(ctx, scope, section.resource, "")
-			if kerrors.IsForbidden(errs[i]) && section.resource != caller.Environments {
+			if kerrors.IsForbidden(errs[i]) && section.resource != client.Environments {
 				errs[i] = nil // A custom role may allow environments only.
 			}
 		})
@@ -116,7 +116,7 @@ func row(s *terminal.Screen, e entry, columns []string) []string {
 }
 
 // details are the cells of a claim's own columns, or none while its status lacks them.
-func details(claim caller.Claim) []string {
+func details(claim client.Claim) []string {
 	var cells []string
 	switch c := claim.(type) {
 	case *steading.Tenant:

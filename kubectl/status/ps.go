@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -19,7 +19,7 @@ import (
 // PS has the options of the command ps.
 type PS struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	Files  project.Files
 	// Args are [ENVIRONMENT] [SERVICE...].
 	Args   []string
@@ -56,7 +56,7 @@ func (o *PS) Run(ctx context.Context) error {
 	for _, name := range subject.Rest {
 		i := slices.IndexFunc(all, func(p process) bool { return p.isCalled(name) })
 		if i < 0 {
-			return fmt.Errorf("environment %s has no service %s: kubectl steading ps %[1]s lists its services", caller.NameOf(subject.Environment), name)
+			return fmt.Errorf("environment %s has no service %s: kubectl steading ps %[1]s lists its services", client.NameOf(subject.Environment), name)
 		}
 		chosen = append(chosen, all[i])
 	}

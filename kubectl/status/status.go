@@ -11,8 +11,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -20,7 +20,7 @@ import (
 // Options are those of the command status.
 type Options struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Name is [KIND/][TENANT/]NAME, or empty for the overview.
 	Name   string
 	Format string
@@ -78,15 +78,15 @@ func wasRolledBack(c *chain.Chain) bool {
 		e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack
 }
 
-func findClaim(ctx context.Context, c *caller.Caller, text string) (caller.Claim, error) {
-	name, err := caller.ParseName(text)
+func findClaim(ctx context.Context, c *client.Client, text string) (client.Claim, error) {
+	name, err := client.ParseName(text)
 	if err != nil {
 		return nil, err
 	}
 	return c.Find(ctx, name)
 }
 
-func readChain(ctx context.Context, c *caller.Caller, text string) (*chain.Chain, error) {
+func readChain(ctx context.Context, c *client.Client, text string) (*chain.Chain, error) {
 	claim, err := findClaim(ctx, c, text)
 	if err != nil {
 		return nil, err
@@ -101,7 +101,7 @@ func (o *Options) showOne(ctx context.Context, c *chain.Chain) error {
 	s := terminal.NewScreen(o.Out)
 	show.Status(s, c)
 	if c.Kind == steading.TenantKind || c.Kind == steading.ContextKind {
-		entries, err := readOverview(ctx, o.Caller, caller.Scope{Namespaces: []string{names.TenantNamespace(c.Tenant)}})
+		entries, err := readOverview(ctx, o.Caller, client.Scope{Namespaces: []string{names.TenantNamespace(c.Tenant)}})
 		if err != nil && !kerrors.IsForbidden(err) { // A tenant that is not ready has no namespace for its owners.
 			return err
 		}

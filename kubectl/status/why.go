@@ -6,8 +6,8 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -15,7 +15,7 @@ import (
 // Why has the options of the command why.
 type Why struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Name is [KIND/][TENANT/]NAME.
 	Name   string
 	Format string
@@ -51,11 +51,11 @@ func (o *Why) Run(ctx context.Context) error {
 const answerTimeout = 5 * time.Second
 
 // readAnswered reads a claim's chain. Right after a change, it gives the platform a moment to admit or refuse that change.
-func readAnswered(ctx context.Context, c *caller.Caller, claim caller.Claim, timeout time.Duration) (*chain.Chain, error) {
+func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration) (*chain.Chain, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
 	var last *chain.Chain
-	err := chain.Follow(waiting, c, caller.RefOf(claim), func(now *chain.Chain) bool {
+	err := chain.Follow(waiting, c, client.RefOf(claim), func(now *chain.Chain) bool {
 		if last == nil {
 			time.AfterFunc(timeout, giveUp) // The first reading has no limit.
 		}

@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/status"
 )
 
@@ -53,7 +53,7 @@ func TestWhyRightAfterAChange(t *testing.T) {
 		want    string
 	}{{true, time.Minute, "too little memory"}, {false, time.Millisecond, "yet to answer the last change"}} {
 		var out strings.Builder
-		why := status.Why{Caller: caller.For(&rest.Config{Host: changedEnvironment(t, tc.answers)}, ""), Name: "acme/web", Timeout: tc.timeout}
+		why := status.Why{Caller: client.For(&rest.Config{Host: changedEnvironment(t, tc.answers)}, ""), Name: "acme/web", Timeout: tc.timeout}
 		why.Out, why.Err = &out, &out
 		if err := why.Run(t.Context()); err != nil || !strings.Contains(out.String(), tc.want) {
 			t.Errorf("want %q, got %v:\n%s", tc.want, err, &out)

@@ -14,9 +14,9 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -37,7 +37,7 @@ type action struct {
 
 	// verb completes "Cannot", around the environment's name.
 	verb, after string
-	do          func(context.Context, *caller.Caller, *steading.Environment) error
+	do          func(context.Context, *client.Client, *steading.Environment) error
 }
 
 var (
@@ -53,8 +53,8 @@ var (
 	actions = []*action{start, stop, restart, awake, backUp}
 )
 
-func switchTo(to power.Change) func(context.Context, *caller.Caller, *steading.Environment) error {
-	return func(ctx context.Context, c *caller.Caller, e *steading.Environment) error {
+func switchTo(to power.Change) func(context.Context, *client.Client, *steading.Environment) error {
+	return func(ctx context.Context, c *client.Client, e *steading.Environment) error {
 		if err := to.Check(e); err != nil {
 			return err
 		}
@@ -92,7 +92,7 @@ func (s *server) mayChange(ctx context.Context, c *chain.Chain) error {
 	if !s.frame.Changes || c == nil || c.Kind != steading.EnvironmentKind {
 		return nil
 	}
-	ref := caller.RefOf(c.Claim)
+	ref := client.RefOf(c.Claim)
 	ref.DryRun = true
 	if err := s.caller.Patch(ctx, ref, power.Patch{}); kerrors.IsForbidden(err) {
 		return errors.New(explain(err))
@@ -101,7 +101,7 @@ func (s *server) mayChange(ctx context.Context, c *chain.Chain) error {
 }
 
 // act answers a button, and leads to the environment's page, which shows what follows.
-func (s *server) act(w http.ResponseWriter, r *http.Request, ref caller.Ref) {
+func (s *server) act(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	i := slices.IndexFunc(actions, func(a *action) bool { return a.Name == r.PostFormValue("action") })
 	if i < 0 {
@@ -111,7 +111,7 @@ func (s *server) act(w http.ResponseWriter, r *http.Request, ref caller.Ref) {
 	ctx, cancel := context.WithTimeout(r.Context(), actionTimeout)
 	defer cancel()
 	a, back := actions[i], s.root+r.URL.Path
-	e, err := caller.Get[steading.Environment](ctx, s.caller, ref)
+	e, err := client.Get[steading.Environment](ctx, s.caller, ref)
 	if err == nil {
 		err = a.do(ctx, s.caller, e)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // An audience is the caller's role, as far as it selects what is shown. The API server enforces the permissions.
@@ -19,10 +19,10 @@ type audience struct {
 }
 
 // readAudience treats a failed review as permitted, so that an outage hides nothing.
-func readAudience(ctx context.Context, c *caller.Caller, scope caller.Scope) audience {
+func readAudience(ctx context.Context, c *client.Client, scope client.Scope) audience {
 	a := audience{operator: scope.All}
 	for _, namespace := range scope.Namespaces {
-		if allowed, err := c.May(ctx, "create", caller.Ref{Resource: caller.Environments, Namespace: namespace}); err == nil && !allowed {
+		if allowed, err := c.May(ctx, "create", client.Ref{Resource: client.Environments, Namespace: namespace}); err == nil && !allowed {
 			tenant, _ := names.TenantOf(namespace)
 			a.viewerIn = append(a.viewerIn, tenant)
 		}

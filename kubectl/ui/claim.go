@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A kind of claim is a section of the page.
@@ -24,24 +24,24 @@ type kind struct {
 	Purpose, Help string
 
 	resource schema.GroupVersionResource
-	empty    func() caller.Claim
+	empty    func() client.Claim
 }
 
 var (
 	environments = &kind{
-		Title: "Environments", resource: caller.Environments, empty: func() caller.Claim { return &steading.Environment{} },
+		Title: "Environments", resource: client.Environments, empty: func() client.Claim { return &steading.Environment{} },
 		Purpose: "An environment runs an image with its own quota, storage and network.", Help: "kubectl steading create --help",
 	}
 	pools = &kind{
-		Title: "Runner pools", resource: caller.RunnerPools, empty: func() caller.Claim { return &steading.RunnerPool{} },
+		Title: "Runner pools", resource: client.RunnerPools, empty: func() client.Claim { return &steading.RunnerPool{} },
 		Purpose: "A pool starts a runner for each job of a Forgejo server.", Help: "kubectl explain runnerpool.spec",
 	}
 	contexts = &kind{
-		Title: "Contexts", resource: caller.Contexts, empty: func() caller.Claim { return &steading.Context{} },
+		Title: "Contexts", resource: client.Contexts, empty: func() client.Claim { return &steading.Context{} },
 		Purpose: "A context registers a tenant's own cluster or machine.", Help: "kubectl explain context.spec",
 	}
 	tenants = &kind{
-		Title: "Tenants", resource: caller.Tenants, empty: func() caller.Claim { return &steading.Tenant{} },
+		Title: "Tenants", resource: client.Tenants, empty: func() client.Claim { return &steading.Tenant{} },
 		Purpose: "A tenant is a team with a quota.", Help: "kubectl explain tenant.spec",
 	}
 	kinds = []*kind{environments, pools, contexts, tenants}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -23,7 +23,7 @@ type options struct {
 }
 
 // Command returns the command that serves the page.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
 		Use:   "ui",
@@ -49,7 +49,7 @@ The web UI uses your own permissions, and only reads unless you pass --allow-cha
 	return cmd
 }
 
-func (o options) run(cmd *cobra.Command, c *caller.Caller) error {
+func (o options) run(cmd *cobra.Command, c *client.Client) error {
 	ctx := cmd.Context()
 	config, err := c.Config()
 	if err != nil {

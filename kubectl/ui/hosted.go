@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	gate "github.com/steading-dev/steading/gate/site"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // sessionInterval is how long an open page outlives its session.
@@ -37,7 +37,7 @@ var ErrSignedOut = errors.New("you are not signed in")
 // A Session is one person's sign-in.
 type Session struct {
 	ID, User string
-	// Connect returns the credential with which the page reads and acts. It may fail with [caller.ErrNoTenant].
+	// Connect returns the credential with which the page reads and acts. It may fail with [client.ErrNoTenant].
 	Connect func(context.Context) (*rest.Config, error)
 }
 
@@ -117,7 +117,7 @@ func (h *hosted) refuse(w http.ResponseWriter, r *http.Request, user string, err
 	n := notice{Title: "Cannot reach the platform", Text: err.Error(), Link: r.URL.RequestURI(), Next: "Try again", User: user}
 	status := http.StatusBadGateway
 	switch {
-	case errors.Is(err, caller.ErrNoTenant):
+	case errors.Is(err, client.ErrNoTenant):
 		status, n.Title = http.StatusForbidden, "You have no role yet"
 		n.Text = "ask the platform's operator to add " + user + " to a tenant"
 	case errors.Is(err, errFull):

@@ -17,7 +17,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -76,7 +76,7 @@ func hostedOn(t *testing.T, p *platform) http.Handler {
 		}
 		return Session{ID: user, User: user, Connect: func(context.Context) (*rest.Config, error) {
 			if user == "stranger" {
-				return nil, caller.ErrNoTenant
+				return nil, client.ErrNoTenant
 			}
 			return &rest.Config{Host: api.URL, BearerToken: user}, nil
 		}}, nil
@@ -144,7 +144,7 @@ func TestALoadedPageFollowsARemovalAtOnce(t *testing.T) {
 	p := &platform{}
 	api := httptest.NewServer(p)
 	t.Cleanup(api.Close)
-	s := newSite("", frame{Hosted: true}).open(t.Context(), caller.For(&rest.Config{Host: api.URL}, ""))
+	s := newSite("", frame{Hosted: true}).open(t.Context(), client.For(&rest.Config{Host: api.URL}, ""))
 	if now := s.store.loaded(t.Context()); len(now.claims[environments]) != 1 {
 		t.Fatalf("before the removal: %+v", now)
 	}
@@ -175,7 +175,7 @@ func TestLateUsageIsNoError(t *testing.T) {
 func TestTheHostedPageHasLimits(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		following := 0
-		vs := &visitors{sessions: map[string]*visitor{}, follow: func(*caller.Caller) (http.Handler, func()) {
+		vs := &visitors{sessions: map[string]*visitor{}, follow: func(*client.Client) (http.Handler, func()) {
 			following++
 			return nil, func() { following-- }
 		}}

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 
 // mirror keeps a source current until ctx ends. It is not client-go's reflector, which retries a refused connection silently and
 // backs off for up to a minute: the page has to say that it is stale, and recover at once.
-func (s *store) mirror(ctx context.Context, c *caller.Caller, src *source) {
+func (s *store) mirror(ctx context.Context, c *client.Client, src *source) {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		err := s.listAndWatch(ctx, c, src)
 		if kerrors.IsNotFound(err) {
@@ -40,16 +40,16 @@ func (s *store) mirror(ctx context.Context, c *caller.Caller, src *source) {
 }
 
 // listAndWatch returns nil when the watch ends, for whatever reason. The next list shows whether something is wrong.
-func (s *store) listAndWatch(ctx context.Context, c *caller.Caller, src *source) error {
-	client, err := c.REST()
+func (s *store) listAndWatch(ctx context.Context, c *client.Client, src *source) error {
+	api, err := c.REST()
 	if err != nil {
 		return err
 	}
-	claims, version, err := s.list(ctx, client, src)
+	claims, version, err := s.list(ctx, api, src)
 	if err != nil {
 		return err
 	}
-	stream, err := src.request(client).Param("watch", "true").Param("resourceVersion", version).Stream(ctx)
+	stream, err := src.request(api).Param("watch", "true").Param("resourceVersion", version).Stream(ctx)
 	if err != nil {
 		return err
 	}
@@ -73,12 +73,12 @@ func (s *store) listAndWatch(ctx context.Context, c *caller.Caller, src *source)
 	return nil
 }
 
-func (s *store) list(ctx context.Context, client *rest.RESTClient, src *source) (map[string]*claim, string, error) {
+func (s *store) list(ctx context.Context, api *rest.RESTClient, src *source) (map[string]*claim, string, error) {
 	claims := map[string]*claim{}
 	var read metav1.ListMeta
 	for {
 		err := s.site.lists.take(ctx, func() (err error) {
-			read, err = s.listPage(ctx, src.request(client).Param("limit", listLimit).Param("continue", read.Continue), src, claims)
+			read, err = s.listPage(ctx, src.request(api).Param("limit", listLimit).Param("continue", read.Continue), src, claims)
 			return err
 		})
 		if err != nil || read.Continue == "" {
@@ -109,6 +109,6 @@ func (s *store) listPage(ctx context.Context, r *rest.Request, src *source, into
 	return page.Metadata, nil
 }
 
-func (src *source) request(client *rest.RESTClient) *rest.Request {
-	return client.Get().AbsPath(src.ref.Path()).Param("fieldSelector", src.ref.Fields)
+func (src *source) request(api *rest.RESTClient) *rest.Request {
+	return api.Get().AbsPath(src.ref.Path()).Param("fieldSelector", src.ref.Fields)
 }

@@ -12,8 +12,8 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // environmentJSON takes a name, annotations, a spec and more conditions.
@@ -86,7 +86,7 @@ func TestEachRoleSeesWhatItCanUse(t *testing.T) {
 		owner    = teamSnapshot("login:olga", audience{})
 		refused  = errors.New("environment shop belongs to login:ci: ask them to share it with you for work")
 		list     = request{kind: environments}
-		one      = request{kind: environments, claim: &caller.Ref{Name: "shop"}}
+		one      = request{kind: environments, claim: &client.Ref{Name: "shop"}}
 	)
 	const source = `shop/pulls/7" src/branch/fix/checkout-total" commit/0123456789abcdef"`
 	for name, tc := range map[string]struct {

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 //go:embed static
@@ -24,7 +24,7 @@ const timeout = 3 * time.Second
 // A server has the pages of one person.
 type server struct {
 	*site
-	caller *caller.Caller
+	caller *client.Client
 	store  *store
 }
 
@@ -41,7 +41,7 @@ func (s *server) routes() http.Handler {
 		if k == tenants {
 			pattern = k.Path() + "/{name}"
 		}
-		mux.HandleFunc("GET "+pattern, withClaim(k, func(w http.ResponseWriter, r *http.Request, ref caller.Ref) {
+		mux.HandleFunc("GET "+pattern, withClaim(k, func(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 			query := r.URL.Query()
 			s.serve(w, r, request{kind: k, claim: &ref, log: query.Get(paramLog), rolledBack: query.Has(paramRolledBack)})
 		}))
@@ -56,7 +56,7 @@ func (s *server) routes() http.Handler {
 type request struct {
 	kind   *kind
 	filter filter
-	claim  *caller.Ref
+	claim  *client.Ref
 	// log names the service of an environment whose log is asked for.
 	log string
 	// rolledBack selects the stored log of the last version that was rolled back instead.
@@ -64,9 +64,9 @@ type request struct {
 }
 
 // withClaim reads the claim's name from the path.
-func withClaim(k *kind, serve func(http.ResponseWriter, *http.Request, caller.Ref)) http.HandlerFunc {
+func withClaim(k *kind, serve func(http.ResponseWriter, *http.Request, client.Ref)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
-		ref := caller.Ref{Resource: k.resource, Namespace: names.TenantNamespace(r.PathValue("tenant")), Name: r.PathValue("name")}
+		ref := client.Ref{Resource: k.resource, Namespace: names.TenantNamespace(r.PathValue("tenant")), Name: r.PathValue("name")}
 		if k == tenants {
 			ref.Namespace = names.SystemNamespace
 		}

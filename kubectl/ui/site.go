@@ -8,7 +8,7 @@ import (
 	"sync"
 	"weak"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // How many large answers of the API server are in memory at once, however many people ask.
@@ -39,7 +39,7 @@ func newSite(root string, f frame) *site {
 }
 
 // open returns the server of one person. Its store follows their claims until ctx ends.
-func (s *site) open(ctx context.Context, c *caller.Caller) *server {
+func (s *site) open(ctx context.Context, c *client.Client) *server {
 	claims := newStore(s)
 	go claims.run(ctx, c)
 	return &server{site: s, caller: c, store: claims}

@@ -12,7 +12,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -46,7 +46,7 @@ type store struct {
 // A source is one watched list. The store's lock guards claims and err.
 type source struct {
 	kind *kind
-	ref  caller.Ref
+	ref  client.Ref
 	// claims by path. Nil before the first list.
 	claims map[string]*claim
 	err    error
@@ -71,8 +71,8 @@ func newStore(s *site) *store {
 }
 
 // run keeps the store current until ctx ends.
-func (s *store) run(ctx context.Context, c *caller.Caller) {
-	var watched caller.Scope
+func (s *store) run(ctx context.Context, c *client.Client) {
+	var watched client.Scope
 	stop, user := func() {}, ""
 	for {
 		if user == "" {
@@ -88,7 +88,7 @@ func (s *store) run(ctx context.Context, c *caller.Caller) {
 		pause := scopeInterval
 		if err != nil { // The API server checks a watch only when it begins, so none may outlast the caller's rights.
 			stop()
-			watched, pause = caller.Scope{}, retryInterval
+			watched, pause = client.Scope{}, retryInterval
 		} else if scope.All != watched.All || !slices.Equal(scope.Namespaces, watched.Namespaces) {
 			stop()
 			watched, stop = scope, s.watchScope(ctx, c, scope)
@@ -128,10 +128,10 @@ func (s *store) recheck(ctx context.Context) {
 
 // isRefusal tells a caller without rights from an API server that does not answer.
 func isRefusal(err error) bool {
-	return errors.Is(err, caller.ErrNoTenant) || errors.As(err, new(signin.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
+	return errors.Is(err, client.ErrNoTenant) || errors.As(err, new(signin.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
 }
 
-func (s *store) watchScope(ctx context.Context, c *caller.Caller, scope caller.Scope) context.CancelFunc {
+func (s *store) watchScope(ctx context.Context, c *client.Client, scope client.Scope) context.CancelFunc {
 	ctx, stop := context.WithCancel(ctx)
 	var sources []*source
 	for _, k := range kinds {

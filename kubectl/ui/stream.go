@@ -13,8 +13,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -109,7 +109,7 @@ func (e *events) send(html []byte) error {
 }
 
 // follow delivers a claim's latest chain. It goes on after an error, since both the claim and the API server may come back.
-func (s *server) follow(ctx context.Context, ref caller.Ref) <-chan reading {
+func (s *server) follow(ctx context.Context, ref client.Ref) <-chan reading {
 	latest := make(chan reading, 1)
 	replace := func(r reading) {
 		select {

@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // storeOf returns a loaded store that has the same claims for every kind.
@@ -104,7 +104,7 @@ func everyPage(t *testing.T, s *server, text string) []byte {
 		Events: []chain.Event{{Object: text, Reason: text, Message: text, Count: 2}},
 	}
 	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []user{{Name: text, Person: text, Deleted: true}}, Pools: []poolHours{{Name: text}}}
-	requests := []request{{}, {kind: environments, claim: &caller.Ref{Name: text}}}
+	requests := []request{{}, {kind: environments, claim: &client.Ref{Name: text}}}
 	for _, k := range kinds {
 		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: chain.State(text)}})
 	}

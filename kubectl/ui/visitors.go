@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // The limits of one replica keep it within its memory. A page that is open counts as one request, and a hidden tab as none.
@@ -29,7 +29,7 @@ var (
 // visitors has a server for each session that has lately asked for a page.
 type visitors struct {
 	// follow starts a person's server, which lasts until stop is called.
-	follow func(*caller.Caller) (pages http.Handler, stop func())
+	follow func(*client.Client) (pages http.Handler, stop func())
 
 	mu       sync.Mutex
 	sessions map[string]*visitor
@@ -45,7 +45,7 @@ type visitor struct {
 }
 
 func newVisitors(ctx context.Context, s *site) *visitors {
-	return &visitors{sessions: map[string]*visitor{}, follow: func(c *caller.Caller) (http.Handler, func()) {
+	return &visitors{sessions: map[string]*visitor{}, follow: func(c *client.Client) (http.Handler, func()) {
 		ctx, stop := context.WithCancel(ctx)
 		return s.open(ctx, c).routes(), stop
 	}}
@@ -59,7 +59,7 @@ func (vs *visitors) enter(ctx context.Context, s Session) (pages http.Handler, l
 		if failure != nil {
 			return nil, nil, failure
 		}
-		v, err = vs.admit(s, caller.For(config, ""))
+		v, err = vs.admit(s, client.For(config, ""))
 	}
 	if err != nil {
 		return nil, nil, err
@@ -68,7 +68,7 @@ func (vs *visitors) enter(ctx context.Context, s Session) (pages http.Handler, l
 }
 
 // admit counts a request of a session. A new session needs its caller, and without one the result is nil.
-func (vs *visitors) admit(s Session, c *caller.Caller) (*visitor, error) {
+func (vs *visitors) admit(s Session, c *client.Client) (*visitor, error) {
 	vs.mu.Lock()
 	defer vs.mu.Unlock()
 	all, own, idlest := vs.count(s.User)

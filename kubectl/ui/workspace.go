@@ -11,8 +11,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -78,7 +78,7 @@ func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 		return w
 	}
 	logOf := func(name string) string {
-		return environments.Path() + "/" + caller.NameOf(e) + "?" + url.Values{paramLog: {name}}.Encode()
+		return environments.Path() + "/" + client.NameOf(e) + "?" + url.Values{paramLog: {name}}.Encode()
 	}
 	if !e.Spec.ServicesAlone() {
 		w.Services = []service{{Name: "runtime", Phase: s.Phase, State: s.State, Log: logOf(names.RuntimeContainer)}}
@@ -92,7 +92,7 @@ func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 	if e.Spec.Builder != nil {
 		return w
 	}
-	ssh, code := "kubectl steading ssh "+caller.NameOf(e), "kubectl steading code "+caller.NameOf(e)
+	ssh, code := "kubectl steading ssh "+client.NameOf(e), "kubectl steading code "+client.NameOf(e)
 	if name := (&chain.Chain{Claim: e}).Enter(); name != "" {
 		ssh += " " + name
 		code += " --service " + name
@@ -105,7 +105,7 @@ func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 func moreCommands(e *steading.Environment) []string {
 	var all []string
 	for _, verb := range []string{"share %s --with NAME", "backups %s", "restore %s", "clone %s COPY", "delete %s"} {
-		all = append(all, "kubectl steading "+fmt.Sprintf(verb, caller.NameOf(e)))
+		all = append(all, "kubectl steading "+fmt.Sprintf(verb, client.NameOf(e)))
 	}
 	return all
 }

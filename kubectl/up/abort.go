@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -125,7 +125,7 @@ func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *enter.E
 		outcome <- err
 	})
 	started := false
-	err := caller.Poll(ctx, 0, func() (bool, error) {
+	err := client.Poll(ctx, 0, func() (bool, error) {
 		var failure error
 		select { // This comes before the poll, so that a failed start is reported as an exit if it was one.
 		case failure = <-outcome:
@@ -177,7 +177,7 @@ func (o *Options) selectedServices(e *steading.Environment) (all []string) {
 
 // stopSelected stops the services of this up, or the environment if no other service runs.
 func (o *Options) stopSelected(ctx context.Context, e *steading.Environment) error {
-	e, err := caller.Get[steading.Environment](ctx, o.Caller, caller.RefOf(e))
+	e, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
 	if err != nil {
 		return err
 	}

@@ -7,8 +7,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -24,7 +24,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	s, table := terminal.NewScreen(out), terminal.Rows{}
 	for _, service := range e.Spec.Services {
 		if len(service.Ports) > 0 && !service.Once && !power.IsStopped(e, service.Name) {
-			table.Add(service.Name, cmp.Or(chain.AddressOf(e, service.Name), "kubectl steading open "+caller.NameOf(e)+" "+service.Name))
+			table.Add(service.Name, cmp.Or(chain.AddressOf(e, service.Name), "kubectl steading open "+client.NameOf(e)+" "+service.Name))
 		}
 	}
 	s.Gap()
@@ -36,10 +36,10 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 		s.Paragraph(public)
 	}
 	if chain.AwaitsCertificate(e) {
-		s.Paragraph("The certificate has not been issued yet, so these links may not work. In a moment, get the https links with: kubectl steading status " + caller.NameOf(e))
+		s.Paragraph("The certificate has not been issued yet, so these links may not work. In a moment, get the https links with: kubectl steading status " + client.NameOf(e))
 	}
 	if p.DevContainer != nil {
-		s.Paragraph("Open it in your editor: kubectl steading code " + caller.NameOf(e) + " " + p.DevContainer.Folder)
+		s.Paragraph("Open it in your editor: kubectl steading code " + client.NameOf(e) + " " + p.DevContainer.Folder)
 	}
 	return s.Flush()
 }

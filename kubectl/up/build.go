@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -126,8 +126,8 @@ func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environme
 	tenant := &steading.Tenant{}
 	if b.Registry == "" || len(b.Platforms) == 0 {
 		var err error
-		ref := caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: caller.TenantOf(e)}
-		if tenant, err = caller.Get[steading.Tenant](ctx, o.Caller, ref); err != nil {
+		ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)}
+		if tenant, err = client.Get[steading.Tenant](ctx, o.Caller, ref); err != nil {
 			return fmt.Errorf("the Tenant cannot be read (%w): pass --registry and --platform", err)
 		}
 	}
@@ -136,7 +136,7 @@ func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environme
 	}
 	b.Registry = strings.TrimSuffix(cmp.Or(b.Registry, cmp.Or(tenant.Spec.Registry, &steading.Registry{}).Prefix), "/")
 	if b.Registry == "" {
-		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, name an allowed one with --registry", caller.TenantOf(e))
+		return fmt.Errorf("tenant %s has no registry: ask an operator to set spec.registry of the Tenant, name an allowed one with --registry", client.TenantOf(e))
 	}
 	if _, err := reference.ParseNormalizedNamed(b.Registry + "/image"); err != nil {
 		return fmt.Errorf("%q is no registry: write --registry as host/path in lower case and without https://", b.Registry)

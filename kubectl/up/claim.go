@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 )
@@ -18,7 +18,7 @@ func (o *Options) translate(p *project.Project, e *steading.Environment, images 
 	switch {
 	case p.Compose != nil:
 		stack = compose.Translate(p.Compose, compose.Options{
-			Tenant: caller.TenantOf(e), Name: e.Name, Images: images, Runtime: p.Runtime(), Expose: o.Expose, Forwarded: o.Watch || o.InCI, Inspect: o.inspect,
+			Tenant: client.TenantOf(e), Name: e.Name, Images: images, Runtime: p.Runtime(), Expose: o.Expose, Forwarded: o.Watch || o.InCI, Inspect: o.inspect,
 			OwnImages: o.Build.OwnImages,
 		})
 	case len(o.Expose) > 0:

@@ -6,14 +6,14 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the command up.
-func Command(c *caller.Caller) *cobra.Command {
+func Command(c *client.Client) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "up [[TENANT/]NAME] [SERVICE...] [flags]",
@@ -107,7 +107,7 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 }
 
 // DownCommand returns the command down.
-func DownCommand(c *caller.Caller) *cobra.Command {
+func DownCommand(c *client.Client) *cobra.Command {
 	o := &Down{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "down [[TENANT/]NAME] [SERVICE...] [flags]",

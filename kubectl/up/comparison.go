@@ -13,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -21,7 +21,7 @@ import (
 
 // A comparison finds the differences between a translated project and the stored claim.
 type comparison struct {
-	caller *caller.Caller
+	caller *client.Client
 	stored *steading.Environment
 	stack  *compose.Stack
 	// secrets are those that the claim refers to, by name. One that cannot be read is nil.
@@ -58,7 +58,7 @@ func (c *comparison) refusal(need enter.Need, service, cause string) error {
 		cause += fmt.Sprintf(", and %s depends on it", need.Service)
 	}
 	return fmt.Errorf("the command has not run, since %s.\nApply the files with kubectl steading up %s and the same flags, "+
-		"or use the settings of the last up with kubectl steading run %s %[2]s", cause, need.Service, caller.NameOf(c.stored))
+		"or use the settings of the last up with kubectl steading run %s %[2]s", cause, need.Service, client.NameOf(c.stored))
 }
 
 // containerKeys returns the compose keys of the differences that only a new container can apply.
@@ -129,7 +129,7 @@ func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steadi
 
 func (c *comparison) secret(ctx context.Context, name string) *corev1.Secret {
 	if _, asked := c.secrets[name]; !asked {
-		secret, err := caller.Get[corev1.Secret](ctx, c.caller, secretRef(c.stored, name))
+		secret, err := client.Get[corev1.Secret](ctx, c.caller, secretRef(c.stored, name))
 		if err != nil { // A member may read no Secret.
 			secret = nil
 		}
@@ -157,7 +157,7 @@ func (c *comparison) definition(service string) (*enter.Definition, error) {
 		value := c.value(v.Value, v.From)
 		if !utf8.Valid(value) {
 			return nil, fmt.Errorf("the command has not run, since the value of %s is not UTF-8 and cannot be passed to it. "+
-				"Use the settings of the last up with kubectl steading run %s %s", v.Name, caller.NameOf(c.stored), service)
+				"Use the settings of the last up with kubectl steading run %s %s", v.Name, client.NameOf(c.stored), service)
 		}
 		d.Variables = append(d.Variables, v.Name+"="+string(value))
 	}

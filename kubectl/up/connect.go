@@ -11,9 +11,9 @@ import (
 
 	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/show"
@@ -51,7 +51,7 @@ func (c *connection) close() {
 	}
 }
 
-func (c *connection) syncCommand() string { return "kubectl steading sync " + caller.NameOf(c.env) }
+func (c *connection) syncCommand() string { return "kubectl steading sync " + client.NameOf(c.env) }
 
 // logIn fails with an error of [enter.Lacks] while there is no namespace to log in to.
 func (c *connection) logIn(ctx context.Context) (err error) {
@@ -122,7 +122,7 @@ func (c *connection) await(ctx context.Context) error {
 		_, err := show.Await(following, c.Caller, claim, c.Timeout, c.Err, func(now *chain.Chain) bool { latest.Store(now); return false })
 		stop(err)
 	})
-	return caller.PollEvery(ctx, dialEvery, 0, func() (bool, error) {
+	return client.PollEvery(ctx, dialEvery, 0, func() (bool, error) {
 		now := latest.Load()
 		if now != nil {
 			c.env, _ = now.Claim.(*steading.Environment)
@@ -161,7 +161,7 @@ func (c *connection) attempt(ctx context.Context, round func() error) (err error
 func (c *connection) start(ctx context.Context) error {
 	start := power.Change{State: steading.StateRunning}
 	if patch := start.Edit(c.env.DeepCopy()); patch != (power.Patch{}) {
-		return c.Caller.Patch(ctx, caller.RefOf(c.env), patch)
+		return c.Caller.Patch(ctx, client.RefOf(c.env), patch)
 	}
 	return nil
 }
@@ -170,7 +170,7 @@ func (c *connection) start(ctx context.Context) error {
 func (c *connection) reload(ctx context.Context) error {
 	ctx, done := c.answering(ctx)
 	defer done()
-	now, err := caller.Get[steading.Environment](ctx, c.Caller, caller.RefOf(c.env))
+	now, err := client.Get[steading.Environment](ctx, c.Caller, client.RefOf(c.env))
 	if err != nil {
 		return cmp.Or(context.Cause(ctx), err)
 	}
@@ -182,5 +182,5 @@ func (c *connection) reload(ctx context.Context) error {
 func (c *connection) annotate(ctx context.Context, annotations map[string]*string) error {
 	ctx, done := c.answering(ctx)
 	defer done()
-	return c.Caller.Patch(ctx, caller.RefOf(c.env), map[string]any{"metadata": map[string]any{"annotations": annotations}})
+	return c.Caller.Patch(ctx, client.RefOf(c.env), map[string]any{"metadata": map[string]any{"annotations": annotations}})
 }

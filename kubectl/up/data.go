@@ -7,8 +7,8 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -18,11 +18,11 @@ func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 	if o.DataFrom == "" || o.SecretOnly {
 		return nil
 	}
-	name, err := caller.ParseEnvironment(o.DataFrom)
+	name, err := client.ParseEnvironment(o.DataFrom)
 	if err != nil {
 		return fmt.Errorf("--data-from: %w", err)
 	}
-	switch tenant := caller.TenantOf(e); {
+	switch tenant := client.TenantOf(e); {
 	case cmp.Or(name.Tenant, tenant) != tenant:
 		return fmt.Errorf("data stays in its tenant: give --data-from an environment of %s", tenant)
 	case e.UID != "":

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -69,7 +69,7 @@ func useStoredSettings(w change.Writer, need enter.Need, p *project.Project, e *
 			"leave them out, and pass variables with -e", shown(need.Service))
 	}
 	if p != nil && p.Name == e.Annotations[names.AnnotationProject] {
-		terminal.Sayf(w.Err, "Note: the command gets the settings of the last up of %s, not those of this folder's files and the shell.", caller.NameOf(e))
+		terminal.Sayf(w.Err, "Note: the command gets the settings of the last up of %s, not those of this folder's files and the shell.", client.NameOf(e))
 	}
 	return nil
 }

@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -41,7 +41,7 @@ func newDatabaseCluster(t *testing.T) *cluster {
 func (c *cluster) variables(source compose.Source) []string {
 	c.t.Helper()
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	w := change.Writer{Caller: caller.New(flags), Streams: terminal.Streams{Err: io.Discard}}
+	w := change.Writer{Caller: client.New(flags), Streams: terminal.Streams{Err: io.Discard}}
 	if err := flags.Parse([]string{"--server", c.server.URL}); err != nil {
 		c.t.Fatal(err)
 	}

@@ -14,8 +14,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/plan"
@@ -142,13 +142,13 @@ func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dr
 	if err != nil || string(patch) == "{}" {
 		return "unchanged", err
 	}
-	ref := caller.RefOf(e)
+	ref := client.RefOf(e)
 	ref.DryRun = dryRun
 	if err := o.Caller.Patch(ctx, ref, json.RawMessage(patch)); err != nil || dryRun {
 		return "", explainOldPlatform(err)
 	}
 	// The patch may only have removed defaults.
-	if now, err := caller.Get[steading.Environment](ctx, o.Caller, ref); err == nil && now.Generation == stored.Generation {
+	if now, err := client.Get[steading.Environment](ctx, o.Caller, ref); err == nil && now.Generation == stored.Generation {
 		return "unchanged", nil
 	}
 	return "configured", nil

@@ -7,8 +7,8 @@ import (
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/lifecycle"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -41,9 +41,9 @@ func (o *Down) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	switch name := caller.ArgumentFor(e); {
+	switch name := client.ArgumentFor(e); {
 	case e.UID == "":
-		terminal.Say(o.Err, "There is no environment "+caller.NameOf(e))
+		terminal.Say(o.Err, "There is no environment "+client.NameOf(e))
 	case o.Volumes:
 		deletion := lifecycle.Delete{Writer: o.Writer, Names: []string{name}, Yes: o.Yes, Force: o.Force, SkipBackup: o.SkipBackup}
 		err = deletion.Run(ctx)
@@ -72,12 +72,12 @@ func (o *Down) stopServices(ctx context.Context) (bool, error) {
 	case len(s.Rest) > 0 && o.Volumes:
 		return false, terminal.UsageError(fmt.Sprintf("%s is a service, and --volumes would delete the data of all services. "+
 			"To delete one volume, remove it from the compose file, run up, and then purge it. For an environment of that name, write TENANT/%[1]s", s.Rest[0]))
-	case len(s.Rest) == 0 && errors.As(err, new(*caller.NotFoundError)): // Its Secrets may be left.
+	case len(s.Rest) == 0 && errors.As(err, new(*client.NotFoundError)): // Its Secrets may be left.
 		return false, nil
 	case len(s.Rest) == 0 || err != nil:
 		return false, err
 	}
-	args := append([]string{caller.ArgumentFor(s.Environment)}, s.Rest...)
+	args := append([]string{client.ArgumentFor(s.Environment)}, s.Rest...)
 	stop := lifecycle.Power{Writer: o.Writer, Args: args, To: power.Change{State: steading.StateStopped}, Down: true}
 	return true, stop.Run(ctx)
 }

@@ -7,8 +7,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -58,9 +58,9 @@ func (o *Options) selectedRun(e *steading.Environment) bool {
 func (o *Options) checkFailed(e *steading.Environment) error {
 	for _, s := range failedServices(e) {
 		if o.selection.has(s.Name) && !o.watching && !o.forRun {
-			return fmt.Errorf("service %s has failed (%s): run kubectl steading logs %s %[1]s", s.Name, s.Message, caller.NameOf(e))
+			return fmt.Errorf("service %s has failed (%s): run kubectl steading logs %s %[1]s", s.Name, s.Message, client.NameOf(e))
 		}
-		terminal.Sayf(o.Err, "Note: %s has failed, and this up does not start it again. See kubectl steading logs %s %[1]s", s.Name, caller.NameOf(e))
+		terminal.Sayf(o.Err, "Note: %s has failed, and this up does not start it again. See kubectl steading logs %s %[1]s", s.Name, client.NameOf(e))
 	}
 	return nil
 }

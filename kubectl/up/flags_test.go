@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/habits"
 )
 
@@ -43,7 +43,7 @@ var ofAnotherProject = annotated(names.AnnotationProject, "other")
 // inGit gives the claim a state that Argo CD has applied.
 func inGit(state steading.EnvironmentState) func(*cluster) {
 	return func(c *cluster) {
-		annotated(caller.ArgoTrackingID, "shop")(c)
+		annotated(client.ArgoTrackingID, "shop")(c)
 		annotated(corev1.LastAppliedConfigAnnotation, `{"spec": {"state": "`+string(state)+`"}}`)(c)
 		c.edit(func(e *steading.Environment) {
 			e.Spec.State = state

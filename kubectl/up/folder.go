@@ -12,8 +12,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -58,7 +58,7 @@ func (o *Options) bind(ctx context.Context, p *project.Project, e *steading.Envi
 	}
 	volumes := volumesOf(e)
 	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != change.DryRunClient { // Its data will be in volumes of the same names.
-		if source, err := caller.Get[steading.Environment](ctx, o.Caller, caller.Ref{Resource: caller.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
+		if source, err := client.Get[steading.Environment](ctx, o.Caller, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
 			volumes = volumesOf(source)
 		}
 	}
@@ -71,7 +71,7 @@ func volumesOf(e *steading.Environment) (all []string) {
 		all = append(all, v.Name)
 	}
 	for _, kept := range e.Status.KeptVolumes {
-		if name, ok := strings.CutPrefix(kept.Name, names.VolumeClaim(caller.TenantOf(e), "")); ok {
+		if name, ok := strings.CutPrefix(kept.Name, names.VolumeClaim(client.TenantOf(e), "")); ok {
 			all = append(all, name)
 		}
 	}
@@ -121,7 +121,7 @@ func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams,
 		return nil
 	}
 	terminal.Sayf(s.Err, "Under docker the services would also see what git ignores: %s.", some(ignored))
-	terminal.Sayf(s.Err, "Everybody who may enter %s or restore its backups could read it, and so could the platform's operators.", caller.NameOf(e))
+	terminal.Sayf(s.Err, "Everybody who may enter %s or restore its backups could read it, and so could the platform's operators.", client.NameOf(e))
 	yes, err := s.Confirm(ctx, "Send what git ignores, from now on?")
 	if f.answer, f.SendIgnored = strconv.FormatBool(yes), yes; err != nil || !yes {
 		return err
@@ -192,7 +192,7 @@ func (o *Options) checkRoom(ctx context.Context, e *steading.Environment, stack 
 	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || o.DryRun == change.DryRunClient || had != nil && had.Size == size {
 		return nil
 	}
-	tenant, err := caller.Get[steading.Tenant](ctx, o.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: caller.TenantOf(e)})
+	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
 		return nil //nolint:nilerr // See above.
 	}

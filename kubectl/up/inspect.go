@@ -5,7 +5,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -44,6 +44,6 @@ func (o *Options) onMachine(ctx context.Context, e *steading.Environment) bool {
 	if name == "" || name == steading.PlatformContext {
 		return false
 	}
-	on, err := caller.Get[steading.Context](ctx, o.Caller, caller.Ref{Resource: caller.Contexts, Namespace: e.Namespace, Name: name})
+	on, err := client.Get[steading.Context](ctx, o.Caller, client.Ref{Resource: client.Contexts, Namespace: e.Namespace, Name: name})
 	return err == nil && on.Spec.Machine != nil
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -50,7 +50,7 @@ func (f *projectFolder) react(ctx context.Context, c *connection, r folder.Resul
 			restart = append(restart, s.Name)
 		case (s.Once || hasCompleted(c.env, s.Name)) && !slices.Contains(f.toldTasks, s.Name):
 			f.toldTasks = append(f.toldTasks, s.Name)
-			terminal.Sayf(c.Err, "%s mounts what has changed, and does not run again by itself: kubectl steading restart %s %[1]s", s.Name, caller.NameOf(c.env))
+			terminal.Sayf(c.Err, "%s mounts what has changed, and does not run again by itself: kubectl steading restart %s %[1]s", s.Name, client.NameOf(c.env))
 		}
 	}
 	return errors.Join(err, failure, c.restart(ctx, restart))

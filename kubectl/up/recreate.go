@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/enter"
 )
@@ -83,11 +83,11 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 	if err != nil {
 		return err
 	}
-	err = caller.Poll(ctx, statusLag, func() (bool, error) {
-		now, err := caller.Get[steading.Environment](ctx, o.Caller, caller.RefOf(e))
+	err = client.Poll(ctx, statusLag, func() (bool, error) {
+		now, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
 		return err == nil && !slices.ContainsFunc(o.restarts.containers, func(name string) bool { return stateOf(now, name) == steading.ServiceFailed }), err
 	})
-	if errors.Is(err, caller.ErrTimeout) { // The new pod has failed too, which the wait for the services reports.
+	if errors.Is(err, client.ErrTimeout) { // The new pod has failed too, which the wait for the services reports.
 		return nil
 	}
 	return err

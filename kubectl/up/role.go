@@ -8,13 +8,13 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A role tells members from owners by reading the stack's Secret, which only owners may. An owner's up needs that Secret anyway, and gets
 // the same answer later, so it costs no further request.
 type role struct {
-	caller *caller.Caller
+	caller *client.Client
 	// member is nil until it is known.
 	member *bool
 	// ahead is the answer that nobody has used yet.
@@ -22,7 +22,7 @@ type role struct {
 }
 
 type secretAnswer struct {
-	ref    caller.Ref
+	ref    client.Ref
 	secret *corev1.Secret
 	err    error
 }
@@ -37,14 +37,14 @@ func (r *role) isMember(ctx context.Context, e *steading.Environment) bool {
 	return *r.member
 }
 
-func (r *role) getSecret(ctx context.Context, ref caller.Ref) (*corev1.Secret, error) {
+func (r *role) getSecret(ctx context.Context, ref client.Ref) (*corev1.Secret, error) {
 	if a := r.ahead; a != nil && a.ref == ref {
 		r.ahead = nil
 		return a.secret, a.err
 	}
-	return caller.Get[corev1.Secret](ctx, r.caller, ref)
+	return client.Get[corev1.Secret](ctx, r.caller, ref)
 }
 
-func secretRef(e *steading.Environment, name string) caller.Ref {
-	return caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: e.Namespace, Name: name}
+func secretRef(e *steading.Environment, name string) client.Ref {
+	return client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: e.Namespace, Name: name}
 }

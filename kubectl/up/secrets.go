@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
@@ -65,7 +65,7 @@ func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.St
 	return nil
 }
 
-func (s composeSecrets) ref(name string) caller.Ref { return secretRef(s.of, name) }
+func (s composeSecrets) ref(name string) client.Ref { return secretRef(s.of, name) }
 
 // read returns nil for a Secret that does not exist.
 func (s composeSecrets) read(ctx context.Context, name string) (data map[string][]byte, _ error) {
@@ -190,5 +190,5 @@ func (s composeSecrets) remove(ctx context.Context) error {
 }
 
 func (s composeSecrets) claims(ctx context.Context) ([]*steading.Environment, error) {
-	return caller.List[*steading.Environment](ctx, s.caller, caller.Ref{Resource: caller.Environments, Namespace: s.of.Namespace})
+	return client.List[*steading.Environment](ctx, s.caller, client.Ref{Resource: client.Environments, Namespace: s.of.Namespace})
 }

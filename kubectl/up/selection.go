@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -304,5 +304,5 @@ func (o *Options) stopOthers(ctx context.Context, stored *steading.Environment, 
 	if o.selection == nil || len(switches) == 0 || stored.Spec.State != steading.StateStopped {
 		return nil
 	}
-	return o.Caller.Patch(ctx, caller.RefOf(stored), switches.Edit(stored.DeepCopy()))
+	return o.Caller.Patch(ctx, client.RefOf(stored), switches.Edit(stored.DeepCopy()))
 }

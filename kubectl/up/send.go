@@ -12,7 +12,7 @@ import (
 	"k8s.io/client-go/util/retry"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -137,7 +137,7 @@ func (o *Options) sendAfter(ctx context.Context, e *steading.Environment) error 
 	r, sent, err := o.deliver(ctx, c)
 	if !sent {
 		if err == nil && !o.Wait && !o.simulated {
-			err = fmt.Errorf("%w, so none were sent: run kubectl steading why %s", errNoReceiver, caller.NameOf(e))
+			err = fmt.Errorf("%w, so none were sent: run kubectl steading why %s", errNoReceiver, client.NameOf(e))
 		}
 		return err
 	}
@@ -145,7 +145,7 @@ func (o *Options) sendAfter(ctx context.Context, e *steading.Environment) error 
 		if err := c.reload(ctx); err != nil || !revise(&c.env.Spec, r.Revisions) {
 			return err
 		}
-		return c.Caller.Patch(ctx, caller.RefOf(e), map[string]any{
+		return c.Caller.Patch(ctx, client.RefOf(e), map[string]any{
 			"metadata": map[string]any{"resourceVersion": c.env.ResourceVersion}, "spec": map[string]any{"services": c.env.Spec.Services},
 		})
 	})

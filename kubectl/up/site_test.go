@@ -31,8 +31,8 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -44,7 +44,7 @@ type site struct {
 	t                   *testing.T
 	here, volume, there string
 	env                 *steading.Environment
-	by                  *caller.Caller
+	by                  *client.Client
 	network             *network
 	// images are those of services with a build.
 	images map[string]string
@@ -82,7 +82,7 @@ func newSite(t *testing.T, files map[string]string) *site {
 		server.CloseClientConnections()
 		server.Close()
 	})
-	s.by = caller.For(&rest.Config{Host: server.URL}, "tenant-acme")
+	s.by = client.For(&rest.Config{Host: server.URL}, "tenant-acme")
 	return s
 }
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // guessesSize reports whether the flags name a part of the size, and the environment has no size for the rest.
@@ -20,7 +20,7 @@ func (o *Options) askLargestSize(ctx context.Context, e *steading.Environment) *
 	if o.DryRun == change.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
 		return nil
 	}
-	tenant, err := caller.Get[steading.Tenant](ctx, o.Caller, caller.Ref{Resource: caller.Tenants, Namespace: names.SystemNamespace, Name: caller.TenantOf(e)})
+	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
 		return nil
 	}

@@ -9,8 +9,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -65,14 +65,14 @@ func (o *Sync) Run(ctx context.Context) error {
 		err = o.send(ctx, c, f)
 	}
 	if errors.Is(err, errNoReceiver) {
-		return fmt.Errorf("%w: run kubectl steading why %s", err, caller.NameOf(e))
+		return fmt.Errorf("%w: run kubectl steading why %s", err, client.NameOf(e))
 	}
 	return err
 }
 
 // syncOf returns what an environment that runs gets of a project.
 func syncOf(p *project.Project, e *steading.Environment) (*compose.Sync, error) {
-	switch name := caller.NameOf(e); {
+	switch name := client.NameOf(e); {
 	case e.UID == "":
 		return nil, fmt.Errorf("there is no environment %s: run kubectl steading up", name)
 	case p.DevContainer != nil:
@@ -83,7 +83,7 @@ func syncOf(p *project.Project, e *steading.Environment) (*compose.Sync, error) 
 		return nil, fmt.Errorf("%s is stopped: run kubectl steading up, which sends the files too", name)
 	}
 	p.Compose.Bind(compose.Binding{Synced: true, Volumes: volumesOf(e)})
-	stack := compose.Translate(p.Compose, compose.Options{Tenant: caller.TenantOf(e), Name: e.Name})
+	stack := compose.Translate(p.Compose, compose.Options{Tenant: client.TenantOf(e), Name: e.Name})
 	for _, refused := range stack.Report.With(compose.Refused) {
 		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // A list of what to leave out must not be lost to a typo.
 			return nil, fmt.Errorf("%s is refused: %s", refused.Key, refused.Text)
@@ -133,7 +133,7 @@ func (o *Sync) send(ctx context.Context, c *connection, f *projectFolder) error 
 func (f *projectFolder) checkFits(e *steading.Environment) error {
 	v := steading.SyncedVolume(e.Spec.Volumes)
 	if v == nil {
-		return fmt.Errorf("%s no longer has a copy of the project's folder: run kubectl steading up", caller.NameOf(e))
+		return fmt.Errorf("%s no longer has a copy of the project's folder: run kubectl steading up", client.NameOf(e))
 	}
 	if size := cmp.Or(v.Size, steading.DefaultVolumeSize); f.tree.Bytes > size.Quantity().Value() {
 		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s, and their volume has %s. "+

@@ -6,13 +6,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // SyncCommand returns the command sync.
-func SyncCommand(c *caller.Caller) *cobra.Command {
+func SyncCommand(c *client.Client) *cobra.Command {
 	o := &Sync{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "sync [[TENANT/]NAME] [--back [-- PATH...]] [flags]",

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -51,7 +51,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	background.Go(func() { holder.holdRollback(ctx) })
 	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })
 	o.watching = true
-	o.Name = caller.ArgumentFor(c.env) // Another up may make the checkout remember another environment.
+	o.Name = client.ArgumentFor(c.env) // Another up may make the checkout remember another environment.
 	if err := newWatch(o, p).loop(ctx); ctx.Err() == nil {
 		return err
 	}

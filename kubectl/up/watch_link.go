@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -106,12 +106,12 @@ func (l *link) noteLoss(ctx context.Context, err error) bool {
 		return false
 	}
 	if !l.lost {
-		terminal.Sayf(l.Err, "Warning: the connection to %s is lost. The watch connects again, and then sends your edits.", caller.NameOf(l.env))
+		terminal.Sayf(l.Err, "Warning: the connection to %s is lost. The watch connects again, and then sends your edits.", client.NameOf(l.env))
 		l.stack.DropStreams()
 	}
 	l.lost = true
-	if client, err := l.Caller.REST(); err == nil && client.Client != nil {
-		utilnet.CloseIdleConnectionsFor(client.Client.Transport)
+	if api, err := l.Caller.REST(); err == nil && api.Client != nil {
+		utilnet.CloseIdleConnectionsFor(api.Client.Transport)
 	}
 	return true
 }
@@ -122,7 +122,7 @@ func isNetworks(err error) bool {
 
 func (l *link) noteAnswer() {
 	if l.lost {
-		terminal.Sayf(l.Err, "Connected to %s again", caller.NameOf(l.env))
+		terminal.Sayf(l.Err, "Connected to %s again", client.NameOf(l.env))
 	}
 	l.lost = false
 	l.checked = time.Now()

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -76,7 +76,7 @@ func (w *watch) loop(ctx context.Context) error {
 	for notice := (folder.Notice{Scan: true}); ctx.Err() == nil; {
 		err := w.step(ctx, notifier, notice)
 		if kerrors.IsNotFound(err) && kerrors.IsNotFound(w.connection.reload(ctx)) {
-			return fmt.Errorf("environment %s was deleted", caller.NameOf(w.connection.env))
+			return fmt.Errorf("environment %s was deleted", client.NameOf(w.connection.env))
 		}
 		if err == nil {
 			w.report(ctx, nil)
@@ -267,11 +267,11 @@ func (w *watch) wake(ctx context.Context) error {
 		return err
 	}
 	if c.env.Spec.State != steading.StateRunning {
-		return fmt.Errorf("%s is stopped, and gets the edits after kubectl steading start %[1]s", caller.NameOf(c.env))
+		return fmt.Errorf("%s is stopped, and gets the edits after kubectl steading start %[1]s", client.NameOf(c.env))
 	}
 	if !power.Asleep(c.env) {
 		return nil
 	}
-	terminal.Sayf(w.Err, "Waking %s", caller.NameOf(c.env))
-	return c.Caller.Patch(ctx, caller.RefOf(c.env), power.Waking(c.env).Edit(c.env.DeepCopy()))
+	terminal.Sayf(w.Err, "Waking %s", client.NameOf(c.env))
+	return c.Caller.Patch(ctx, client.RefOf(c.env), power.Waking(c.env).Edit(c.env.DeepCopy()))
 }

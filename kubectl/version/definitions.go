@@ -16,8 +16,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/definitions"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // used are the kinds that the plugin's commands work with, by group.
@@ -34,7 +34,7 @@ var used = []struct {
 const fewGaps = 3
 
 // checkPlugin compares the kinds that the plugin was built with to the served ones. It reads OpenAPI, since owners may not read CRDs.
-func checkPlugin(ctx context.Context, c *caller.Caller) Check {
+func checkPlugin(ctx context.Context, c *client.Client) Check {
 	const name = "Plugin"
 	var (
 		gaps    []string
@@ -88,12 +88,12 @@ func (o openAPI) gaps(built definitions.Kind) []string {
 	return []string{built.Kind}
 }
 
-func get(ctx context.Context, c *caller.Caller, path string, answer any) error {
-	client, err := c.REST()
+func get(ctx context.Context, c *client.Client, path string, answer any) error {
+	api, err := c.REST()
 	if err != nil {
 		return err
 	}
-	raw, err := client.Get().AbsPath(path).DoRaw(ctx)
+	raw, err := api.Get().AbsPath(path).DoRaw(ctx)
 	if err != nil {
 		return err
 	}
@@ -101,16 +101,16 @@ func get(ctx context.Context, c *caller.Caller, path string, answer any) error {
 }
 
 // checkDefinitions asks the claims. The function and the providers compare the definitions themselves, and report a mismatch there.
-func checkDefinitions(ctx context.Context, c *caller.Caller) Check {
+func checkDefinitions(ctx context.Context, c *client.Client) Check {
 	const name = "Definitions"
 	scope, err := c.Scope(ctx)
 	if err != nil {
 		return check(name, chain.Off, "cannot read your claims: %v", err)
 	}
 	seen := 0
-	for _, resource := range []schema.GroupVersionResource{caller.Tenants, caller.Contexts, caller.RunnerPools, caller.Environments} {
+	for _, resource := range []schema.GroupVersionResource{client.Tenants, client.Contexts, client.RunnerPools, client.Environments} {
 		for _, ref := range scope.Refs(resource) {
-			claims, err := caller.List[struct {
+			claims, err := client.List[struct {
 				Status xpv2.ConditionedStatus `json:"status"`
 			}](ctx, c, ref)
 			if err != nil && !kerrors.IsForbidden(err) { // A custom role may allow environments only.

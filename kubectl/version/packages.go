@@ -12,8 +12,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const configuration = "configuration-steading"
@@ -55,12 +55,12 @@ func (i installed) summary() Package {
 }
 
 // ReadPackages returns Steading's packages, and whether they are healthy and have the chart's version.
-func ReadPackages(ctx context.Context, c *caller.Caller, chart string) ([]Package, Check) {
+func ReadPackages(ctx context.Context, c *client.Client, chart string) ([]Package, Check) {
 	const name = "Packages"
 	var all []Package
 	for _, resource := range []string{"configurations", "functions", "providers"} {
-		ref := caller.Ref{Resource: schema.GroupVersionResource{Group: "pkg.crossplane.io", Version: "v1", Resource: resource}}
-		found, err := caller.List[installed](ctx, c, ref)
+		ref := client.Ref{Resource: schema.GroupVersionResource{Group: "pkg.crossplane.io", Version: "v1", Resource: resource}}
+		found, err := client.List[installed](ctx, c, ref)
 		if kerrors.IsForbidden(err) {
 			return nil, check(name, chain.Off, "only a cluster administrator sees them")
 		}

@@ -7,15 +7,15 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Options are those of the command version.
 type Options struct {
 	terminal.Streams
-	Caller *caller.Caller
+	Caller *client.Client
 	// Plugin is the plugin's own version.
 	Plugin string
 	Format string

@@ -12,8 +12,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/caller"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // A Report is the output of version -o json. Its text comes from the cluster and the feed: escape it.
@@ -41,12 +41,12 @@ func check(name string, state chain.State, format string, args ...any) Check {
 }
 
 // Read fills the report. It fails only if the cluster does not answer: what else cannot be read becomes the answer of a check.
-func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client) error {
+func (r *Report) Read(ctx context.Context, c *client.Client, feeds *http.Client) error {
 	kubernetes, err := Kubernetes(ctx, c)
 	if err != nil {
 		return err
 	}
-	about, err := caller.Get[corev1.ConfigMap](ctx, c, caller.Ref{
+	about, err := client.Get[corev1.ConfigMap](ctx, c, client.Ref{
 		Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: names.SystemNamespace, Name: names.About,
 	})
 	if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) { // An older platform has neither the ConfigMap nor its role.
@@ -76,7 +76,7 @@ func (r *Report) Read(ctx context.Context, c *caller.Caller, feeds *http.Client)
 }
 
 // Kubernetes returns the API server's version.
-func Kubernetes(ctx context.Context, c *caller.Caller) (string, error) {
+func Kubernetes(ctx context.Context, c *client.Client) (string, error) {
 	var server struct {
 		GitVersion string `json:"gitVersion"`
 	}

@@ -11,7 +11,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func FuzzNewest(f *testing.F) {
@@ -61,7 +61,7 @@ func TestAHalfUpgradedPlatformSaysWhatDiffers(t *testing.T) {
 			_, _ = io.WriteString(w, answer)
 		}))
 		r := &Report{Plugin: "v0.3.0"}
-		err := r.Read(t.Context(), caller.For(&rest.Config{Host: cluster.URL}, "tenant-acme"), feed.Client())
+		err := r.Read(t.Context(), client.For(&rest.Config{Host: cluster.URL}, "tenant-acme"), feed.Client())
 		cluster.Close()
 		for _, want := range []string{
 			"Packages Broken provider-engine is at v0.1.0 and configuration-steading at v0.2.0", "Definitions Broken too old",

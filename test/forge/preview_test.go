@@ -13,7 +13,7 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/preview"
 	"github.com/steading-dev/steading/kubectl/settings"
@@ -93,7 +93,7 @@ func (r *review) run(commit string, edit ...func(*preview.Options)) string {
 	r.t.Helper()
 	var out strings.Builder
 	o := &preview.Options{
-		Streams: terminal.Streams{Out: &out, Err: &out}, Caller: caller.For(&rest.Config{Host: r.platform.URL}, "tenant-acme"),
+		Streams: terminal.Streams{Out: &out, Err: &out}, Caller: client.For(&rest.Config{Host: r.platform.URL}, "tenant-acme"),
 		Job: r.job, Settings: settings.Settings{ExpireAfter: "14d"}, Timeout: timeout.Call,
 	}
 	o.Job.Commit = commit

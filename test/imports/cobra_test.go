@@ -9,7 +9,7 @@ import (
 )
 
 // withCobraThroughout are the plugin's packages whose files have both commands and operations, or complete arguments.
-var withCobraThroughout = []string{"backups", "caller", "enter", "ui"}
+var withCobraThroughout = []string{"backups", "client", "enter", "ui"}
 
 func TestThePluginsOperationsKnowNoCobra(t *testing.T) {
 	files, err := filepath.Glob(top + "/kubectl/*/*.go")

@@ -13,12 +13,12 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/tools/clientcmd"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	ctrlclient "sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
@@ -78,15 +78,15 @@ func testConnect(t *testing.T) {
 	if err := errors.Join(err, loadErr); err != nil || cfg.BearerToken != "" || cfg.KeyData != nil {
 		t.Fatalf("the kubeconfig holds a secret, or: %v", err)
 	}
-	account := caller.Ref{Resource: corev1.SchemeGroupVersion.WithResource("serviceaccounts"), Namespace: "visit-near", Name: names.Visitor}
-	kept := caller.For(cfg, "")
-	first, err := caller.Get[corev1.ServiceAccount](t.Context(), kept, account)
+	account := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("serviceaccounts"), Namespace: "visit-near", Name: names.Visitor}
+	kept := client.For(cfg, "")
+	first, err := client.Get[corev1.ServiceAccount](t.Context(), kept, account)
 	if err != nil {
 		t.Fatal(err)
 	}
 	suite.Delete(t, first)
 	harness.Eventually(t, "the token is renewed", func(ctx context.Context) error {
-		_, err := caller.Get[corev1.ServiceAccount](ctx, kept, account)
+		_, err := client.Get[corev1.ServiceAccount](ctx, kept, account)
 		return err
 	})
 }
@@ -118,7 +118,7 @@ func testRelay(t *testing.T) {
 	suite.WantGone(t, near)
 	owner.Want(t, getPods, 0, "walled-devops")
 
-	if err := suite.Admin.DeleteAllOf(t.Context(), &runtimev1.AccessRequest{}, client.InNamespace("tenant-walled")); err != nil {
+	if err := suite.Admin.DeleteAllOf(t.Context(), &runtimev1.AccessRequest{}, ctrlclient.InNamespace("tenant-walled")); err != nil {
 		t.Fatal(err)
 	}
 	suite.WantGone(t, apiService(names.ClusterRelay))
@@ -136,7 +136,7 @@ func wantRelayRefuses(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	tunnel := caller.Ref{Resource: caller.Contexts, Namespace: "tenant-walled", Name: "edge/portforward"}
+	tunnel := client.Ref{Resource: client.Contexts, Namespace: "tenant-walled", Name: "edge/portforward"}
 	tunnel.Resource.Group = names.ClusterRelay
 	for user, want := range map[string]string{"stranger": "cannot get", "reader": "cannot create"} {
 		cfg, err := suite.Plane.ConfigFor(user)
@@ -144,7 +144,7 @@ func wantRelayRefuses(t *testing.T) {
 			t.Fatal(err)
 		}
 		harness.Eventually(t, user+" is refused", func(ctx context.Context) error {
-			if _, err := caller.Get[any](ctx, caller.For(cfg, ""), tunnel); !kerrors.IsForbidden(err) || !strings.Contains(err.Error(), want) {
+			if _, err := client.Get[any](ctx, client.For(cfg, ""), tunnel); !kerrors.IsForbidden(err) || !strings.Contains(err.Error(), want) {
 				return errors.Join(fmt.Errorf("want %q", want), err)
 			}
 			return nil

@@ -12,7 +12,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -80,7 +80,7 @@ func (o options) bringUp(ctx context.Context, r *result, name string, project *c
 		}
 	}
 	output, succeeded := plugin(ctx, args...)
-	e, err := caller.New(&pflag.FlagSet{}).Environment(ctx, name)
+	e, err := client.New(&pflag.FlagSet{}).Environment(ctx, name)
 	switch {
 	case succeeded:
 		r.reached = ready
@@ -92,7 +92,7 @@ func (o options) bringUp(ctx context.Context, r *result, name string, project *c
 		_, answer, _ := strings.Cut(output, "\n\n") // After the report.
 		r.reasons = []string{terminal.Plain(answer)}
 	}
-	if errors.As(err, new(*caller.NotFoundError)) {
+	if errors.As(err, new(*client.NotFoundError)) {
 		err = nil
 	}
 	if output, gone := plugin(context.WithoutCancel(ctx), "down", name, "--volumes", "--yes"); !gone {

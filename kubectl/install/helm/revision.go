@@ -17,7 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -46,9 +46,9 @@ type Revision struct { //nolint:recvcheck // Only read changes it.
 }
 
 // Last reads the newest revision of a release.
-func Last(ctx context.Context, c *caller.Caller, namespace, name string) (Revision, error) {
+func Last(ctx context.Context, c *client.Client, namespace, name string) (Revision, error) {
 	r := Revision{Name: name, Namespace: namespace, Values: []byte("{}")}
-	all, err := caller.List[corev1.Secret](ctx, c, caller.Ref{Resource: secrets, Namespace: namespace, Labels: "owner=helm,name=" + name})
+	all, err := client.List[corev1.Secret](ctx, c, client.Ref{Resource: secrets, Namespace: namespace, Labels: "owner=helm,name=" + name})
 	if err == nil && len(all) > 0 {
 		err = r.read(slices.MaxFunc(all, func(a, b corev1.Secret) int { return cmp.Compare(number(a), number(b)) }))
 	}
@@ -108,7 +108,7 @@ func (r Revision) Unfinished() bool { return strings.HasPrefix(r.Status, "pendin
 func (r Revision) Uninstalling() bool { return r.Status == "uninstalling" }
 
 // GiveUp marks an unfinished revision as failed, as Helm does when it is interrupted in time. Until then Helm refuses to upgrade.
-func (r Revision) GiveUp(ctx context.Context, c *caller.Caller) error {
+func (r Revision) GiveUp(ctx context.Context, c *client.Client) error {
 	record, err := jsonpatch.MergePatch(r.record, []byte(`{"info": {"status": "`+statusFailed+`", "description": "Interrupted"}}`))
 	if err != nil {
 		return err
@@ -125,10 +125,10 @@ func (r Revision) GiveUp(ctx context.Context, c *caller.Caller) error {
 }
 
 // Annotate notes something about this revision alone.
-func (r Revision) Annotate(ctx context.Context, c *caller.Caller, key, value string) error {
+func (r Revision) Annotate(ctx context.Context, c *client.Client, key, value string) error {
 	return c.Patch(ctx, r.ref(), corev1.Secret{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{key: value}}})
 }
 
-func (r Revision) ref() caller.Ref {
-	return caller.Ref{Resource: secrets, Namespace: r.Namespace, Name: r.Secret.Name}
+func (r Revision) ref() client.Ref {
+	return client.Ref{Resource: secrets, Namespace: r.Namespace, Name: r.Secret.Name}
 }

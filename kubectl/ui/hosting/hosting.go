@@ -9,7 +9,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/gate"
-	"github.com/steading-dev/steading/kubectl/caller"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/ui"
 )
 
@@ -27,7 +27,7 @@ func Page(ctx context.Context, url, pluginURL string) func(gate.Sessions) http.H
 			return ui.Session{ID: person.Session, User: person.Name, Connect: func(ctx context.Context) (*rest.Config, error) {
 				config, err := sessions.Config(ctx, person)
 				if errors.Is(err, gate.ErrNoTenant) {
-					return nil, caller.ErrNoTenant
+					return nil, client.ErrNoTenant
 				}
 				return config, err
 			}}, nil

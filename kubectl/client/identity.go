@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -12,7 +12,7 @@ import (
 )
 
 // User asks the API server who the caller is now.
-func (c *Caller) User(ctx context.Context) (authenticationv1.UserInfo, error) {
+func (c *Client) User(ctx context.Context) (authenticationv1.UserInfo, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := c.Create(ctx, Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, review); err != nil {
 		return authenticationv1.UserInfo{}, fmt.Errorf("cannot ask the API server who you are: %w", err)
@@ -22,7 +22,7 @@ func (c *Caller) User(ctx context.Context) (authenticationv1.UserInfo, error) {
 }
 
 // UserName returns the caller's name, and asks for it once. It is empty if the API server does not say it.
-func (c *Caller) UserName(ctx context.Context) string {
+func (c *Client) UserName(ctx context.Context) string {
 	if known := c.user.Load(); known != nil {
 		return known.Username
 	}
@@ -32,7 +32,7 @@ func (c *Caller) UserName(ctx context.Context) string {
 
 // Session returns the ID of the caller's session at the login service, so that tokens and connections can be revoked with it. It is
 // empty for a caller with another credential, and on a platform of v0.5.0.
-func (c *Caller) Session(ctx context.Context) string {
+func (c *Client) Session(ctx context.Context) string {
 	if _, err := c.config(); err != nil || c.source == nil {
 		return ""
 	}
@@ -41,7 +41,7 @@ func (c *Caller) Session(ctx context.Context) string {
 }
 
 // May asks whether RBAC allows a verb.
-func (c *Caller) May(ctx context.Context, verb string, on Ref) (bool, error) {
+func (c *Client) May(ctx context.Context, verb string, on Ref) (bool, error) {
 	review := &authorizationv1.SelfSubjectAccessReview{}
 	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
 		Verb: verb, Group: on.Resource.Group, Resource: on.Resource.Resource, Namespace: on.Namespace, Name: on.Name,
@@ -52,7 +52,7 @@ func (c *Caller) May(ctx context.Context, verb string, on Ref) (bool, error) {
 
 // InTeam reports whether the admission policies take the caller for a member or viewer in a tenant's namespace, and not for an owner.
 // It only chooses what to send, so it is false if the API server does not say.
-func (c *Caller) InTeam(ctx context.Context, namespace string) bool {
+func (c *Client) InTeam(ctx context.Context, namespace string) bool {
 	if in, _ := c.May(ctx, "use", Ref{Resource: steading.GroupVersion.WithResource(names.Memberships), Namespace: namespace}); !in {
 		return false
 	}

@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -59,7 +59,7 @@ func (r Ref) Path() string {
 }
 
 // Get reads one object.
-func Get[T any](ctx context.Context, c *Caller, ref Ref) (*T, error) {
+func Get[T any](ctx context.Context, c *Client, ref Ref) (*T, error) {
 	object := new(T)
 	if err := c.do(ctx, http.MethodGet, ref, nil, object); err != nil {
 		return nil, err
@@ -68,7 +68,7 @@ func Get[T any](ctx context.Context, c *Caller, ref Ref) (*T, error) {
 }
 
 // List reads the objects that a Ref selects.
-func List[T any](ctx context.Context, c *Caller, ref Ref) ([]T, error) {
+func List[T any](ctx context.Context, c *Client, ref Ref) ([]T, error) {
 	var list struct {
 		Items []T `json:"items"`
 	}
@@ -80,23 +80,23 @@ func List[T any](ctx context.Context, c *Caller, ref Ref) ([]T, error) {
 }
 
 // Create sends an object, and decodes the answer into it.
-func (c *Caller) Create(ctx context.Context, ref Ref, object any) error {
+func (c *Client) Create(ctx context.Context, ref Ref, object any) error {
 	ref.Name = ""
 	return c.do(ctx, http.MethodPost, ref, object, object)
 }
 
 // Replace overwrites an object, whatever it has now, and decodes the answer into it.
-func (c *Caller) Replace(ctx context.Context, ref Ref, object any) error {
+func (c *Client) Replace(ctx context.Context, ref Ref, object any) error {
 	return c.do(ctx, http.MethodPut, ref, object, object)
 }
 
 // Patch sends a JSON merge patch.
-func (c *Caller) Patch(ctx context.Context, ref Ref, patch any) error {
+func (c *Client) Patch(ctx context.Context, ref Ref, patch any) error {
 	return c.do(ctx, http.MethodPatch, ref, patch, nil)
 }
 
 // Delete one object. It may be gone already.
-func (c *Caller) Delete(ctx context.Context, ref Ref) error {
+func (c *Client) Delete(ctx context.Context, ref Ref) error {
 	if ref.Name == "" { // The API server would delete all of them.
 		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
 	}
@@ -120,7 +120,7 @@ func (c *Caller) Delete(ctx context.Context, ref Ref) error {
 	return nil
 }
 
-func (c *Caller) request(method string, ref Ref) (*rest.Request, error) {
+func (c *Client) request(method string, ref Ref) (*rest.Request, error) {
 	client, err := c.REST()
 	if err != nil {
 		return nil, err
@@ -138,7 +138,7 @@ func (c *Caller) request(method string, ref Ref) (*rest.Request, error) {
 	return r, nil
 }
 
-func (c *Caller) do(ctx context.Context, method string, ref Ref, body, answer any) error {
+func (c *Client) do(ctx context.Context, method string, ref Ref, body, answer any) error {
 	r, err := c.request(method, ref)
 	if err != nil {
 		return err

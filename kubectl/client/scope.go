@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -42,7 +42,7 @@ func (s Scope) Refs(resource schema.GroupVersionResource) []Ref {
 }
 
 // Scope is the tenant whose namespace -n or the kubeconfig names, or else all that the caller may see.
-func (c *Caller) Scope(ctx context.Context) (Scope, error) {
+func (c *Client) Scope(ctx context.Context) (Scope, error) {
 	namespace := c.flaggedNamespace()
 	if namespace == "" && !c.allNamespaces {
 		namespace, _, _ = c.Kubeconfig().Namespace() // The first request reports a bad kubeconfig.
@@ -59,8 +59,8 @@ func (c *Caller) Scope(ctx context.Context) (Scope, error) {
 	return c.owned(ctx)
 }
 
-// ScopeOf is the scope of one tenant, or [Caller.Scope] if the tenant is empty.
-func (c *Caller) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
+// ScopeOf is the scope of one tenant, or [Client.Scope] if the tenant is empty.
+func (c *Client) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
 	if tenant == "" {
 		return c.Scope(ctx)
 	}
@@ -72,18 +72,18 @@ func (c *Caller) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
 }
 
 // flaggedNamespace is the value of -n. All Tenants live in steading-system, so that one narrows nothing down.
-func (c *Caller) flaggedNamespace() string {
+func (c *Client) flaggedNamespace() string {
 	if namespace := c.overrides.Context.Namespace; namespace != names.SystemNamespace && !c.allNamespaces {
 		return namespace
 	}
 	return ""
 }
 
-func (c *Caller) seesAll(ctx context.Context) (bool, error) {
+func (c *Client) seesAll(ctx context.Context) (bool, error) {
 	return c.May(ctx, "list", Ref{Resource: Environments})
 }
 
-func (c *Caller) owned(ctx context.Context) (Scope, error) {
+func (c *Client) owned(ctx context.Context) (Scope, error) {
 	tenants, err := c.OwnTenants(ctx)
 	if err == nil && len(tenants) == 0 {
 		err = ErrNoTenant
@@ -96,7 +96,7 @@ func (c *Caller) owned(ctx context.Context) (Scope, error) {
 }
 
 // OwnTenants finds the tenants that name the caller in the caller's rules, since their people may list neither Tenants nor namespaces.
-func (c *Caller) OwnTenants(ctx context.Context) ([]string, error) {
+func (c *Client) OwnTenants(ctx context.Context) ([]string, error) {
 	review := &authorizationv1.SelfSubjectRulesReview{}
 	review.Spec.Namespace = names.SystemNamespace
 	if err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectrulesreviews")}, review); err != nil {

@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -41,7 +41,7 @@ func TenantOf(claim Claim) string {
 }
 
 // Claim reads one claim.
-func (c *Caller) Claim(ctx context.Context, ref Ref) (Claim, error) {
+func (c *Client) Claim(ctx context.Context, ref Ref) (Claim, error) {
 	found, err := c.claims(ctx, Ref{Resource: ref.Resource, Namespace: ref.Namespace, Fields: "metadata.name=" + ref.Name})
 	if err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func (c *Caller) Claim(ctx context.Context, ref Ref) (Claim, error) {
 }
 
 // Claims lists a kind of claim in a scope: those of one name, or all if the name is empty.
-func (c *Caller) Claims(ctx context.Context, scope Scope, resource schema.GroupVersionResource, name string) ([]Claim, error) {
+func (c *Client) Claims(ctx context.Context, scope Scope, resource schema.GroupVersionResource, name string) ([]Claim, error) {
 	var all []Claim
 	for _, ref := range scope.Refs(resource) {
 		if name != "" && ref.Fields == "" {
@@ -68,7 +68,7 @@ func (c *Caller) Claims(ctx context.Context, scope Scope, resource schema.GroupV
 	return slices.DeleteFunc(all, func(claim Claim) bool { return name != "" && claim.GetName() != name }), nil
 }
 
-func (c *Caller) claims(ctx context.Context, ref Ref) ([]Claim, error) {
+func (c *Client) claims(ctx context.Context, ref Ref) ([]Claim, error) {
 	switch ref.Resource {
 	case RunnerPools:
 		return listClaims[steading.RunnerPool](ctx, c, ref)
@@ -84,7 +84,7 @@ func (c *Caller) claims(ctx context.Context, ref Ref) ([]Claim, error) {
 func listClaims[T any, P interface {
 	*T
 	Claim
-}](ctx context.Context, c *Caller, ref Ref) ([]Claim, error) {
+}](ctx context.Context, c *Client, ref Ref) ([]Claim, error) {
 	items, err := List[T](ctx, c, ref)
 	claims := make([]Claim, len(items))
 	for i := range items {

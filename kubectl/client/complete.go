@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -14,7 +14,7 @@ import (
 const completionTimeout = 10 * time.Second
 
 // CompleteEnvironment completes the first argument with the names of environments.
-func (c *Caller) CompleteEnvironment(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+func (c *Client) CompleteEnvironment(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
@@ -22,7 +22,7 @@ func (c *Caller) CompleteEnvironment(cmd *cobra.Command, args []string, typed st
 }
 
 // CompleteClaim completes the first argument with the names of claims of all kinds, or of the kind that was typed.
-func (c *Caller) CompleteClaim(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+func (c *Client) CompleteClaim(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 	if len(args) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
@@ -34,7 +34,7 @@ func (c *Caller) CompleteClaim(cmd *cobra.Command, args []string, typed string) 
 }
 
 // Complete offers names after a prefix: bare where they are unique, else as TENANT/NAME. A shell cannot show errors, so it returns none.
-func (c *Caller) Complete(ctx context.Context, prefix, typed string, resources ...schema.GroupVersionResource) []string {
+func (c *Client) Complete(ctx context.Context, prefix, typed string, resources ...schema.GroupVersionResource) []string {
 	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
 	defer cancel()
 	scope, _ := c.Scope(ctx)

@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -9,7 +9,7 @@ import (
 // ErrTimeout is the error of a wait that has reached its timeout.
 var ErrTimeout = errors.New("timed out")
 
-// recheckEvery is the longest pause of [Caller.Await], so that done can also go by the clock.
+// recheckEvery is the longest pause of [Client.Await], so that done can also go by the clock.
 const recheckEvery = 5 * time.Second
 
 // WithTimeout takes zero for no limit.
@@ -32,7 +32,7 @@ func PollEvery(ctx context.Context, pause, timeout time.Duration, done func() (b
 }
 
 // Await is [Poll] for what can be watched. It calls done whenever the objects of ref may have changed, and every five seconds.
-func (c *Caller) Await(ctx context.Context, ref Ref, timeout time.Duration, done func() (bool, error)) error {
+func (c *Client) Await(ctx context.Context, ref Ref, timeout time.Duration, done func() (bool, error)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	changed := make(chan struct{}, 1)

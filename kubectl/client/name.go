@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -75,7 +75,7 @@ func (e *NotFoundError) Error() string {
 }
 
 // Find the claim that a name stands for. Without a kind, environments come first, then pools, contexts and tenants.
-func (c *Caller) Find(ctx context.Context, n Name) (Claim, error) {
+func (c *Client) Find(ctx context.Context, n Name) (Claim, error) {
 	scope, err := c.ScopeOf(ctx, n.Tenant)
 	if err != nil {
 		return nil, err
@@ -100,7 +100,7 @@ func (c *Caller) Find(ctx context.Context, n Name) (Claim, error) {
 }
 
 // Environment finds an environment by NAME or TENANT/NAME.
-func (c *Caller) Environment(ctx context.Context, name string) (*steading.Environment, error) {
+func (c *Client) Environment(ctx context.Context, name string) (*steading.Environment, error) {
 	n, err := ParseEnvironment(name)
 	if err != nil {
 		return nil, err
@@ -114,7 +114,7 @@ func (c *Caller) Environment(ctx context.Context, name string) (*steading.Enviro
 var ErrWhichTenant = errors.New("say which tenant it is for")
 
 // NewEnvironment returns an empty environment in the named tenant, or else in the caller's only one.
-func (c *Caller) NewEnvironment(ctx context.Context, text string) (*steading.Environment, error) {
+func (c *Client) NewEnvironment(ctx context.Context, text string) (*steading.Environment, error) {
 	name, err := ParseEnvironment(text)
 	if err != nil {
 		return nil, err
@@ -135,5 +135,5 @@ func (c *Caller) NewEnvironment(ctx context.Context, text string) (*steading.Env
 // NameOf returns an environment's name as TENANT/NAME.
 func NameOf(e *steading.Environment) string { return TenantOf(e) + "/" + e.Name }
 
-// ArgumentFor returns the name by which [Caller.Environment] finds an environment, even in a tenant that is called like a kind.
+// ArgumentFor returns the name by which [Client.Environment] finds an environment, even in a tenant that is called like a kind.
 func ArgumentFor(e *steading.Environment) string { return "environment/" + NameOf(e) }

@@ -1,6 +1,6 @@
-// Package caller gives the commands of kubectl steading the kubeconfig and the rights of the person who runs them, and finds
+// Package client gives the commands of kubectl steading the kubeconfig and the rights of the person who runs them, and finds
 // claims by name. It uses neither discovery nor generated clients, which keeps the program small and its requests few.
-package caller
+package client
 
 import (
 	"cmp"
@@ -23,8 +23,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
-// A Caller is the person who runs a command. It reads the kubeconfig on first use, and is safe for concurrent use.
-type Caller struct {
+// A Client sends requests to the API server as the user who runs a command. It reads the kubeconfig on first use, and is safe for concurrent use.
+type Client struct {
 	rules         clientcmd.ClientConfigLoadingRules
 	overrides     clientcmd.ConfigOverrides
 	allNamespaces bool
@@ -37,8 +37,8 @@ type Caller struct {
 }
 
 // New adds kubectl's flags to a set, and returns the caller that they describe.
-func New(flags *pflag.FlagSet) *Caller {
-	c := &Caller{rules: *clientcmd.NewDefaultClientConfigLoadingRules()}
+func New(flags *pflag.FlagSet) *Client {
+	c := &Client{rules: *clientcmd.NewDefaultClientConfigLoadingRules()}
 	c.config = sync.OnceValues(c.load)
 	c.client = sync.OnceValues(c.connect)
 
@@ -50,7 +50,7 @@ func New(flags *pflag.FlagSet) *Caller {
 	return c
 }
 
-func (c *Caller) load() (*rest.Config, error) {
+func (c *Client) load() (*rest.Config, error) {
 	cfg, err := c.Kubeconfig().ClientConfig()
 	if err == nil {
 		c.source = credential.InProcess(cfg)
@@ -59,15 +59,15 @@ func (c *Caller) load() (*rest.Config, error) {
 }
 
 // For returns a caller without a kubeconfig. The namespace may be empty.
-func For(cfg *rest.Config, namespace string) *Caller {
-	c := &Caller{config: func() (*rest.Config, error) { return cfg, nil }}
+func For(cfg *rest.Config, namespace string) *Client {
+	c := &Client{config: func() (*rest.Config, error) { return cfg, nil }}
 	c.client = sync.OnceValues(c.connect)
 	c.overrides.Context.Namespace = namespace
 	return c
 }
 
 // SignedIn returns a caller without a kubeconfig, whose tokens come from a session of the login service.
-func SignedIn(p signin.Platform, source signin.Source) *Caller {
+func SignedIn(p signin.Platform, source signin.Source) *Client {
 	cfg := &rest.Config{Host: p.Server, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(p.CA), ServerName: p.ServerName}}
 	cfg.Wrap(source.Wrap)
 	c := For(cfg, "")
@@ -76,31 +76,31 @@ func SignedIn(p signin.Platform, source signin.Source) *Caller {
 }
 
 // WithKubeconfig returns the caller of one file's current context.
-func WithKubeconfig(path string) *Caller {
+func WithKubeconfig(path string) *Client {
 	c := New(&pflag.FlagSet{})
 	c.rules.ExplicitPath = path
 	return c
 }
 
 // InContext returns the caller of another context of the same kubeconfig, without the flags.
-func (c *Caller) InContext(name string) *Caller {
+func (c *Client) InContext(name string) *Client {
 	other := WithKubeconfig(c.rules.ExplicitPath)
 	other.overrides.CurrentContext = name
 	return other
 }
 
 // Kubeconfig is the caller's, with the flags applied.
-func (c *Caller) Kubeconfig() clientcmd.ClientConfig {
+func (c *Client) Kubeconfig() clientcmd.ClientConfig {
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(&c.rules, &c.overrides)
 }
 
 // ContextName returns the name of the caller's context in a kubeconfig.
-func (c *Caller) ContextName(config api.Config) string {
+func (c *Client) ContextName(config api.Config) string {
 	return cmp.Or(c.overrides.CurrentContext, config.CurrentContext)
 }
 
 // Config returns a copy of the caller's connection settings, without a rate limit.
-func (c *Caller) Config() (*rest.Config, error) {
+func (c *Client) Config() (*rest.Config, error) {
 	cfg, err := c.config()
 	if clientcmd.IsEmptyConfig(err) {
 		return nil, errors.New("no cluster is configured: run kubectl steading login ADDRESS, set KUBECONFIG, or pass --kubeconfig")
@@ -114,9 +114,9 @@ func (c *Caller) Config() (*rest.Config, error) {
 }
 
 // REST returns a JSON client for absolute paths of the API server.
-func (c *Caller) REST() (*rest.RESTClient, error) { return c.client() }
+func (c *Client) REST() (*rest.RESTClient, error) { return c.client() }
 
-func (c *Caller) connect() (*rest.RESTClient, error) {
+func (c *Client) connect() (*rest.RESTClient, error) {
 	cfg, err := c.Config()
 	if err != nil {
 		return nil, err

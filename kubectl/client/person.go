@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"cmp"
@@ -20,7 +20,7 @@ func PersonOf(e *steading.Environment) string {
 }
 
 // Sign notes on a new environment that it is the caller's.
-func (c *Caller) Sign(ctx context.Context, e *steading.Environment) {
+func (c *Client) Sign(ctx context.Context, e *steading.Environment) {
 	if user := c.UserName(ctx); user != "" {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationUpBy, user)
 	}
@@ -28,7 +28,7 @@ func (c *Caller) Sign(ctx context.Context, e *steading.Environment) {
 
 // AsMember calls send as for an owner, with nil. If a member or viewer is refused, it calls send again with who they are. An owner thus
 // costs no further request.
-func (c *Caller) AsMember(ctx context.Context, namespace string, send func(*steading.Requester) error) error {
+func (c *Client) AsMember(ctx context.Context, namespace string, send func(*steading.Requester) error) error {
 	err := send(nil)
 	if !kerrors.IsForbidden(err) || QuotaIsBusy(err) || !c.InTeam(ctx, namespace) {
 		return err
@@ -41,7 +41,7 @@ func (c *Caller) AsMember(ctx context.Context, namespace string, send func(*stea
 }
 
 // CreateOwn calls create, which sends a new environment. A member's names that member, and an owner's nobody.
-func (c *Caller) CreateOwn(ctx context.Context, e *steading.Environment, create func() error) error {
+func (c *Client) CreateOwn(ctx context.Context, e *steading.Environment, create func() error) error {
 	return c.AsMember(ctx, e.Namespace, func(who *steading.Requester) error {
 		if who != nil {
 			assign(e, who)
@@ -51,7 +51,7 @@ func (c *Caller) CreateOwn(ctx context.Context, e *steading.Environment, create 
 }
 
 // NamePerson names a member in a manifest that is only printed, so that the member can apply it. Without a cluster it names nobody.
-func (c *Caller) NamePerson(ctx context.Context, e *steading.Environment) {
+func (c *Client) NamePerson(ctx context.Context, e *steading.Environment) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
 	if !c.InTeam(ctx, e.Namespace) {
@@ -70,7 +70,7 @@ func assign(e *steading.Environment, who *steading.Requester) {
 }
 
 // Colleague returns the user whose environment it is, or "" if it is the caller's or nobody's.
-func (c *Caller) Colleague(ctx context.Context, e *steading.Environment) string {
+func (c *Client) Colleague(ctx context.Context, e *steading.Environment) string {
 	if person := PersonOf(e); person != "" && person != c.UserName(ctx) {
 		return person
 	}
@@ -78,7 +78,7 @@ func (c *Caller) Colleague(ctx context.Context, e *steading.Environment) string 
 }
 
 // Announce says whose environment the caller is about to change, if it is a colleague's.
-func (c *Caller) Announce(ctx context.Context, to io.Writer, e *steading.Environment) {
+func (c *Client) Announce(ctx context.Context, to io.Writer, e *steading.Environment) {
 	if colleague := c.Colleague(ctx, e); colleague != "" {
 		terminal.Sayf(to, "%s belongs to %s.", NameOf(e), colleague)
 	}

@@ -1,4 +1,4 @@
-package caller
+package client
 
 import (
 	"context"
@@ -13,7 +13,7 @@ const reconnectAfter = 2 * time.Second
 
 // Notify watches a Ref until the context ends, and sends to changed whenever its objects may have changed. It never blocks on the
 // channel. Where the watch fails, it sends at each attempt, so the receiver polls and finds the error by its own read.
-func (c *Caller) Notify(ctx context.Context, ref Ref, changed chan<- struct{}) {
+func (c *Client) Notify(ctx context.Context, ref Ref, changed chan<- struct{}) {
 	if ref.Name != "" {
 		ref.Name, ref.Fields = "", "metadata.name="+ref.Name
 	}
