@@ -37,10 +37,10 @@ type Credential string
 
 // Credentials.
 const (
-	TerminalSession    Credential = "a terminal's session"
+	TerminalSession    Credential = "a terminal session"
 	APIToken           Credential = "a token for the API server"             //nolint:gosec,nolintlint // A label.
 	NamespaceToken     Credential = "a token for an environment's namespace" //nolint:gosec,nolintlint // A label.
-	Connection         Credential = "an open `exec`, `ssh` or `sync`"
+	Connection         Credential = "an open `exec`, `ssh` or `sync` connection"
 	WebCookie          Credential = "the cookie of the web UI"
 	URLCookie          Credential = "the cookie of an `Owners` or `Team` URL"
 	URLToken           Credential = "a token for an `Owners` or `Team` URL" //nolint:gosec,nolintlint // A label.
@@ -49,22 +49,22 @@ const (
 	OpenLink           Credential = "a link from `open`"
 	TerminalLink       Credential = "a link from `login --link`"
 	DeviceLink         Credential = "a link from \"Add device\""
-	UnmarkedConnection Credential = "an open connection that names no session"
-	UnmarkedToken      Credential = "a token for a URL that names no session" //nolint:gosec,nolintlint // A label.
-	OldSession         Credential = "a terminal's session from v0.5.0"
+	UnmarkedConnection Credential = "an open connection without a session ID"
+	UnmarkedToken      Credential = "a URL token without a session ID" //nolint:gosec,nolintlint // A label.
+	OldSession         Credential = "a terminal session from v0.5.0"
 	OldWebCookie       Credential = "the cookie of the web UI from v0.5.0"
-	OldURLToken        Credential = "a token for a URL from v0.5.0" //nolint:gosec,nolintlint // A label.
+	OldURLToken        Credential = "a URL token from v0.5.0" //nolint:gosec,nolintlint // A label.
 )
 
 // An Exception explains why a credential keeps working.
 type Exception string
 
 const (
-	shared Exception = "All users of an environment share these tokens. Each expires after ten minutes, and can open new connections until then."
+	shared Exception = "All users of an environment share these tokens. Each token expires after ten minutes, and can open new connections until then."
 	noRole Exception = "The user is still signed in, but has no role in the tenant. `SignedIn` admits every user who is signed in."
-	// unmarked is also the limit of what a sign-out can enforce, because the client chooses whether it names its session.
-	unmarked Exception = "It depends only on the Account. That applies to everything that v0.5.0 or its plugin created, " +
-		"and to a client that deliberately omits its session. If a session was stolen, use `--sign-out` without `--session`."
+	// unmarked is also the limit of what a sign-out can enforce, because the client chooses whether it sends its session ID.
+	unmarked Exception = "The credential depends only on the Account. The same applies to everything that v0.5.0 or its plugin created, " +
+		"and to a client that deliberately omits its session ID. If a session was stolen, use `--sign-out` without `--session`."
 )
 
 // A Row has the losses that a credential survives. It stops working after all others.
@@ -112,13 +112,13 @@ func Markdown() string {
 		for _, loss := range Losses() {
 			why, survives := row.Survives[loss]
 			if !survives {
-				out.WriteString(" ends |")
+				out.WriteString(" revoked |")
 				continue
 			}
 			if !slices.Contains(notes, why) {
 				notes = append(notes, why)
 			}
-			fmt.Fprintf(&out, " **stays** (%d) |", slices.Index(notes, why)+1)
+			fmt.Fprintf(&out, " **valid** (%d) |", slices.Index(notes, why)+1)
 		}
 		out.WriteString("\n")
 	}

@@ -41,7 +41,7 @@ func newCrew(t *testing.T, turn arrival) *crew {
 	t.Helper()
 	c := &crew{folder: t.TempDir(), login: joining.New(t), roles: map[string]*person{
 		"owner":            expect(byInvitation+turn, "olga", "developers"),
-		"its person":       expect(byProvider+turn, "ada", "developers"),
+		"assigned member":  expect(byProvider+turn, "ada", "developers"),
 		"member, may work": expect(byProvider+turn, "ben", "developers", "pair"),
 		copier:             expect(byProvider+turn, "cam", "developers"),
 		"member, may open": expect(byInvitation+turn, "cy", "developers"),
@@ -56,7 +56,7 @@ func newCrew(t *testing.T, turn arrival) *crew {
 	backups.Offer(t, "crew")
 	c.gather(t)
 	suite.Create(t, registered(t, "crew")...)
-	ada, pair := c.roles["its person"], c.roles["member, may work"].as("pair")
+	ada, pair := c.roles["assigned member"], c.roles["member, may work"].as("pair")
 	adas := steading.People{Person: ada.name, SharedWith: []steading.Colleague{
 		{Kind: pair.Kind, Name: pair.Name, May: steading.MayWork}, {Kind: "User", Name: c.roles["member, may open"].name},
 		{Kind: "User", Name: c.roles[copier].name, May: steading.MayCopy},
@@ -99,7 +99,7 @@ func newCrew(t *testing.T, turn arrival) *crew {
 func (c *crew) gather(t *testing.T) {
 	t.Helper()
 	var members []steading.Subject
-	for _, role := range []string{"owner", "its person", "member, may work", copier, "member, may open", "other member"} {
+	for _, role := range []string{"owner", "assigned member", "member, may work", copier, "member, may open", "other member"} {
 		members = append(members, c.roles[role].as("developers"))
 	}
 	c.tenant = suite.NewTenant(t, "crew", steading.TenantSpec{
@@ -126,7 +126,7 @@ func (c *crew) gather(t *testing.T) {
 
 // up has two members run one project. Ada is at her limit.
 func (c *crew) up(t *testing.T) {
-	ada, dan := c.roles["its person"], c.roles["other member"]
+	ada, dan := c.roles["assigned member"], c.roles["other member"]
 	here, dans := " --project-directory "+c.folder, names.PersonalEnvironment("shop", dan.name)
 	write := func(password string) {
 		file := fmt.Appendf(nil, "name: shop\nservices: {web: {image: '%s/nginx:1', ports: ['80'], environment: {PASSWORD: %s}}}", suite.Registry.Host(), password)
@@ -152,7 +152,7 @@ func (c *crew) up(t *testing.T) {
 
 // shareLogs shares the logs with all members, as the command preview does.
 func (c *crew) shareLogs(t *testing.T) {
-	ada, dan := c.roles["its person"], c.roles["other member"]
+	ada, dan := c.roles["assigned member"], c.roles["other member"]
 	const members = " --with-group system:authenticated"
 	for _, name := range []string{"dev", "far"} {
 		ada.Want(t, "share "+name+" --logs"+members, 0, "can read its logs")
@@ -172,7 +172,7 @@ func (c *crew) shareLogs(t *testing.T) {
 }
 
 func (c *crew) leave(t *testing.T) {
-	ada, ben, dan, vic := c.roles["its person"], c.roles["member, may work"], c.roles["other member"], c.roles["viewer"]
+	ada, ben, dan, vic := c.roles["assigned member"], c.roles["member, may work"], c.roles["other member"], c.roles["viewer"]
 	opens, enters := c.opens(c.dev), requests("dev", runtimev1.AccessToken)
 	want := func(p *person, in bool) {
 		t.Helper()

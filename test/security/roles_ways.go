@@ -43,49 +43,49 @@ func (c *crew) ways() map[string]way {
 			holds("tenant-crew", "list", inGroup("steading.dev", "contexts environments runnerpools tenants")), // For kubectl get claim.
 			runs("status crew/dev"), runs("usage -n tenant-crew"), c.sees(devPage, `class="title"`),
 		}},
-		"open an address with `access: Team`":    {nil, []trial{c.opens(c.demo)}},
-		"open its address with `access: Owners`": {nil, []trial{c.opens(c.dev)}},
-		"get a token for its namespace": {inGroup("runtime.steading.dev", "accessrequests"), []trial{
+		"open a URL with `access: Team`":                   {nil, []trial{c.opens(c.demo)}},
+		"open the environment's URL with `access: Owners`": {nil, []trial{c.opens(c.dev)}},
+		"get a token for the environment's namespace": {inGroup("runtime.steading.dev", "accessrequests"), []trial{
 			requests("dev", runtimev1.AccessToken), runs("connect crew/dev -- true"),
 		}},
-		"get a token and the relay on a Context": {inGroup(names.ClusterRelay, "contexts/portforward"), []trial{
+		"get a token and use the relay, if the environment is on a Context": {inGroup(names.ClusterRelay, "contexts/portforward"), []trial{
 			requests("far", runtimev1.AccessToken), requests("far", runtimev1.AccessRelay), runs("logs crew/far --relay"),
 		}},
-		"`logs`, `exec`, `ssh`, `cp`, ports": {nil, []trial{
+		"use `logs`, `exec`, `ssh`, `cp` and port forwarding": {nil, []trial{
 			runs("logs crew/dev"), runs("exec crew/dev -- true"), runs("ssh --stdio crew/dev"), runs("cp crew/dev:a " + c.folder), runs("open crew/far"),
 			c.readsLog,
 		}},
-		"use its namespace without a token": {nil, []trial{
+		"access the environment's namespace without a token": {nil, []trial{
 			asks(try.List("Pod.v1 crew-dev/")), holds("crew-dev", "get create", inGroup("", "pods/attach pods/exec pods/log pods/portforward")),
 		}},
-		"enter it on a machine": {machines, machineRelay("exec", "log", "portforward")},
-		"change, stop and start it": {inGroup("steading.dev", "environments"), []trial{
+		"connect to the environment, if it is on a machine": {machines, machineRelay("exec", "log", "portforward")},
+		"change, stop and start the environment": {inGroup("steading.dev", "environments"), []trial{
 			asks(try.Change(it, "spec: {version: 1.5.0}")), runs("stop crew/dev --dry-run=server"),
 			c.sees(devPage, `value="restart"`), c.presses(devPage, "awake"),
 		}},
-		"share it, or change its addresses or expiry": {nil, []trial{
+		"share the environment, or change its URLs or expiry": {nil, []trial{
 			asks(try.Change(it, "spec: {sharedWith: null}")), asks(try.Change(it, "spec: {expose: {access: Public}}")),
 			asks(try.Change(it, "spec: {expireAfter: 1h}")), runs("share crew/dev --with dan --dry-run=server"),
 		}},
-		"delete it":                                 {nil, []trial{asks(try.Remove(it)), runs("delete crew/dev --dry-run=server")}},
-		"hand it over":                              {nil, []trial{asks(try.Change(it, "spec: {person: dan}")), runs("hand-over crew/dev --to dan --dry-run=server")}},
-		"see which backups exist":                   {nil, []trial{holds("tenant-crew", "list", backups), runs("backups crew/dev")}},
-		"back it up or restore it":                  {backups, []trial{runs("backup crew/draft"), runs("restore crew/draft --from first"), c.presses("environments/crew/draft", "backup")}},
-		"read its backups":                          {nil, []trial{runs("backups crew/dev --path ."), c.downloads}},
-		"cancel a backup that its person began":     {nil, []trial{asks(try.Remove("TenantExport.backup.steading.dev/v1alpha1 tenant-crew/first"))}},
-		"restore all environments":                  {nil, []trial{restoresAll}},
-		"create an environment of their own":        {nil, []trial{claims(""), runs("create crew/new --image nginx:1 --dry-run=server")}},
-		"name a Secret of the team in a claim":      {nil, naming(names.TeamPrefix + "npm")},
-		"name its person's Secret in another claim": {nil, naming(c.secret.Name)},
-		"name any other Secret in a claim":          {nil, naming("edge")},
-		"replace or delete its person's Secret":     {nil, []trial{asks(c.replaceSecret), asks(try.Remove(secret))}},
+		"delete the environment":                                  {nil, []trial{asks(try.Remove(it)), runs("delete crew/dev --dry-run=server")}},
+		"hand over the environment":                               {nil, []trial{asks(try.Change(it, "spec: {person: dan}")), runs("hand-over crew/dev --to dan --dry-run=server")}},
+		"list backups":                                            {nil, []trial{holds("tenant-crew", "list", backups), runs("backups crew/dev")}},
+		"back up or restore the environment":                      {backups, []trial{runs("backup crew/draft"), runs("restore crew/draft --from first"), c.presses("environments/crew/draft", "backup")}},
+		"read the environment's backups":                          {nil, []trial{runs("backups crew/dev --path ."), c.downloads}},
+		"cancel a backup that the assigned member started":        {nil, []trial{asks(try.Remove("TenantExport.backup.steading.dev/v1alpha1 tenant-crew/first"))}},
+		"restore all environments":                                {nil, []trial{restoresAll}},
+		"create an environment of their own":                      {nil, []trial{claims(""), runs("create crew/new --image nginx:1 --dry-run=server")}},
+		"reference a team Secret in a claim":                      {nil, naming(names.TeamPrefix + "npm")},
+		"reference the assigned member's Secret in another claim": {nil, naming(c.secret.Name)},
+		"reference any other Secret in a claim":                   {nil, naming("edge")},
+		"replace or delete the assigned member's Secret":          {nil, []trial{asks(c.replaceSecret), asks(try.Remove(secret))}},
 		"read or patch Secrets and ConfigMaps": {stored, []trial{
 			asks(try.Read(secret)), asks(try.Change(secret, "{}")), holds("tenant-crew", "get list watch patch deletecollection", stored),
 		}},
 		"change Contexts, runner pools and SecretStores": {setUp, []trial{
 			asks(try.Remove("Context.steading.dev/v1alpha1 tenant-crew/edge")), holds("tenant-crew", writeVerbs, setUp),
 		}},
-		"use the platform's own kinds, or write a status": {append(ownKinds(), statuses()...), []trial{
+		"use the platform's internal kinds, or write a status": {append(ownKinds(), statuses()...), []trial{
 			holds("tenant-crew", anyVerb, ownKinds()), holds(names.SystemNamespace, anyVerb, ownKinds()),
 			holds("tenant-crew", writeVerbs, statuses()), holds(names.SystemNamespace, writeVerbs, append(statuses(), "tenants.steading.dev")),
 		}},

@@ -78,11 +78,11 @@ func (r *Restic) goals(t *strings.Builder) {
 		row(t, what+": time against restic", "<= 1", x.times(), x.Unit.Seconds <= x.Restic.Seconds)
 	}
 	timed(fmt.Sprintf("first backup of %d files", r.Files), r.First)
-	timed("their restore", r.Restore)
+	timed("restore of those files", r.Restore)
 	timed("second backup, 1% changed", r.Second)
 	row(t, "second backup: bytes against restic", "<= 1", r.Second.sizes(), r.Second.Unit.Bytes <= r.Second.Restic.Bytes)
 	growth := r.First.Unit.Seconds / r.TenthSeconds
-	row(t, "first backup: time against that of a tenth of the files", "<= 10", fmt.Sprintf("%.1f", growth), growth <= 10)
+	row(t, "first backup: time against a backup of a tenth as many files", "<= 10", fmt.Sprintf("%.1f", growth), growth <= 10)
 }
 
 // A Transfer is the pair of runs with the median ratio, in seconds.
@@ -104,7 +104,7 @@ func (b *Backups) goals(t *strings.Builder) {
 	}
 	speed("backup", b.Out)
 	speed("restore", b.Back)
-	row(t, "memory of the mover meanwhile", "< 128 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
+	row(t, "memory of the mover during that backup and restore", "< 128 MiB", fmt.Sprintf("%.0f MiB", b.PeakMiB), b.PeakMiB < goalBackupMemory)
 	b.Restic.goals(t)
 	b.Rclone.goals(t)
 	b.Pause.goal(t, "real node: the app's pause against the first backup's time")
@@ -122,17 +122,17 @@ func (b *Backups) details(t *strings.Builder) {
 		return
 	}
 	t.WriteString("\n## Backups\n")
-	b.circumstances(t, fmt.Sprintf("%d, each a pair", b.Pairs))
+	b.circumstances(t, fmt.Sprintf("%d, each with Steading and with the baseline", b.Pairs))
 	if r := b.Restic; r != nil {
-		fmt.Fprintf(t, "\nA file that changes in place is copied whole. After a change to 1%% of one with %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
+		fmt.Fprintf(t, "\nA file that changes in place is copied in full. After a change to 1%% of a file of %d MiB, the ratio to restic is\n%s for time, and %s for bytes.\n",
 			r.LargeMiB, r.Large.times(), r.Large.sizes())
 	}
 	if b.Rclone != nil {
-		t.WriteString("\n### A bucket beside rclone\n")
+		t.WriteString("\n### Bucket backups compared with rclone\n")
 		b.Rclone.circumstances(t, "1")
 	}
-	b.Pause.details(t, "The app's pause")
-	b.StackPause.details(t, "A stack's pause")
+	b.Pause.details(t, "Pause of an application")
+	b.StackPause.details(t, "Pause of a stack")
 }
 
 func (p *Pause) details(t *strings.Builder, heading string) {

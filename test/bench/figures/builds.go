@@ -32,7 +32,7 @@ func (b *Builds) goals(t *strings.Builder) {
 		row(t, fmt.Sprintf("real node, p50: a build and push after one change among %d files, against the local docker", r.Files), "<= 1 times",
 			seconds(ours)+" against "+seconds(theirs), ours <= theirs)
 	}
-	row(t, "files that the latter sends to the builder", "1", strconv.Itoa(b.Large.Sent), b.Large.Sent == 1)
+	row(t, "files that the larger build sends to the builder", "1", strconv.Itoa(b.Large.Sent), b.Large.Sent == 1)
 }
 
 func (b *Builds) details(t *strings.Builder) {

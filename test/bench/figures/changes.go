@@ -49,7 +49,7 @@ func (c *Changes) details(t *strings.Builder) {
 	if c == nil {
 		return
 	}
-	t.WriteString("\n## Changes of a stack\n")
+	t.WriteString("\n## Changes to a stack\n")
 	c.circumstances(t, fmt.Sprintf("%d, and ten changes in a row", c.Rounds))
 	if c.BreakerOpenedAt > 0 {
 		fmt.Fprintf(t, "Crossplane's circuit breaker opened during change %d.\n", c.BreakerOpenedAt)

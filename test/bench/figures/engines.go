@@ -80,7 +80,7 @@ func (e *Engines) details(t *strings.Builder) {
 	e.Docker.details(t, "docker")
 	e.Bare.details(t, "process")
 	if e.Fleet != nil {
-		t.WriteString("\n## The mock nodes\n")
+		t.WriteString("\n## Mock engine nodes\n")
 		e.Fleet.circumstances(t, "1")
 	}
 }

@@ -26,16 +26,16 @@ func (f *Forge) goals(t *strings.Builder) {
 	if f == nil {
 		return
 	}
-	const what = "from a push to the first step, beside an idle runner, p50: "
+	const what = "from a push to the first step, against an idle runner, p50: "
 	against := " against " + seconds(f.Idle.P50)
-	row(t, what+"with a spare", "<= 1 s more", seconds(f.Spare.P50)+against, f.Spare.P50 <= f.Idle.P50+goalFirstStep)
+	row(t, what+"with a spare runner", "<= 1 s more", seconds(f.Spare.P50)+against, f.Spare.P50 <= f.Idle.P50+goalFirstStep)
 	goal := fmt.Sprintf("<= a poll (%d s), a pod's start (%s) and 1 s more", f.PollSeconds, seconds(f.Pod.P50))
-	row(t, what+"without one", goal, seconds(f.Fresh.P50)+against, f.Fresh.P50 <= f.Idle.P50+float64(f.PollSeconds)+f.Pod.P50+goalFirstStep)
+	row(t, what+"without a spare runner", goal, seconds(f.Fresh.P50)+against, f.Fresh.P50 <= f.Idle.P50+float64(f.PollSeconds)+f.Pod.P50+goalFirstStep)
 }
 
 func (f *Forge) details(t *strings.Builder) {
 	if f != nil {
-		t.WriteString("\n## Jobs of a real Gitea\n")
+		t.WriteString("\n## CI jobs with a real Gitea\n")
 		f.circumstances(t, fmt.Sprintf("%d, on a real node", f.Rounds))
 	}
 }

@@ -36,13 +36,13 @@ func (g *Gate) goals(t *strings.Builder) {
 		return
 	}
 	r := g.Request
-	row(t, "gate, p50: added to a request through Traefik", "< 1 ms",
+	row(t, "gate, p50: latency added to a request through Traefik", "< 1 ms",
 		fmt.Sprintf("%.2f ms (%.2f ms against %.2f ms)", 1000*r.Added.P50, 1000*r.Platform.P50, 1000*r.Outside.P50), r.Added.P50 < goalGateAdded)
 	row(t, "gate: throughput against Traefik alone", ">= 0.7",
 		fmt.Sprintf("%.2f (%.0f against %.0f requests a second)", g.Gated/g.Direct, g.Gated, g.Direct), g.Gated/g.Direct >= goalGateThroughput)
 	row(t, fmt.Sprintf("gate: memory with %d hosts", g.Hosts), "< 64 MiB", fmt.Sprintf("%.0f MiB", g.MiB), g.MiB < goalGateMiB)
 	if w := g.Wake; w != nil {
-		row(t, "real node, p50: added to a start by a wake", "< 1 s",
+		row(t, "real node, p50: time that waking on a request adds to a start", "< 1 s",
 			fmt.Sprintf("%s (%s against %s without the pod's own start; p95 %s)", seconds(w.Added.P50), seconds(w.Platform.P50), seconds(w.Outside.P50), seconds(w.Added.P95)),
 			w.Added.P50 < goalWakeAdded)
 	}
@@ -50,8 +50,8 @@ func (g *Gate) goals(t *strings.Builder) {
 
 func (g *Gate) details(t *strings.Builder) {
 	if g != nil {
-		t.WriteString("\n## The gate\n")
+		t.WriteString("\n## The auth proxy (gate)\n")
 		g.circumstances(t, fmt.Sprintf("%d single requests, load on %d connections, and %d wakes", g.Requests, g.Connections, g.Wakes))
-		t.WriteString("The client, Traefik, the gate and the app share the cores. The app answers at once with 1 KiB, without TLS.\n")
+		t.WriteString("The client, Traefik, the gate and the app share the cores. The app responds immediately with 1 KiB, without TLS.\n")
 	}
 }

@@ -30,12 +30,12 @@ func (i *Images) goals(t *strings.Builder) {
 	}
 	added := func(what string, l Latency, goal float64) {
 		have := fmt.Sprintf("%s (%s against %s)", seconds(l.Added.P50), seconds(l.Platform.P50), seconds(l.Outside.P50))
-		row(t, "real node, p50: added to a plain Deployment by "+what, fmt.Sprintf("<= %g s", goal), have, l.Added.P50 <= goal)
+		row(t, "real node, p50: time added to a plain Deployment by "+what, fmt.Sprintf("<= %g s", goal), have, l.Added.P50 <= goal)
 	}
 	added("a creation", i.Create, goalCreateAdded)
 	added("a start", i.Start, goalStartAdded)
 	have := fmt.Sprintf("%s against %s; the plain Deployment %s", seconds(i.ShellStop.P50), seconds(i.Stop.Platform.P50), seconds(i.Stop.Outside.P50))
-	row(t, "real node, p50: stop of a shell against that of a web server", "within 1 s", have, i.ShellStop.P50 <= i.Stop.Platform.P50+goalShellStop)
+	row(t, "real node, p50: time to stop a shell, against a web server", "within 1 s", have, i.ShellStop.P50 <= i.Stop.Platform.P50+goalShellStop)
 }
 
 func (i *Images) details(t *strings.Builder) {

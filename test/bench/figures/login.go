@@ -23,7 +23,7 @@ func (l *Login) goals(t *strings.Builder) {
 	beside := func(what string, l Latency) {
 		ratio := l.Platform.P50 / l.Outside.P50
 		have := fmt.Sprintf("%.2f x (%.0f ms against %.0f ms)", ratio, 1000*l.Platform.P50, 1000*l.Outside.P50)
-		row(t, "a token of `login` beside a client certificate, p50: "+what, "<= 1.1 x", have, ratio <= 1.1)
+		row(t, "a token from `login` against a client certificate, p50: "+what, "<= 1.1 x", have, ratio <= 1.1)
 	}
 	beside("`kubectl steading status`", l.Plugin)
 	beside("plain `kubectl get`", l.Kubectl)

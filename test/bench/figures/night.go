@@ -27,9 +27,9 @@ func (n *Night) details(t *strings.Builder) {
 		return
 	}
 	fmt.Fprintf(t, "\n## Scheduled backups of %d environments\n\n", n.Environments)
-	t.WriteString("All are due at the same minute, and four run at a time. Each has a home with 1 MiB, and its pods are simulated: this is the\n" +
-		"platform's own cost. Requests leave out watches and Kubernetes' controllers. `BENCHFLAGS=--only=night` measures it.\n\n| what | measured |\n|---|---|\n")
-	fmt.Fprintf(t, "| until all are verified and have resumed | %.0f s |\n", n.Seconds)
+	t.WriteString("All backups are due in the same minute, and four run at a time. Each environment has a home with 1 MiB and simulated pods, so the figures show the\n" +
+		"platform's own cost. Requests exclude watches and Kubernetes' controllers. `BENCHFLAGS=--only=night` measures it.\n\n| what | measured |\n|---|---|\n")
+	fmt.Fprintf(t, "| time until all backups are verified and all environments have resumed | %.0f s |\n", n.Seconds)
 	fmt.Fprintf(t, "| pause of one environment | median %d s, at most %d s |\n", n.MedianPause, n.LongestPause)
 	fmt.Fprintf(t, "| API requests for each environment | %.0f (provider-backup %.0f, provider-runtime %.0f, Crossplane %.0f) |\n",
 		n.Backup+n.Runtime+n.Crossplane, n.Backup, n.Runtime, n.Crossplane)

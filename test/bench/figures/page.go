@@ -24,15 +24,15 @@ func (p *Page) goals(t *strings.Builder) {
 	if p == nil {
 		return
 	}
-	row(t, fmt.Sprintf("hosted page: memory with %d people and %d environments", p.People, p.Environments), "<= 256 MiB",
+	row(t, fmt.Sprintf("hosted web UI: memory with %d users and %d environments", p.People, p.Environments), "<= 256 MiB",
 		fmt.Sprintf("%.0f MiB", p.MiB), p.MiB <= goalPageMiB)
-	row(t, fmt.Sprintf("hosted page: memory at its limit of %d open pages", p.Pages), "<= 256 MiB", fmt.Sprintf("%.0f MiB", p.FullMiB), p.FullMiB <= goalPageMiB)
+	row(t, fmt.Sprintf("hosted web UI: memory at its limit of %d open pages", p.Pages), "<= 256 MiB", fmt.Sprintf("%.0f MiB", p.FullMiB), p.FullMiB <= goalPageMiB)
 }
 
 func (p *Page) details(t *strings.Builder) {
 	if p != nil {
-		fmt.Fprintf(t, "\n## The hosted page\n\nEach person has come by an invitation, and sees every environment. %d environments change meanwhile. "+
-			"They are copies of a claim that ran, without backups and usage.\n", p.Changes)
+		fmt.Fprintf(t, "\n## The hosted web UI\n\nEach user has signed in with an invitation, and sees every environment. %d environments change during the run. "+
+			"The environments are copies of a claim that has run, without backups and usage data.\n", p.Changes)
 		p.circumstances(t, "1")
 	}
 }

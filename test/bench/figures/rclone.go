@@ -26,6 +26,6 @@ func (r *Rclone) goals(t *strings.Builder) {
 			fmt.Sprintf("%.2f (%s against %s)", x.Unit/x.ByHand, seconds(x.Unit), seconds(x.ByHand)), x.Unit <= x.ByHand)
 	}
 	timed(fmt.Sprintf("backup of a bucket with %d objects and one of %d MiB", r.Objects, r.LargeMiB), r.Backup)
-	timed("its restore", r.Restore)
+	timed("restore of that bucket", r.Restore)
 	row(t, "memory of the mover for that bucket", "< 128 MiB", fmt.Sprintf("%.0f MiB", r.PeakMiB), r.PeakMiB < goalBackupMemory)
 }

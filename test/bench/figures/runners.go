@@ -64,11 +64,11 @@ func (r *Runners) goals(t *strings.Builder) {
 	if r == nil {
 		return
 	}
-	row(t, "job seen in the queue to runner registered and created, p95", "< 0.3 s", fmt.Sprintf("%s (p50 %s)", seconds(r.Spawn.P95), seconds(r.Spawn.P50)), r.Spawn.P95 < goalSpawn)
+	row(t, "time from seeing a queued job until its runner is registered and created, p95", "< 0.3 s", fmt.Sprintf("%s (p50 %s)", seconds(r.Spawn.P95), seconds(r.Spawn.P50)), r.Spawn.P95 < goalSpawn)
 	if q := r.Queue; q != nil {
-		row(t, fmt.Sprintf("%d jobs at once: registrations at once, and children", q.Jobs), fmt.Sprintf("<= %d", q.Max),
+		row(t, fmt.Sprintf("%d jobs at once: peak registrations; peak children", q.Jobs), fmt.Sprintf("<= %d", q.Max),
 			fmt.Sprintf("%d; %d", q.PeakRegistrations, q.PeakChildren), max(q.PeakRegistrations, q.PeakChildren) <= q.Max)
-		row(t, fmt.Sprintf("%d jobs at once: run, each on one runner", q.Jobs), "all", fmt.Sprintf("%d in %.0f s, on %d runners", q.Once, q.Seconds, q.Runners), q.Once == q.Jobs)
+		row(t, fmt.Sprintf("%d jobs at once: jobs that ran on exactly one runner", q.Jobs), "all", fmt.Sprintf("%d in %.0f s, on %d runners", q.Once, q.Seconds, q.Runners), q.Once == q.Jobs)
 	}
 }
 
@@ -120,7 +120,7 @@ func (r *Runners) calls(t *strings.Builder) {
 		}
 	}
 	routes := slices.Sorted(maps.Keys(called))
-	t.WriteString("\nCalls of Forgejo's API a minute:\n\n| pools | | jobs run | " + strings.Join(routes, " | ") + " | in all |\n|---|---|---|---|" + strings.Repeat("---|", len(routes)) + "\n")
+	t.WriteString("\nCalls to Forgejo's API per minute:\n\n| pools | | jobs run | " + strings.Join(routes, " | ") + " | in all |\n|---|---|---|---|" + strings.Repeat("---|", len(routes)) + "\n")
 	for _, c := range r.Calls {
 		for what, calls := range c.each() {
 			ran := 0

@@ -24,16 +24,16 @@ func (s *SSH) goals(t *strings.Builder) {
 	beside := func(what string, l Latency) {
 		ratio := l.Platform.P50 / l.Outside.P50
 		have := fmt.Sprintf("%.2f x (%s against %s)", ratio, seconds(l.Platform.P50), seconds(l.Outside.P50))
-		row(t, "ssh beside OpenSSH's server, p50: "+what, "<= 1 x", have, ratio <= 1)
+		row(t, "ssh against OpenSSH's server, p50: "+what, "<= 1 x", have, ratio <= 1)
 	}
 	beside("the first command", s.Command)
 	beside(fmt.Sprintf("scp of %d MiB into the environment", s.MiB), s.Upload)
-	beside(fmt.Sprintf("scp of %d MiB out of it", s.MiB), s.Download)
+	beside(fmt.Sprintf("scp of %d MiB out of the environment", s.MiB), s.Download)
 }
 
 func (s *SSH) details(t *strings.Builder) {
 	if s != nil {
-		t.WriteString("\n## ssh\n")
+		t.WriteString("\n## SSH\n")
 		s.circumstances(t, fmt.Sprintf("%d, on a real node", s.Rounds))
 	}
 }

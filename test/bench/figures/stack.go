@@ -28,13 +28,13 @@ func (s *Stack) goals(t *strings.Builder) {
 		row(t, "real node, p50: "+what+", against docker compose up --wait", goal,
 			fmt.Sprintf("%s against %s", seconds(l.Platform.P50), seconds(l.Outside.P50)), l.Platform.P50 <= goalStackFactor*l.Outside.P50+added)
 	}
-	compare("a stack with a build, from up to the first answer", "<= 1.5 times + 5 s", s.First, goalFirstAdded)
-	compare("the same after down", "<= 1.5 times", s.Again, 0)
+	compare("a stack with a build, from `up` to the first response", "<= 1.5 times + 5 s", s.First, goalFirstAdded)
+	compare("the same stack after `down`", "<= 1.5 times", s.Again, 0)
 }
 
 func (s *Stack) details(t *strings.Builder) {
 	if s != nil {
 		t.WriteString("\n## A compose file on a real node\n")
-		s.circumstances(t, fmt.Sprintf("%d, with the base image at hand, and a build of one new layer", s.Rounds))
+		s.circumstances(t, fmt.Sprintf("%d, with the base image already pulled, and a build of one new layer", s.Rounds))
 	}
 }

@@ -11,7 +11,7 @@ const goalEditFactor, goalLargeEditFactor = 0.5, 3
 type Sync struct {
 	Circumstances
 	Rounds int `json:"rounds"`
-	// Edit is from a saved file to the new answer. Outside is docker compose watch.
+	// Edit is from a saved file to the updated response. Outside is docker compose watch.
 	Edit Latency `json:"edit"`
 	// LargeEdit is the same edit beside the files of Large. Outside is that edit without them. Earlier runs lack it.
 	LargeEdit *Latency `json:"largeEdit,omitempty"`
@@ -35,14 +35,14 @@ func (s *Sync) goals(t *strings.Builder) {
 	compare := func(what, goal string, l Latency, factor float64) {
 		row(t, "real node, p50: "+what, goal, seconds(l.Platform.P50)+" against "+seconds(l.Outside.P50), l.Platform.P50 <= factor*l.Outside.P50)
 	}
-	compare("from a saved file to the new answer, against docker compose watch", "<= 0.5 times", s.Edit, goalEditFactor)
+	compare("from a saved file to the updated response, against docker compose watch", "<= 0.5 times", s.Edit, goalEditFactor)
 	if s.LargeEdit != nil {
-		compare(fmt.Sprintf("the same beside %d files, against a small project", s.Large.Files), "<= 3 times", *s.LargeEdit, goalLargeEditFactor)
+		compare(fmt.Sprintf("the same edit in a project of %d files, against a small project", s.Large.Files), "<= 3 times", *s.LargeEdit, goalLargeEditFactor)
 	}
 	compare(fmt.Sprintf("the first sync of %d files, against rsync", s.Large.Files), "<= 1 times", s.Large.First, 1)
-	compare("the same without changes", "<= 1 times", s.Large.Check, 1)
+	compare("a sync of those files without changes, against rsync", "<= 1 times", s.Large.Check, 1)
 	first, check := s.Large.First.Platform.P50/s.Small.First.Platform.P50, s.Large.Check.Platform.P50/s.Small.Check.Platform.P50
-	row(t, "real node, p50: both with ten times the files", "<= 10 times", fmt.Sprintf("%.1f and %.1f times", first, check), max(first, check) <= 10)
+	row(t, "real node, p50: slowdown of both syncs with ten times as many files", "<= 10 times", fmt.Sprintf("%.1f and %.1f times", first, check), max(first, check) <= 10)
 }
 
 func (s *Sync) details(t *strings.Builder) {

@@ -33,7 +33,7 @@ func (r *Run) Markdown(w io.Writer) error {
 		r.circumstances(t, fmt.Sprintf("%d of each latency", r.Sizes.Rounds))
 	}
 	if r.BurstAlone != nil {
-		t.WriteString("\n## The burst\n")
+		t.WriteString("\n## A burst of environments\n")
 		r.BurstAlone.circumstances(t, "1")
 	}
 	r.Runners.details(t)
@@ -59,8 +59,8 @@ func (r *Run) Markdown(w io.Writer) error {
 func (r *Run) Breakdown(w io.Writer) error {
 	t := &strings.Builder{}
 	r.innerGoals(t)
-	r.latencies(t, "From claim applied to Environment ready", r.Ready)
-	r.latencies(t, "From claim deleted to claim gone", r.Gone)
+	r.latencies(t, "Time from applying a claim until it is ready", r.Ready)
+	r.latencies(t, "Time from deleting a claim until it is gone", r.Gone)
 	r.requests(t)
 	r.Runners.calls(t)
 	_, err := io.WriteString(w, t.String())
@@ -72,10 +72,10 @@ const goalsHeader = "| what | goal | measured | |\n|---|---|---|---|\n"
 func (r *Run) goals(t *strings.Builder) {
 	t.WriteString(goalsHeader)
 	for _, l := range r.Ready {
-		row(t, fmt.Sprintf("added until ready, %d idle, p95", l.Idle), "< 2 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalReady)
+		row(t, fmt.Sprintf("added time until ready, %d idle, p95", l.Idle), "< 2 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalReady)
 	}
 	for _, l := range r.Gone {
-		row(t, fmt.Sprintf("added until gone, %d idle, p95", l.Idle), "< 3 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalGone)
+		row(t, fmt.Sprintf("added time until deleted, %d idle, p95", l.Idle), "< 3 s", seconds(l.Added.P95)+" of "+seconds(l.Platform.P95), l.Added.P95 < goalGone)
 	}
 	for _, b := range r.Bursts {
 		b.goals(t)
@@ -106,7 +106,7 @@ func (r *Run) goals(t *strings.Builder) {
 
 func (b Burst) goals(t *strings.Builder) {
 	what := fmt.Sprintf("burst of %d, %d idle: ", b.Environments, b.Idle)
-	const against, goal = "time against the floor and outside together", "<= 1.5"
+	const against, goal = "time against the sum of the floor and the bare loop", "<= 1.5"
 	if b.Floor == 0 {
 		fmt.Fprintf(t, "| %s | %s | %s, outside %s | floor not measured |\n", what+against, goal, seconds(b.Platform), seconds(b.Outside))
 		return
@@ -156,8 +156,8 @@ func (r *Run) requests(t *strings.Builder) {
 	if !slices.ContainsFunc(r.Bursts, func(b Burst) bool { return b.Requests.Crossplane > 0 }) {
 		return // Older figures do not have them.
 	}
-	t.WriteString("\n## Requests\n\nRequests to the API server for each environment of a burst, watches and leases aside. ")
-	t.WriteString("Most of the time that a burst takes is the API server's.\n\n")
+	t.WriteString("\n## API requests\n\nThe table counts the requests to the API server for each environment of a burst, excluding watches and leases. ")
+	t.WriteString("A burst spends most of its time in the API server.\n\n")
 	t.WriteString("| burst of | idle | counted until | Crossplane | provider-runtime | Helm, as deployer | together ")
 	t.WriteString("| the floor | the bare loop |\n|---|---|---|---|---|---|---|---|---|\n")
 	for _, b := range r.Bursts {

@@ -21,7 +21,7 @@ type Usage struct {
 
 func (u *Usage) goals(t *strings.Builder) {
 	if u != nil {
-		row(t, fmt.Sprintf("sum of a year of %d environments that stop each night, without reading it", u.Environments), "< 1 s", seconds(u.Sum), u.Sum < 1)
+		row(t, fmt.Sprintf("summing a year of usage of %d environments that stop each night, excluding decoding", u.Environments), "< 1 s", seconds(u.Sum), u.Sum < 1)
 	}
 }
 
@@ -29,9 +29,9 @@ func (u *Usage) details(t *strings.Builder) {
 	if u == nil {
 		return
 	}
-	fmt.Fprintf(t, "\n## A year of usage\n\n%d environments stop each night. This runs in process: an API server's time to list the days comes on top.\n"+
+	fmt.Fprintf(t, "\n## A year of usage\n\n%d environments stop each night. The benchmark runs in one process, so it excludes the API server's time to list the days.\n"+
 		"`BENCHFLAGS=--only=usage` measures it.\n\n| what | median |\n|---|---|\n", u.Environments)
-	fmt.Fprintf(t, "| provider-runtime counts %d events into days | %s |\n", u.Events, seconds(u.Count))
+	fmt.Fprintf(t, "| provider-runtime aggregates %d events into days | %s |\n", u.Events, seconds(u.Count))
 	fmt.Fprintf(t, "| the plugin decodes the days, %.0f MiB with samples | %s |\n", u.MiB, seconds(u.Decode))
 	fmt.Fprintf(t, "| the plugin sums them | %s |\n", seconds(u.Sum))
 	u.circumstances(t, strconv.Itoa(u.Rounds))

@@ -129,7 +129,7 @@ func classesTable(top string) (string, error) {
 	for _, c := range []class{classWait, classNote, classOK} {
 		fmt.Fprintf(out, "| %s | `%s` |\n", c, strings.Join(namesOf(reasons, func(r reason) bool { return r.class() == c }), "`, `"))
 	}
-	out.WriteString("| failure | every other reason |\n\nThese are the exceptions:\n\n| reason | class | exception | why |\n|---|---|---|---|\n")
+	out.WriteString("| failure | every other reason |\n\nSome components classify these reasons differently:\n\n| reason | class | exception | explanation |\n|---|---|---|---|\n")
 	for _, name := range slices.Sorted(maps.Keys(reasons)) {
 		r := reasons[name]
 		for _, c := range slices.Sorted(maps.Keys(r.Except)) {

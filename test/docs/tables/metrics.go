@@ -188,7 +188,7 @@ func metricsTable(top string) (string, error) {
 		return "", err
 	}
 	out := &strings.Builder{}
-	out.WriteString("| metric | of | type | labels | is |\n|---|---|---|---|---|\n")
+	out.WriteString("| metric | component | type | labels | description |\n|---|---|---|---|---|\n")
 	for _, m := range all {
 		labels := "-"
 		if len(m.labels) > 0 {

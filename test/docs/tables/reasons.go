@@ -95,7 +95,7 @@ func reasonsTable(top string) (string, error) {
 		return "", err
 	}
 	out := &strings.Builder{}
-	out.WriteString("| reason | of | meaning, and what to do |\n|---|---|---|\n")
+	out.WriteString("| reason | conditions | meaning and remedy |\n|---|---|---|\n")
 	for _, name := range slices.Sorted(maps.Keys(reasons)) {
 		r := reasons[name]
 		fmt.Fprintf(out, "| `%s` | %s | %s |\n", name, strings.Join(r.Conditions, ", "), strings.TrimSpace(r.Means+" "+r.Do))
