@@ -34,7 +34,7 @@ func testAnOperatorsOwnClaim(t *testing.T) {
 	runProviderKubernetes(t, tools)
 	suite.NewTenant(t, "acme", steading.TenantSpec{Members: []steading.Subject{{Kind: "Group", Name: "developers"}}})
 	reader := harness.Reader{Top: "../..", Kubectl: suite.Kubectl(), Kubeconfig: suite.Plane.Kubeconfig()}
-	reader.Run(t, harness.Documented(t, extendingPage, "## Offer it")...)
+	reader.Run(t, harness.Documented(t, extendingPage, "## Install the example")...)
 	ada, ben := developer(t, "ada"), developer(t, "ben")
 
 	harness.Eventually(t, "the policy refuses an App in a colleague's name", func(ctx context.Context) error {
