@@ -2,7 +2,7 @@
 # docs/reference/conditions.md, docs/reference/status.md, internal/claimstatus and Argo CD's health check from this file.
 #
 #   conditions  the condition types that can have the reason
-#   class       failure  somebody has to act (the default)
+#   class       failure  a user or an operator has to act (the default)
 #               wait     it resolves by itself
 #               note     the condition is false, but that is intended or harmless
 #               ok       the condition is in its normal state, usually true
@@ -19,42 +19,42 @@ Deleting:
   except:
     argocd:
       class: failure
-      why: A claim that is not being deleted has this reason only if somebody has deleted one of its resources.
+      why: A claim that is not being deleted has this reason only if one of its resources was deleted manually.
 UnknownContext:
   conditions: [Placed]
   means: The tenant has no such Context.
-  do: Name one that the message lists, or apply it.
+  do: Choose a Context that the message lists, or create the Context.
 ContextNotRunning:
   conditions: [Placed]
   means: The named Context is down, or has `spec.drain`.
-  do: See its message, or name another.
+  do: Read the Context's message, or choose another Context.
 ContextFull:
   conditions: [Placed]
-  means: The named Context is full, counting environments being deleted.
-  do: Delete one there, raise `maxEnvironments`, or name another.
+  means: The named Context is full. Environments that are being deleted also count.
+  do: Delete an environment on that Context, raise its `maxEnvironments`, or choose another Context.
 PlatformClusterDenied:
   conditions: [Placed]
   means: The Tenant's `spec.platformCluster` forbids the platform's cluster.
   do: Use a Context, or have the operator allow it.
 NoContextRunning:
   conditions: [Placed]
-  means: None of the tenant's Contexts runs.
-  do: Repair one.
+  means: None of the tenant's Contexts is running.
+  do: Repair one of the Contexts.
 AllContextsFull:
   conditions: [Placed]
   means: Every running Context is full.
   do: Delete an environment, raise a Context's `maxEnvironments`, or add a Context.
 EnvironmentLimitReached:
   conditions: [Admitted]
-  means: The tenant has `spec.quota.maxEnvironments` environments.
-  do: Delete one, or have the operator raise the limit.
+  means: The tenant has reached `spec.quota.maxEnvironments`.
+  do: Delete an environment, or have the operator raise the limit.
 PersonLimitReached:
   conditions: [Admitted]
-  means: The environments of its person would exceed the Tenant's `spec.quota.perPerson`.
-  do: Delete one of them or lower a size, or have the operator raise the limit.
+  means: The environments of the user in `spec.person` would exceed the Tenant's `spec.quota.perPerson`.
+  do: Delete one of that user's environments, reduce the size of one, or have the operator raise the limit.
 NeedsCluster:
   conditions: [Admitted]
-  means: A machine cannot do what the claim asks for.
+  means: The claim uses a feature that machines do not support.
   do: Remove the named settings, or create the environment on a cluster.
 DockerDenied:
   conditions: [Admitted]
@@ -70,23 +70,23 @@ ClassDenied:
   do: Choose one that the message lists, or have the operator add it to `spec.classes` of the Tenant.
 ClassUnavailable:
   conditions: [Placed]
-  means: The cluster lacks the runtime class, the storage class or the nodes that the class names.
+  means: The cluster does not have the runtime class, the storage class or the nodes that the class requires.
   do: Add what the message names to the cluster, or choose another class or Context.
 ClassCannotChange:
   conditions: [Admitted]
-  means: The environment runs, or its volumes are in another storage class than the new class names.
+  means: The environment is running, or the new class specifies a different storage class than its volumes have.
   do: Stop the environment. For another storage class, create a new environment from a backup.
 ImageDenied:
   conditions: [Admitted]
   means: The image is not allowed.
-  do: Choose another, or have the operator add it to `spec.allowedImages` of the ClusterProviderConfig.
+  do: Choose another image, or have the operator add the image to `spec.allowedImages` of the ClusterProviderConfig.
 HomeCannotShrink:
   conditions: [Admitted]
-  means: The size in `spec.runtime.home` is less than the volume has.
-  do: Use the volume's size, or remove it.
+  means: The size in `spec.runtime.home` is smaller than the existing volume.
+  do: Set the size to that of the volume, or remove the setting.
 ServicesInvalid:
   conditions: [Admitted]
-  means: A service names a volume or a service that is not there, has a name that is taken, or waits in a circle.
+  means: A service references a volume or a service that does not exist, has a name that is already in use, or has a circular dependency.
   do: Correct what the message names in `spec.services`.
 BelowFloor:
   conditions: [Admitted]
@@ -98,12 +98,12 @@ OverEnvironmentCap:
   do: Lower the named field of `spec.size`, or have the operator raise `spec.quota.perEnvironment`.
 OverTenantTotal:
   conditions: [Admitted]
-  means: The tenant's budget is used up.
+  means: The tenant's total quota is used up.
   do: Lower the size, delete an environment, or have the operator raise `spec.quota.total`.
 ContextImmutable:
   conditions: [Placed, Reachable]
   means: An environment, or a Context with environments, cannot move to another cluster.
-  do: Change it back, or delete the environments first.
+  do: Revert the change, or delete the environments first.
 TenantNotReady:
   conditions: [Admitted]
   except:
@@ -114,18 +114,18 @@ TenantNotReady:
   do: See the Tenant's conditions.
 ChartNotResolved:
   conditions: [Admitted]
-  means: A chart cannot be fetched, or the runtime's is too old for the claim.
-  do: The operator checks `spec.runtimeChart`, `spec.components` and `spec.pullSecretRef` of the ClusterProviderConfig.
+  means: A chart cannot be fetched, or the runtime chart is too old for the claim.
+  do: Have the operator check `spec.runtimeChart`, `spec.components` and `spec.pullSecretRef` of the ClusterProviderConfig.
 ComponentRefused:
   conditions: [Admitted]
   means: A component's chart is not found or cannot be sized, or its values are too long.
-  do: Correct it, or have the operator publish or allow the chart.
+  do: Correct the component, or have the operator publish or allow the chart.
 PendingDecision:
   conditions: [Admitted, BackedUp, HomeReady, Placed, QueueWatched, Reachable, RunnersMade]
   class: wait
   routine: true
-  means: It was not checked yet.
-  do: If this lasts, check that the function and the providers run.
+  means: Admission has not decided on the claim yet.
+  do: If this persists, check that the function and the providers are running.
 WaitingForBuilder:
   conditions: [Admitted]
   class: wait
@@ -136,7 +136,7 @@ WaitingForPlacement:
   class: wait
   routine: true
   secondary: true
-  means: It is not placed or admitted yet.
+  means: The environment is not placed or admitted yet.
   do: See `Placed`, then `Admitted`.
 WaitingForBoundary:
   conditions: [ComponentsDeployed, Deployed]
@@ -148,7 +148,7 @@ WaitingForBoundary:
 Reachable:
   conditions: [Reachable]
   class: ok
-  means: The cluster answers. Any message is about a newer credential that fails.
+  means: The cluster responds. If there is a message, it reports that a newer credential does not work.
 Guarded:
   conditions: [Guarded]
   class: ok
@@ -156,15 +156,15 @@ Guarded:
 Exposed:
   conditions: [Exposed]
   class: ok
-  means: Names and routes exist.
+  means: The DNS names and routes exist.
 Issued:
   conditions: [CertificateReady]
   class: ok
-  means: The certificate is in the environment.
+  means: The certificate has been issued and copied to the environment.
 Granted:
   conditions: [Admitted]
   class: ok
-  means: It has what it asks for.
+  means: Admission has granted the environment's request.
 Placed:
   conditions: [Placed]
   class: ok
@@ -176,11 +176,11 @@ Stands:
 Deployed:
   conditions: [ComponentsDeployed, Deployed]
   class: ok
-  means: The requested version runs.
+  means: The requested version is running.
 Stopped:
   conditions: [ComponentsDeployed, Deployed]
   class: ok
-  means: It is scaled to zero, as asked.
+  means: The environment is scaled to zero, as requested.
 Record:
   conditions: [Placed, BoundaryReady, Deployed, ComponentsDeployed, Exposed, CertificateReady]
   class: note
@@ -196,35 +196,35 @@ Planned:
     function:
       class: wait
       why: "`status.message` of a planned environment points to `status.plan`."
-  means: Nothing is created. `status.plan` says what would be.
+  means: Nothing is created. `status.plan` shows what would be created.
 NotExposed:
   conditions: [Exposed, CertificateReady]
   class: note
   routine: true
-  means: Exposure is off, or the cluster has no `ingress` and `zone`. Hosts in `localhost` get no certificate.
-  do: To expose it, set both.
+  means: Exposure is disabled, or the cluster has no `ingress` and `zone`. Hostnames under `localhost` get no certificate.
+  do: To expose the environment, set both fields.
 Exposing:
   conditions: [Exposed, GateReady]
   class: wait
   routine: true
-  means: Routes are not accepted yet, or the gate is starting.
-  do: If this lasts, check the ingress controller or Gateway.
+  means: The routes have not been accepted yet, or the auth proxy (gate) is starting.
+  do: If this persists, check the ingress controller or Gateway.
 HostTaken:
   conditions: [Exposed, CertificateReady]
-  means: Another route or tenant has the host.
-  do: Remove that, or use another zone.
+  means: Another route or tenant already uses the hostname.
+  do: Remove the conflicting route, or use another zone.
 NoCertificate:
   conditions: [CertificateReady]
   means: There is no issuer, or no Gateway listener with a certificate for the host.
-  do: The operator sets `spec.certificates.issuerRef` of the ClusterProviderConfig, or adds the listener.
+  do: Have the operator set `spec.certificates.issuerRef` of the ClusterProviderConfig, or add the listener.
 NameRefused:
   conditions: [Exposed, CertificateReady]
-  means: A host is too long for DNS.
+  means: A hostname is too long for DNS.
   do: Use a shorter environment name, service name or zone.
 NotOurs:
   conditions: [Exposed, CertificateReady]
-  means: Somebody else's object has the needed name.
-  do: Remove or rename it.
+  means: An object that does not belong to this claim already has the required name.
+  do: Remove or rename that object.
 OperatorMissing:
   conditions: [Exposed, CertificateReady]
   means: external-dns, cert-manager or the Gateway API is missing.
@@ -236,19 +236,19 @@ RouteRefused:
 Gated:
   conditions: [GateReady]
   class: ok
-  means: Requests pass the gate, or no longer need it.
+  means: Requests pass through the auth proxy (gate), or no longer need it.
 GateMissing:
   conditions: [Exposed, GateReady]
-  means: The operator has not turned the gate on, or it cannot be installed on the cluster. An address behind a login stays closed.
-  do: Set `spec.gate` in the ClusterProviderConfig, or give the Context's credential the right that the message names.
+  means: The operator has not enabled the auth proxy (gate), or it cannot be installed on the cluster. URLs that require sign-in stay unreachable.
+  do: Set `spec.gate` in the ClusterProviderConfig, or give the Context's credential the permission that the message names.
 GateDown:
   conditions: [Exposed, GateReady]
-  means: No pod of the gate is ready. An address behind a login stays closed, and no request wakes the environment.
-  do: Look at the pods in the namespace `steading-gate` of the environment's cluster.
+  means: No pod of the auth proxy (gate) is ready. URLs that require sign-in stay unreachable, and requests do not start the environment.
+  do: Check the pods in the namespace `steading-gate` of the environment's cluster.
 SideDoor:
   conditions: [Exposed, GateReady]
-  means: A route or a network policy in the environment's namespace leads past the login.
-  do: Turn it off in the values of the component that made it, or delete it.
+  means: A route or a network policy in the environment's namespace bypasses sign-in.
+  do: Disable it in the values of the component that created it, or delete it.
 ServiceMissing:
   conditions: [Exposed]
   means: The exposed Service or port does not exist.
@@ -258,14 +258,14 @@ Issuing:
   class: wait
   routine: true
   means: The certificate is being issued.
-  do: If this lasts, see the Certificate in `steading-edge`.
+  do: If this persists, check the Certificate in `steading-edge`.
 IssueFailed:
   conditions: [CertificateReady]
   means: cert-manager failed, and will retry.
   do: Check the issuer.
 NotGuarded:
   conditions: [Guarded]
-  means: The admission policies could not be installed. Environments are still placed there.
+  means: The admission policies could not be installed. Environments are still placed on the cluster.
   do: Use Kubernetes 1.30 or newer, and let the credential manage ValidatingAdmissionPolicies and their bindings.
 CredentialMissing:
   conditions: [Reachable]
@@ -274,28 +274,28 @@ CredentialMissing:
 CredentialPending:
   conditions: [Reachable]
   class: wait
-  means: The credential is not fetched yet.
-  do: If this lasts, check External Secrets.
+  means: The credential has not been fetched yet.
+  do: If this persists, check External Secrets.
 CredentialRefused:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The credential is invalid or lacks rights.
-  do: Replace it, or grant them.
+  means: The credential is invalid, or does not have the required permissions.
+  do: Replace the credential, or grant the permissions.
 CiphertextRefused:
   conditions: [Reachable]
   means: The ciphertext is for another platform, tenant, context, server or CA.
   do: Encrypt the credential again.
 CAMismatch:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The server's certificate does not verify.
+  means: The server's certificate cannot be verified.
   do: Correct `caBundle` or `server`.
 AddressRefused:
   conditions: [DeletionBlocked, Exposed, QueueWatched, Reachable]
-  means: The address is loopback, link-local, the control plane's, or plain HTTP.
-  do: Use another, or have the operator add it to `allowedTargets` (for Forgejo, `allowedServers`).
+  means: The server has a loopback, link-local or control plane IP address, or uses plain HTTP.
+  do: Use another server, or have the operator add it to `allowedTargets` (for Forgejo, `allowedServers`).
 WrongAnswer:
   conditions: [DeletionBlocked, Exposed, QueueWatched, Reachable]
-  means: The server is not the expected one, redirects, lacks TLS or sends too much.
-  do: Check the address and any proxy.
+  means: The server is not the expected one, responds with a redirect, does not use TLS, or sends too much data.
+  do: Check the server's URL and any proxy.
 RollingOut:
   conditions: [ComponentsDeployed, Deployed]
   class: wait
@@ -303,11 +303,11 @@ RollingOut:
   means: Helm is deploying, or pods are starting.
 DeployFailed:
   conditions: [ComponentsDeployed, Deployed]
-  means: Helm or the start of a container failed, and will be retried.
-  do: Correct what the message says, for a component in its `values`.
+  means: The Helm operation or the start of a container failed, and will be retried.
+  do: Fix the cause in the message. For a component, correct its `values`.
 RolledBack:
   conditions: [ComponentsDeployed, Deployed]
-  means: The change failed, and the previous version runs.
+  means: The change failed, and the previous version is running.
   do: Correct the claim. To retry the same change, revert it first. For a preview, run its CI job again.
 ImagePull:
   conditions: [ComponentsDeployed, Deployed]
@@ -325,30 +325,30 @@ SettingUp:
 CheckFailing:
   conditions: [Deployed]
   class: wait
-  means: The runtime runs, but the check of `spec.runtime.ready` does not pass.
+  means: The runtime is running, but the check of `spec.runtime.ready` does not pass.
   do: Wait if it is still starting. Otherwise read its logs, or correct the check.
 QuotaExceeded:
   conditions: [ComponentsDeployed, Deployed]
   means: A pod does not fit the environment's quota.
-  do: Raise `spec.size` as the message says, or remove other pods.
+  do: Raise `spec.size` as the message suggests, or remove other pods.
 Unschedulable:
   conditions: [ComponentsDeployed, Deployed]
   except:
     argocd:
       class: wait
       why: An autoscaler may add a node. The health is `Degraded` once the deployment has failed.
-  means: No node has room for the pod.
-  do: Wait for the autoscaler, add room to the cluster, or lower `spec.size`.
+  means: No node has enough capacity for the pod.
+  do: Wait for the autoscaler, add capacity to the cluster, or lower `spec.size`.
 ValuesUnusable:
   conditions: [ComponentsDeployed, Deployed]
-  means: A Secret or ConfigMap that the claim names is missing, malformed or too large.
+  means: A Secret or ConfigMap that the claim references is missing, malformed or too large.
   do: Create or correct it.
 NotAdmitted:
   conditions: [ComponentsDeployed, Placed]
   class: wait
   routine: true
   secondary: true
-  means: It was not admitted.
+  means: The environment was not admitted.
   do: See `Admitted`.
 ChartRefused:
   conditions: [ComponentsDeployed, Deployed]
@@ -356,20 +356,20 @@ ChartRefused:
   do: Correct the chart or its values.
 TargetUnreachable:
   conditions: [DeletionBlocked, Exposed, Reachable]
-  means: The cluster does not answer, or fails requests.
-  do: Repair it. If it is gone for good, have an operator abandon the claim.
+  means: The cluster does not respond, or its requests fail.
+  do: Repair the cluster. If it is permanently lost, have an operator abandon the claim.
 ForeignNamespace:
   conditions: [BoundaryReady, CertificateReady, Exposed, HomeReady]
-  means: Somebody else's namespace has this name.
-  do: Remove it, rename the claim, or have an operator set `steading.dev/adopt-from`.
+  means: A namespace that does not belong to this claim already has this name.
+  do: Remove that namespace, rename the claim, or have an operator set `steading.dev/adopt-from`.
 ForeignRelease:
   conditions: [ComponentsDeployed, Deployed]
-  means: Somebody else's Helm release has this name.
-  do: Uninstall it.
+  means: A Helm release that does not belong to this claim already has this name.
+  do: Uninstall that release.
 NamespaceBlocked:
   conditions: [DeletionBlocked]
-  means: Objects or finalizers hold up the namespace.
-  do: Most go by themselves. If those that the message names stay for minutes, remove them.
+  means: Objects or finalizers block the deletion of the namespace.
+  do: Most are removed automatically. If the objects in the message remain for several minutes, remove them.
 WaitingForDependents:
   conditions: [DeletionBlocked]
   class: wait
@@ -377,8 +377,8 @@ WaitingForDependents:
     plugin:
       class: failure
       why: The plugin points to the resource that delays a deletion.
-  means: Something still depends on it.
-  do: Delete that, or wait.
+  means: Other resources still depend on this resource.
+  do: Delete the dependent resources, or wait.
 DefinitionsOutdated:
   conditions: [DefinitionsCurrent, DeletionBlocked]
   means: A CRD or XRD is older than the software.
@@ -387,28 +387,28 @@ DefinitionsNotReady:
   conditions: [DefinitionsCurrent, DeletionBlocked]
   class: wait
   means: A kind is not installed yet.
-  do: If this lasts, install the named package.
+  do: If this persists, install the named package.
 Current:
   conditions: [DefinitionsCurrent, DeletionSaved, Observed, RepositoryCurrent, Scheduled, Updated, VariablesCurrent, VolumesGrown]
   class: ok
-  means: It is up to date.
+  means: The subject of the condition is up to date.
 UpdateAvailable:
   conditions: [Updated]
   class: ok
-  means: A newer version waits for its window, for a request, or for the environment to run.
-  do: To take it now, run `kubectl steading update`.
+  means: A newer version is waiting for its window, for a request, or for the environment to run.
+  do: To apply it now, run `kubectl steading update`.
 Updating:
   conditions: [Updated]
   class: wait
-  means: An update is under way or on its way back, or the registry is asked for the first time.
+  means: An update or its rollback is in progress, or the registry is being queried for the first time.
 UpdateFailed:
   conditions: [Updated]
-  means: A newer version failed, and the one before is back. The message says what became of the data.
-  do: Publish a mended version, change the claim, or try again with `kubectl steading update`.
+  means: A newer version failed, and was rolled back. The message reports what happened to the data.
+  do: Publish a fixed version, change the claim, or try again with `kubectl steading update`.
 UpdatesUnknown:
   conditions: [Updated]
-  means: The registry cannot be asked, or `update` cannot be read. What runs stays as it is.
-  do: Correct what the message says.
+  means: The registry cannot be queried, or `update` cannot be parsed. The running version is not changed.
+  do: Fix the cause in the message.
 Polled:
   conditions: [QueueWatched]
   class: ok
@@ -420,15 +420,15 @@ TokenMissing:
 TokenRefused:
   conditions: [QueueWatched]
   means: The server refuses the token.
-  do: Store one with the named scope.
+  do: Store a token with the scope that the message names.
 ScopeGone:
   conditions: [QueueWatched]
-  means: The organization or repository is missing or hidden, or has Actions off.
+  means: The organization or repository is missing or hidden, or has Actions disabled.
   do: Check the pool's `scope`, the token's owner, and the Actions setting.
 ServerUnreachable:
   conditions: [QueueWatched]
-  means: The server fails or does not answer.
-  do: Repair it, or correct `spec.forgejo` or `spec.gitea`.
+  means: The server returns errors, or does not respond.
+  do: Repair the server, or correct `spec.forgejo` or `spec.gitea`.
 ServerUnsupported:
   conditions: [QueueWatched]
   means: The server is older than Forgejo 15 or Gitea 1.25, or is not of the kind that the pool names.
@@ -437,7 +437,7 @@ WaitingForQueue:
   conditions: [RunnersMade]
   class: wait
   secondary: true
-  means: The queue is unknown, so no runners are created. Existing ones continue.
+  means: The state of the job queue is unknown, so no runners are created. Existing runners continue.
   do: See `QueueWatched`.
 Making:
   conditions: [RunnersMade]
@@ -446,7 +446,7 @@ Making:
 BackingOff:
   conditions: [RunnersMade]
   means: Runners failed without a job, so the pool waits until `status.nextTryTime`.
-  do: Correct what the message says. New runner settings, or a new token after `CreateFailed`, are tried at once.
+  do: Fix the cause in the message. New runner settings, or a new token after `CreateFailed`, are tried immediately.
 Suspended:
   conditions: [RunnersMade, BackedUp]
   class: note
@@ -455,14 +455,14 @@ Suspended:
       class: failure
       why: The message of a healthy Tenant mentions that its backups have stopped. A suspended RunnerPool is `Healthy`.
   means: A RunnerPool's `spec.suspend` is true, or a Tenant's `spec.backup` was removed.
-  do: Undo that.
+  do: Revert that change.
 JobNamespaceRefused:
   conditions: [RunnersMade]
-  means: The job namespace is missing, is not this tenant's, or names a class that the pool cannot have.
+  means: The job namespace is missing, does not belong to this tenant, or has a class that the pool cannot use.
   do: Have an operator create it with the label `steading.dev/runners-for`, or correct its label `steading.dev/class`.
 TemplateRefused:
   conditions: [RunnersMade]
-  means: The template is invalid or asks for too much.
+  means: The template is invalid, or requests something that is not allowed.
   do: Change the named field.
 ScheduleRefused:
   conditions: [BackedUp, RunnersMade, Scheduled]
@@ -479,39 +479,39 @@ KubeVirtMissing:
 EngineGroupRefused:
   conditions: [RunnersMade]
   means: provider-engine or the EngineGroup is missing, or the group is closed to the job namespace.
-  do: Have an operator open a group to it, and name that in `spec.engine.group`.
+  do: Have an operator open a group to the job namespace, and set `spec.engine.group` to that group.
 GuardRailsNotWritten:
   conditions: [RunnersMade]
   means: The job namespace could not be prepared.
-  do: Correct what the message says.
+  do: Fix the cause in the message.
 Held:
   conditions: [Paused]
   class: wait
-  means: An export or a restore has frozen the workloads, or holds them at zero. The message says which, and until when at the latest.
+  means: A backup or a restore has frozen the workloads, or scaled them to zero. The message reports which, and the deadline of the pause.
 Resumed:
   conditions: [Paused]
   class: ok
-  means: Nothing holds the environment.
+  means: The environment is not paused.
 NoDestination:
   conditions: [Restored, BackedUp]
   means: provider-backup has no usable ClusterProviderConfig or bucket.
   do: Have an operator set backups up.
 BundleRefused:
   conditions: [Restored]
-  means: The bundle is missing, damaged, not this tenant's, or does not fit the claim. Nothing was created.
+  means: The backup is missing or damaged, belongs to another tenant, or does not match the claim. Nothing was created.
   do: Correct `spec.from`, or what the message names. Remove `spec.from` to start empty.
 Restoring:
   conditions: [Restored]
   class: wait
-  means: The bundle is being checked or copied.
+  means: The backup is being verified or copied.
 Restored:
   conditions: [Restored]
   class: ok
-  means: The bundle's data is in place.
+  means: The backup's data has been restored.
 PartiallyRestored:
   conditions: [Restored]
   class: ok
-  means: All was restored except the named data, which has no place in the environment, or is a bucket outside it.
+  means: Everything was restored except the data that the message lists, which has no matching store in the environment or is an external bucket.
   do: Add the component, start the environment or set `restoreExternalBuckets`, and create a TenantRestore.
 DataKept:
   conditions: [Restored]
@@ -519,63 +519,63 @@ DataKept:
   means: The environment runs without a finished restore. It was adopted with its data, `spec.from` was removed before the restore began, or a failed restore was accepted.
 RestoreFailed:
   conditions: [Restored]
-  means: A store could not be restored, a hook has failed, or the copy would share a bucket with its source. The environment stays stopped, also without `spec.from`.
-  do: Correct what the message says in the claim. The restore then starts again.
+  means: A store could not be restored, a hook has failed, or the clone would share a bucket with its source. The environment stays stopped, even if you remove `spec.from`.
+  do: Change the claim to fix the cause in the message. The restore then starts again.
 OtherAddress:
   conditions: [SourceDiffers]
   class: ok
-  means: The data was written under another address, which it may still name.
-  do: Rewrite it with a hook `afterRestore`, if the app keeps its URL.
+  means: The data was written under another URL, and may still refer to that URL.
+  do: If the application stores its URL, rewrite it with an `afterRestore` hook.
 VersionsUnknown:
   conditions: [SourceDiffers]
   class: ok
-  means: The versions that wrote the data cannot be compared with those that run, or an earlier release made the backup.
-  do: Check that what runs can read the data.
+  means: The versions that wrote the data cannot be compared with the running versions, or an earlier release created the backup.
+  do: Check that the running versions can read the data.
 OlderVersion:
   conditions: [SourceDiffers]
   class: ok
-  means: The data is newer than what runs, and `skipVersionCheck` or a safety copy has let it in.
+  means: The data was written by a newer version than the running one. It was restored because of `skipVersionCheck`, or because it is a safety copy.
   do: Deploy the version that the message names.
 OnSchedule:
   conditions: [BackedUp]
   class: ok
-  means: No scheduled export has failed or is overdue.
+  means: No scheduled backup has failed or is overdue.
 ExportFailed:
   conditions: [BackedUp, DeletionSaved, DeletionBlocked]
-  means: The last export of an environment failed.
-  do: Correct what the message says. A TenantExport that completes clears `BackedUp`, and an export before a deletion is tried again.
+  means: The last backup of an environment failed.
+  do: Fix the cause in the message. A completed TenantExport clears the failure in `BackedUp`, and a backup before a deletion is retried.
 Exporting:
   conditions: [DeletionSaved]
   class: wait
-  means: A removed component or an expired environment is exported before it is deleted.
+  means: A removed component or an expired environment is being backed up before it is deleted.
 WindowMissed:
   conditions: [BackedUp]
-  means: An export could not start within `spec.backup.window`.
-  do: See whether provider-backup ran, or raise its `maxConcurrent`. A TenantExport that completes clears it.
+  means: A backup could not start within `spec.backup.window`.
+  do: Check whether provider-backup was running, or raise its `maxConcurrent`. A completed TenantExport clears this reason.
 RehearsalFailed:
   conditions: [BackedUp]
-  means: The last restore into a scratch environment failed, or did not end within `spec.backup.window`.
-  do: Correct what the message says. The next rehearsal that passes clears it.
+  means: The last restore test failed, or did not finish within `spec.backup.window`.
+  do: Fix the cause in the message. The next successful restore test clears this reason.
 NoSchedule:
   conditions: [BackedUp]
   means: Neither the Tenant nor any of its environments has a schedule, so nothing is backed up.
   do: Set `spec.backup.schedule` on the Tenant, or on each Environment that needs backups.
 ServerBroken:
   conditions: [BackedUp]
-  means: A database did not answer at its environment's last export, so its files were copied as they were.
-  do: Mend the database, or restore an earlier export. The next export that dumps it clears this.
+  means: A database did not respond during its environment's last backup, so its files were copied instead of a dump.
+  do: Fix the database, or restore an earlier backup. The next backup that dumps the database clears this reason.
 HookFailed:
   conditions: [BackedUp]
-  means: A hook `beforeBackup` failed at its environment's last export, so the data was copied without it.
-  do: Mend the hook. The next export in which it succeeds clears this.
+  means: A `beforeBackup` hook failed during its environment's last backup, so the data was copied without it.
+  do: Fix the hook. The next backup in which it succeeds clears this reason.
 BundleShrunk:
   conditions: [BackedUp]
-  means: An environment's bundle shrank by more than half, so none of its bundles expires.
+  means: An environment's backup shrank by more than half, so none of its backups expires.
   do: If no data was lost, annotate the TenantExport with `steading.dev/size-accepted=true`.
 UseUnknown:
   conditions: [Scheduled]
-  means: Use cannot be measured, so idleness does not stop the environment. Its hours hold.
-  do: See the claim's events, and whether `kubectl exec` works there. With the docker sidecar, use hours instead.
+  means: Activity cannot be measured, so the idle timeout does not stop the environment. Its working hours still apply.
+  do: Check the claim's events, and whether `kubectl exec` works in the environment. With the docker sidecar, use working hours instead.
 InUse:
   conditions: [VariablesCurrent]
   class: wait
@@ -583,16 +583,16 @@ InUse:
     argocd:
       class: failure
       why: The message of a healthy environment mentions the pending restart.
-  means: The data of `spec.runtime.envFrom` has changed, and the restart waits until nobody uses the runtime.
+  means: The data of `spec.runtime.envFrom` has changed, and the restart waits until the runtime is idle.
   do: Close shells and connections, or stop and start the environment.
 NotCheckedOut:
   conditions: [RepositoryCurrent]
-  means: Checking out `spec.repository.ref` failed or would have lost work, or the clone lacks submodules, LFS files or attributes.
-  do: Do what the message says, then stop and start the environment.
+  means: Checking out `spec.repository.ref` failed or would have lost work, or the clone is missing submodules, LFS files or attributes.
+  do: Follow the instructions in the message, then stop and start the environment.
 Kept:
   conditions: [DataKept]
   class: ok
-  means: The home and the image's volumes outlive a stop.
+  means: The home and the image's volumes persist across a stop.
 NotKept:
   conditions: [DataKept]
   class: note
@@ -600,25 +600,25 @@ NotKept:
     argocd:
       class: failure
       why: The message of a healthy environment mentions the files that a stop deletes.
-  means: Files in the folder that the message names do not outlive a stop, or are not where the image expects them.
-  do: Add the line that the message names. If nothing is saved in that folder, do nothing.
+  means: Files in the directory that the message names do not persist across a stop, or are not where the image expects them.
+  do: Add the setting from the message to the claim. If nothing is saved in that directory, no action is needed.
 VolumeDeleting:
   conditions: [DataKept, Deployed, ComponentsDeployed]
-  means: Somebody has deleted a volume claim that a pod still uses. Its files go when that pod ends, so changes wait.
+  means: A PersistentVolumeClaim that a pod still uses was deleted. Its files are lost when that pod terminates, so changes are postponed.
   do: Copy the files out before anything stops the pod. Then restore a backup, or accept the loss.
 VolumeLost:
   conditions: [DataKept, Deployed, ComponentsDeployed]
-  means: A volume claim was deleted, alone or with its namespace. The environment stays stopped, since it would start empty.
+  means: A PersistentVolumeClaim was deleted, alone or with its namespace. The environment stays stopped, because it would start with an empty volume.
   do: Restore a backup, or accept the loss. The message has both commands.
 Resizing:
   conditions: [VolumesGrown]
   class: wait
   means: A volume does not have its new size yet. Some kinds of storage grow only when a pod starts.
-  do: If this lasts, restart the environment.
+  do: If this persists, restart the environment.
 ResizeFailed:
   conditions: [VolumesGrown]
   means: The cluster could not give a volume its new size. The volume keeps its data and its old size.
-  do: Show the message to whoever runs the cluster's storage.
+  do: Show the message to the administrator of the cluster's storage.
 Listening:
   conditions: [Listening]
   class: ok
