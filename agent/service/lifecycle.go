@@ -6,6 +6,12 @@ const (
 	PreStopCommand   = "pre-stop"
 )
 
+// Fields of a container that have [Hooks]. The termination message of a container whose hook has failed begins with the field's name.
+const (
+	PostStartField = "postStart"
+	PreStopField   = "preStop"
+)
+
 // Hooks are the commands of a container's postStart or preStop.
 type Hooks struct {
 	Hooks []Hook `json:"hooks"`

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"slices"
@@ -15,12 +16,12 @@ import (
 // maxHookOutput is how many bytes from the end of a failed hook's output go into its error.
 const maxHookOutput = 512
 
-// Run runs the hooks in order until one fails. Field names them in errors, and self is the path of the agent.
-func (h Hooks) Run(ctx context.Context, field, self string) error {
+// Run runs the hooks in order until one fails. Field names them in errors, self is the path of the agent, and log gets their output.
+func (h Hooks) Run(ctx context.Context, field, self string, log io.Writer) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Duration(h.Seconds)*time.Second)
 	defer cancel()
 	for i, hook := range h.Hooks {
-		output := &tail{}
+		output := &tail{log: log}
 		cmd := h.command(ctx, hook, self)
 		cmd.Stdout, cmd.Stderr = output, output
 		switch err := cmd.Run(); {
@@ -48,10 +49,14 @@ func (h Hooks) command(ctx context.Context, hook Hook, self string) *exec.Cmd {
 	return cmd
 }
 
-// A tail keeps the last bytes that were written to it.
-type tail struct{ kept []byte }
+// A tail keeps the last bytes that were written to it, and copies all bytes to a log.
+type tail struct {
+	kept []byte
+	log  io.Writer
+}
 
 func (t *tail) Write(p []byte) (int, error) {
+	_, _ = t.log.Write(p) // The log closes when the container's command exits, which must not fail the hook.
 	t.kept = append(t.kept, p...)
 	t.kept = t.kept[max(0, len(t.kept)-maxHookOutput):]
 	return len(p), nil

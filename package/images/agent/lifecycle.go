@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"io"
 	"os"
 	"time"
 
@@ -15,24 +16,35 @@ func postStart(ctx context.Context, self, argument string) error {
 	for setup.Pending("/proc") { // Each set-up step has a timeout, and the container's exit ends this process.
 		time.Sleep(100 * time.Millisecond)
 	}
-	err := runHooks(ctx, "postStart", self, argument)
-	if err != nil {
-		// The kubelet copies this file into the pod's status. It reports the hook's own output only in an event.
-		_ = os.WriteFile("/dev/termination-log", []byte(err.Error()), 0o600) //nolint:gosec // G703: the path is constant.
-	}
-	return err
+	return runHooks(ctx, service.PostStartField, self, argument)
 }
 
 // preStop stops the container's processes even if a hook fails.
 func preStop(ctx context.Context, self, argument, seconds string) error {
 	_ = os.WriteFile(stoppingFile, nil, 0o600) // A command that a hook ends has not completed by itself.
-	return errors.Join(runHooks(ctx, "preStop", self, argument), stop(ctx, self, seconds))
+	return errors.Join(runHooks(ctx, service.PreStopField, self, argument), stop(ctx, self, seconds))
 }
 
 func runHooks(ctx context.Context, field, self, argument string) error {
 	hooks, err := service.Parse[service.Hooks](argument)
-	if err != nil || exists(finishedFile) { // The command has completed, and the container is idle.
+	if err != nil || isIdle() {
 		return err
 	}
-	return hooks.Run(ctx, field, self)
+	log := io.Discard // The kubelet discards a hook's own output. The first process's output is accessible only to the same user.
+	if output, err := os.OpenFile("/proc/1/fd/1", os.O_WRONLY|os.O_APPEND, 0); err == nil {
+		defer output.Close() //nolint:errcheck // It is a pipe or a terminal, which buffers nothing.
+		log = output
+	}
+	if err = hooks.Run(ctx, field, self, log); err != nil {
+		reportFirst(err)
+	}
+	return err
+}
+
+// reportFirst writes the termination message, which the kubelet copies into the pod's status. It keeps an earlier message, because the
+// kubelet also runs preStop after postStart has failed.
+func reportFirst(failure error) {
+	if earlier, _ := os.ReadFile(terminationLog); len(earlier) == 0 {
+		_ = os.WriteFile(terminationLog, []byte(failure.Error()), 0o600) //nolint:gosec // G703: the path is constant.
+	}
 }

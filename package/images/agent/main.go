@@ -71,7 +71,7 @@ func main() {
 	fmt.Fprintln(os.Stderr, err)
 	if isContainersCommand(os.Args[1:]) {
 		// The kubelet puts this into the pod's status, from where it reaches the claim.
-		_ = os.WriteFile("/dev/termination-log", []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
+		_ = os.WriteFile(terminationLog, []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
 	}
 	if !errors.As(err, new(clone.KeptError)) {
 		os.Exit(1)

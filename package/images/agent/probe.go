@@ -42,7 +42,7 @@ func openPorts() []int32 {
 	return ports.Open
 }
 
-// afterSetup fails until the container's command has begun.
+// afterSetup fails until the container's command has begun, and after that command has failed for the last time.
 func afterSetup(then probe.Check) probe.Check {
 	return func(ctx context.Context) error {
 		if setup.Pending("/proc") {
@@ -50,6 +50,9 @@ func afterSetup(then probe.Check) probe.Check {
 		}
 		if exists(finishedFile) {
 			return nil
+		}
+		if retries().Exhausted() {
+			return errors.New("the command has failed, and has no retries left")
 		}
 		return then(ctx)
 	}

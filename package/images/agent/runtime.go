@@ -78,7 +78,7 @@ func tell(report volumes.Report) error {
 	if err != nil {
 		return err
 	}
-	if err := os.WriteFile("/dev/termination-log", message, 0o600); err != nil {
+	if err := os.WriteFile(terminationLog, message, 0o600); err != nil {
 		return err
 	}
 	if len(report.Missing) > 0 {

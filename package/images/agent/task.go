@@ -19,6 +19,8 @@ const (
 	finishedFile = service.PodFolder + "/.steading-finished"
 )
 
+const terminationLog = "/dev/termination-log"
+
 // holdGrace leaves the plugin the time to arrive, and to have the pod replaced afterwards.
 const holdGrace = time.Minute
 
@@ -37,11 +39,17 @@ func retries() service.Retries {
 	return service.Retries{Folder: service.PodFolder, Limit: os.Getenv(service.RetriesVariable)}
 }
 
+// isIdle reports whether the command has completed or has no retries left, so that the container only keeps its log.
+func isIdle() bool { return exists(finishedFile) || retries().Exhausted() }
+
 // exitFailed exits with the code of a command that has failed. If no retries are left, it reports that in the termination message.
 func exitFailed(code int) {
+	if exists(stoppingFile) { // The kubelet has stopped the command, and the termination message may name a hook that has failed.
+		os.Exit(code)
+	}
 	err := retries().RecordFailure()
 	if err == nil && retries().Exhausted() {
-		err = os.WriteFile("/dev/termination-log", []byte(service.Exhausted), 0o600)
+		err = os.WriteFile(terminationLog, []byte(service.Exhausted), 0o600)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -51,9 +59,10 @@ func exitFailed(code int) {
 
 // finish ends the container once after the command has completed, since the provider learns of that only from a termination message.
 func finish(ctx context.Context, seconds string, command []string) error {
-	if exists(finishedFile) || retries().Exhausted() {
+	if isIdle() {
 		return rest(ctx)
 	}
+	_ = os.Remove(stoppingFile) // It is left over if the kubelet has restarted the container after a failure of postStart.
 	code, err := runTask(ctx, service.Task{MayLast: true}, seconds, command)
 	if err != nil {
 		return err
@@ -64,7 +73,7 @@ func finish(ctx context.Context, seconds string, command []string) error {
 	if err := os.WriteFile(finishedFile, nil, 0o600); err != nil {
 		return err
 	}
-	return os.WriteFile("/dev/termination-log", []byte(service.Finished), 0o600)
+	return os.WriteFile(terminationLog, []byte(service.Finished), 0o600)
 }
 
 func runTask(ctx context.Context, task service.Task, seconds string, command []string) (int, error) {
