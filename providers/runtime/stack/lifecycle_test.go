@@ -35,3 +35,21 @@ func TestLifecycleHooksRunAsTheirOwnUsers(t *testing.T) {
 		t.Errorf("want a full start as root, and a doubled grace period: %+v", w)
 	}
 }
+
+func TestACommandWithoutACheckHasToSurviveBeforeItIsHealthy(t *testing.T) {
+	for until, want := range map[steading.DependencyCondition]bool{steading.UntilHealthy: true, steading.UntilStarted: false} {
+		in := shop()
+		in.Workspace.Stack.Services = append(in.Workspace.Stack.Services,
+			steading.Service{Name: "queue", Image: "queue:1", Command: []string{"serve"}, Restart: steading.RestartOnFailure, Retries: new(int32(0))},
+			steading.Service{Name: "reader", Image: "reader:1", Links: steading.Links{DependsOn: []steading.Dependency{{Service: "queue", Until: until}}}})
+		v, err := Build(in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		w := v.Workloads[slices.IndexFunc(v.Workloads, func(w Workload) bool { return w.Service == "queue" })]
+		probe := w.Spec.Template.Spec.Containers[0].StartupProbe
+		if got := probe != nil && probe.InitialDelaySeconds > 0; got != want {
+			t.Errorf("until %s: got the probe %v", until, probe)
+		}
+	}
+}

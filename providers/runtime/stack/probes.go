@@ -20,7 +20,20 @@ func (p *pod) addProbes(c *corev1.Container) {
 		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, p.probeArguments(*check)...), TimeoutSeconds: int32(probe.Timeout.Seconds()), PeriodSeconds: 1}
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
 		c.StartupProbe = untilBegun()
+	case p.Retries != nil && !p.Once && p.isAwaitedHealthy():
+		// Otherwise, the pod is ready for a moment even if its command fails at once, and again when the container idles after that.
+		c.StartupProbe = untilBegun()
+		c.StartupProbe.InitialDelaySeconds = survivalSeconds
 	}
+}
+
+// survivalSeconds is how long a command without a ready check has to run before it counts as healthy.
+const survivalSeconds = 3
+
+// isAwaitedHealthy reports whether another container waits until this one is healthy.
+func (p *pod) isAwaitedHealthy() bool {
+	awaits := func(d steading.Dependency) bool { return d.Service == p.Name && d.Until == steading.UntilHealthy }
+	return slices.ContainsFunc(p.env.containers, func(c steading.Container) bool { return slices.ContainsFunc(c.DependsOn, awaits) })
 }
 
 func (p *pod) probeArguments(check steading.ReadyCheck) []string {
