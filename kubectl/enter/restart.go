@@ -115,7 +115,8 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.env.Name)
 }
 
-// awaitPod waits until a container has a pod that is the expected one, and is done. It fails if that pod does.
+// awaitPod waits until a container has a pod that is the expected one, and is done. It fails if that pod does, or a service that
+// the pod waits for.
 func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
 	slow := time.AfterFunc(patience, func() {
 		n.say("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.name())
@@ -139,14 +140,42 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 			return true, nil
 		case v.Failing():
 			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.name())
-		default:
+		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // It waits for no service.
 			return false, nil
+		default:
+			return false, n.checkDependencies(ctx, container)
 		}
 	})
 	if errors.Is(err, client.ErrTimeout) {
 		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.name())
 	}
 	return p, err
+}
+
+// checkDependencies fails if a container waits for a service that has failed. It reads the pods, since the claim's status may still
+// show the failure of a pod that has been replaced.
+func (n *namespace) checkDependencies(ctx context.Context, container string) error {
+	var problem string
+	failed := power.FailedDependency(n.env.Spec, container, func(service string) steading.ServiceState {
+		p, err := n.servicePod(ctx, service)
+		if err != nil { // The service is about to get a pod, or the caller's next request reports the error.
+			return steading.ServicePending
+		}
+		switch v := podstate.Judge(&p.Pod); {
+		case v.Failing():
+			problem = v.Problem()
+			return steading.ServiceFailed
+		case v.State == podstate.Starting:
+			return steading.ServiceWaiting
+		default:
+			return steading.ServiceRunning
+		}
+	})
+	if failed == "" {
+		return nil
+	}
+	return fmt.Errorf("%s waits for %s, which has failed (%s). Read kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
+		container, failed, problem, n.name())
 }
 
 func (p pod) restartedAt(asked string) bool {

@@ -32,6 +32,41 @@ func Needed(spec steading.EnvironmentSpec, containers []string) []string {
 	return all
 }
 
+// FailedDependency returns a failed service that keeps a container from starting, or "". The container waits for that service to complete
+// or to become healthy, either directly or through other services that are waiting.
+func FailedDependency(spec steading.EnvironmentSpec, container string, stateOf func(service string) steading.ServiceState) string {
+	all := spec.Containers()
+	find := func(name string) steading.Container {
+		if i := slices.IndexFunc(all, func(c steading.Container) bool { return c.Name == name }); i >= 0 {
+			return all[i]
+		}
+		return steading.Container{}
+	}
+	waiting := []string{container}
+	for i := 0; i < len(waiting); i++ { // The list grows.
+		for _, d := range find(waiting[i]).DependsOn {
+			needsSuccess := d.Until != steading.UntilStarted && (d.Until != "" || find(d.Service).Once)
+			switch state := stateOf(d.Service); {
+			case state == steading.ServiceFailed && needsSuccess:
+				return d.Service
+			case state == steading.ServiceWaiting && !slices.Contains(waiting, d.Service):
+				waiting = append(waiting, d.Service)
+			}
+		}
+	}
+	return ""
+}
+
+// StateOf returns the state of a service in the claim's status.
+func StateOf(e *steading.Environment, service string) steading.ServiceState {
+	for _, s := range e.Status.Services {
+		if s.Name == service {
+			return s.State
+		}
+	}
+	return steading.ServicePending
+}
+
 // Switches say of single services whether they are to run. They have only those that change.
 type Switches map[string]bool
 
@@ -116,9 +151,13 @@ func (s Switches) Reached(e *steading.Environment) bool {
 	})
 }
 
-// Failed reports whether a service that was switched on has failed.
+// Failed reports whether a service that was switched on has failed, or waits for a service that has failed.
 func (s Switches) Failed(e *steading.Environment) bool {
-	return slices.ContainsFunc(e.Status.Services, func(seen steading.ServiceStatus) bool { return s[seen.Name] && seen.State == steading.ServiceFailed })
+	stateOf := func(service string) steading.ServiceState { return StateOf(e, service) }
+	return slices.ContainsFunc(e.Status.Services, func(seen steading.ServiceStatus) bool {
+		blocked := seen.State == steading.ServiceWaiting && FailedDependency(e.Spec, seen.Name, stateOf) != ""
+		return s[seen.Name] && (seen.State == steading.ServiceFailed || blocked)
+	})
 }
 
 // CheckRollback refuses to change single pods of an environment that runs the version before its claim's.

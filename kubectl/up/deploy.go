@@ -57,6 +57,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	o.recordSources(e, p, stack)
 	switches := o.switches(stored, e)
 	o.stopRolledBack(stored, e, switches)
+	o.stopCrashing(stored, e, switches)
 	switches.Edit(e)
 	o.sayWhatChanges(stored, e)
 	sayLeavingVolumes(o.Streams, stored, e)

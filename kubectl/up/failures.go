@@ -22,7 +22,7 @@ func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power
 	var stopped []string
 	down := []steading.ServiceState{steading.ServicePending, steading.ServiceStopped, steading.ServiceFailed}
 	for _, s := range e.Spec.Services {
-		if !o.selection.has(s.Name) && !power.IsStopped(stored, s.Name) && slices.Contains(down, stateOf(stored, s.Name)) {
+		if !o.selection.has(s.Name) && !power.IsStopped(stored, s.Name) && slices.Contains(down, power.StateOf(stored, s.Name)) {
 			switches[s.Name] = false
 			stopped = append(stopped, s.Name)
 		}
@@ -32,24 +32,49 @@ func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power
 	}
 }
 
+// stopCrashing adds switches that stop the unselected services which are restarted after each crash, if this up changes containers. The
+// platform would otherwise count their failure against the change, and roll it back.
+func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.Switches) {
+	if o.watching || o.selection == nil || stored.Spec.State != steading.StateRunning || !changesPods(stored, e) {
+		return
+	}
+	var stopped []string
+	needed := power.Needed(e.Spec, o.selection.needed)
+	for _, s := range e.Spec.Services {
+		runs, switched := switches[s.Name]
+		crashes := s.Retries == nil && power.StateOf(stored, s.Name) == steading.ServiceFailed
+		if crashes && !slices.Contains(needed, s.Name) && (runs || !switched) {
+			switches[s.Name] = false
+			stopped = append(stopped, s.Name)
+		}
+	}
+	if len(stopped) > 0 {
+		terminal.Sayf(o.Err, "Stopping %s, which keeps failing and would cause a rollback of this change. To start such a service again, name it in an up.",
+			some(stopped))
+	}
+}
+
+func changesPods(stored, now *steading.Environment) bool {
+	return len(changedContainers(stored, now)) > 0 || !equality.Semantic.DeepEqual(stored.Spec.Size, now.Spec.Size)
+}
+
 // othersFailed reports whether the environment has failed only in services that this up does not select, and that had failed before it.
 // If containers have changed, the platform decides whether those failures count, and may roll the change back.
 func (o *Options) othersFailed(stored, now *steading.Environment) bool {
 	reason := now.Status.GetCondition(steading.ConditionDeployed).Reason
-	unchanged := len(changedContainers(stored, now)) == 0 && equality.Semantic.DeepEqual(stored.Spec.Size, now.Spec.Size)
-	if !unchanged || now.Status.Phase != steading.EnvironmentFailed || reason != steading.ReasonContainerCrashing || refusesChange(now) {
+	if changesPods(stored, now) || now.Status.Phase != steading.EnvironmentFailed || reason != steading.ReasonContainerCrashing || refusesChange(now) {
 		return false
 	}
 	failed := failedServices(now)
 	return len(failed) > 0 && !slices.ContainsFunc(failed, func(s steading.ServiceStatus) bool {
-		return o.selection.has(s.Name) || stateOf(stored, s.Name) != steading.ServiceFailed
+		return o.selection.has(s.Name) || power.StateOf(stored, s.Name) != steading.ServiceFailed
 	})
 }
 
 // selectedRun reports whether each selected service runs, has completed, or is meant to be stopped.
 func (o *Options) selectedRun(e *steading.Environment) bool {
 	return !slices.ContainsFunc(e.Spec.Services, func(s steading.Service) bool {
-		return o.selection.has(s.Name) && !power.IsStopped(e, s.Name) && chain.StateOfService(stateOf(e, s.Name)) != chain.Good
+		return o.selection.has(s.Name) && !power.IsStopped(e, s.Name) && chain.StateOfService(power.StateOf(e, s.Name)) != chain.Good
 	})
 }
 

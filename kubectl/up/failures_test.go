@@ -45,3 +45,16 @@ func TestUpDoesNotRepeatARolledBackServiceThatItDoesNotSelect(t *testing.T) {
 		c.want(line, "shop: db (seed) tests", "Leaving seed stopped")
 	}
 }
+
+func TestUpStopsACrashingServiceThatWouldRollItsChangeBack(t *testing.T) {
+	const file = `name: shop
+services:
+  api: {image: api:1, ports: ["80"]}
+  web: {image: web:1, ports: ["80"]}
+`
+	c := newCluster(t, map[string]string{"compose.yaml": file})
+	c.want("up", "shop: api web")
+	c.edit(setState("api", steading.ServiceFailed))
+	c.want("up web", "shop: api web")
+	c.want("up web --image web=web:2", "shop: (api) web", "Stopping api, which keeps failing")
+}

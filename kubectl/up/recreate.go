@@ -11,6 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/power"
 )
 
 // statusLag is how long the claim's status may still show the failure of a pod that has been replaced.
@@ -54,7 +55,7 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 // startsAgain reports whether a service that does not run needs a new pod to run. A completed task runs again only if up waits for an
 // exit, since its last result must not pass for a new one.
 func (o *Options) startsAgain(stored *steading.Environment, c steading.Container) bool {
-	state := stateOf(stored, c.Name)
+	state := power.StateOf(stored, c.Name)
 	if o.Abort.enabled() {
 		return state == steading.ServiceFailed || state != steading.ServiceRunning && mayExit(c)
 	}
@@ -63,15 +64,6 @@ func (o *Options) startsAgain(stored *steading.Environment, c steading.Container
 
 // mayExit reports whether a container stays completed after its command has exited with 0.
 func mayExit(c steading.Container) bool { return c.Once || c.Restart == steading.RestartOnFailure }
-
-func stateOf(e *steading.Environment, service string) steading.ServiceState {
-	for _, s := range e.Status.Services {
-		if s.Name == service {
-			return s.State
-		}
-	}
-	return steading.ServicePending
-}
 
 // awaitRestarts waits for the new pods if only annotations have changed, since the claim's status then does not show whether the platform
 // has acted on them.
@@ -85,7 +77,7 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 	}
 	err = client.Poll(ctx, statusLag, func() (bool, error) {
 		now, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
-		return err == nil && !slices.ContainsFunc(o.restarts.containers, func(name string) bool { return stateOf(now, name) == steading.ServiceFailed }), err
+		return err == nil && !slices.ContainsFunc(o.restarts.containers, func(name string) bool { return power.StateOf(now, name) == steading.ServiceFailed }), err
 	})
 	if errors.Is(err, client.ErrTimeout) { // The new pod has failed too, which the wait for the services reports.
 		return nil

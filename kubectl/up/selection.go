@@ -181,7 +181,7 @@ func dropDependencies(stack *compose.Stack, stored *steading.Environment, roots 
 
 // isRunning reports whether the environment has a service that is neither stopped nor a job that has failed.
 func isRunning(e *steading.Environment, service string) bool {
-	failedJob := stateOf(e, service) == steading.ServiceFailed && containerOf(e, service).Retries != nil
+	failedJob := power.StateOf(e, service) == steading.ServiceFailed && containerOf(e, service).Retries != nil
 	return project.HasService(e, service) && !power.IsStopped(e, service) && e.Spec.State != steading.StateStopped && !failedJob
 }
 
