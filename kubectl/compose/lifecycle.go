@@ -29,7 +29,7 @@ func (s *service) lifecycle() {
 	s.out.PostStart = s.lifecycleHooks("post_start", s.in.PostStart)
 	s.out.PreStop = s.lifecycleHooks("pre_stop", s.in.PreStop)
 	if len(s.out.PreStop) > 0 {
-		s.changed("pre_stop", "it may take as long as stop_grace_period, and its failure does not fail stop or down")
+		s.changed("pre_stop", "it may take as long as stop_grace_period, and the service is stopped even if the hook fails")
 	}
 }
 

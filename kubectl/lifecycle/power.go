@@ -58,12 +58,16 @@ func (o *Power) Run(ctx context.Context) error {
 	if replaces && len(e.Spec.Services) > 0 && e.Spec.State == steading.StateRunning && !o.Down {
 		terminal.Sayf(o.Err, "Note: unlike under docker compose, a %s discards the files that a service has written outside its volumes.", verb)
 	}
+	hookFailures := func() error { return nil }
+	if replaces && o.Wait && !o.IsDryRun() {
+		hookFailures = enter.WatchPreStop(ctx, o.Caller, e, o.Err)
+	}
 	changed, err := o.change(ctx, e, services)
-	switch {
+	switch failed := hookFailures(); {
 	case err != nil:
 		return err
 	case changed:
-		return o.Report(e, strings.TrimSpace(done+" "+strings.Join(s.Rest, ", ")))
+		return errors.Join(o.Report(e, strings.TrimSpace(done+" "+strings.Join(s.Rest, ", "))), failed)
 	default:
 		return o.Report(e, "unchanged")
 	}
