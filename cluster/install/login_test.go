@@ -31,9 +31,10 @@ func TestTheLoginIsInstalledOnRequest(t *testing.T) {
 			"--api-server=https://k8s.example.com - --api-server-ca=system - --plugin-url=https://github.com/steading-dev/steading/releases/download/v",
 			"name: steading-registrar",
 		}},
-		"Accounts": {least + server + "false}", 21, []string{"--issuer=", "--username-claim=email"}},
-		"Trusted":  {least + server + "true}, groupsPrefix: 'oidc:'", 21, []string{"--api-server-trusts-issuer"}},
-		"Gateway":  {least + ", gatewayRef: {namespace: gateways, name: public}", 8, []string{"kind: HTTPRoute", "name: public namespace: gateways"}},
+		"PrivateRegistry": {least + "}\npackages: {install: true}\nsettings: {runtime: {pullSecretRef: {name: mine}}", 7, []string{"imagePullSecrets: - name: mine"}},
+		"Accounts":        {least + server + "false}", 21, []string{"--issuer=", "--username-claim=email"}},
+		"Trusted":         {least + server + "true}, groupsPrefix: 'oidc:'", 21, []string{"--api-server-trusts-issuer"}},
+		"Gateway":         {least + ", gatewayRef: {namespace: gateways, name: public}", 8, []string{"kind: HTTPRoute", "name: public namespace: gateways"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			files, err := renderFiles(loadChart(t), "login: {"+tc.values+"}")

@@ -26,7 +26,7 @@ rules:
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [create, delete, get, list, patch, watch]
-# The key of its cookies, and the certificates of its Ingresses.
+# The key of its cookies, its pull Secret, and the certificates of its Ingresses.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, delete, get, list, update]

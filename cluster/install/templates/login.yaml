@@ -62,6 +62,9 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: steading-login
+      {{- with dig "runtime" "pullSecretRef" "name" "" (.Values.settings | default dict) }}
+      imagePullSecrets: [{name: {{ quote . }}}]
+      {{- end }}
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       topologySpreadConstraints:
       - maxSkew: 1

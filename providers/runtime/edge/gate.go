@@ -63,7 +63,14 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *place
 			"a login and waking need the gate, which is turned off: the operator sets spec.gate of %s %s", kind, key.Name)
 		return g, nil
 	}
-	image := cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))
+	image := gating.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
+	// A tenant's cluster gets no credential of the platform, because its administrator could read it.
+	if ref := config.PullSecretRef; ref != nil && p.Context == steading.PlatformContext {
+		image, err = image.WithCredential(ctx, e.system, ref.Name)
+		if err != nil {
+			return nil, err
+		}
+	}
 	gate, err := gating.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
 	if err == nil && !gate.Ready && len(gate.Changes) > 0 {
 		// A dry run turns a missing right into a verdict.

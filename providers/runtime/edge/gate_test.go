@@ -137,3 +137,44 @@ func TestACredentialWithoutTheGatesRightsLosesOnlyTheGate(t *testing.T) {
 		t.Errorf("the message does not name the cause: %s", got)
 	}
 }
+
+func TestOnlyThePlatformsGateGetsTheRegistryCredential(t *testing.T) {
+	const others = `"other.test":{"auth":"dTpx"}`
+	auths := func(entries string) string { return `{"auths":{` + entries + `}}` }
+	for cluster, copied := range map[string]bool{steading.PlatformContext: true, "edge": false} {
+		t.Run(cluster, func(t *testing.T) {
+			source := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "registry"}}
+			w, mg := newWorld(t, environment()...), edge(wildcard)
+			mg.Spec.ForProvider.Context, mg.Spec.ForProvider.Gate = cluster, login
+			c := config()
+			w.must(w.Get(t.Context(), client.ObjectKeyFromObject(c), c))
+			c.Spec.Gate = &v1alpha1.GateSettings{Image: "r.test/steading/gate:1"}
+			c.Spec.PullSecretRef = &steading.LocalSecretReference{Name: source.Name}
+			w.must(w.Update(t.Context(), c))
+			want := func(credential string) {
+				t.Helper()
+				w.converge(mg)
+				s, d := &corev1.Secret{}, &appsv1.Deployment{}
+				w.must(client.IgnoreNotFound(w.Get(t.Context(), client.ObjectKey{Namespace: names.GateNamespace, Name: names.PullSecret}, s)))
+				w.must(w.Get(t.Context(), client.ObjectKey{Namespace: names.GateNamespace, Name: names.Gate}, d))
+				if !copied {
+					credential = ""
+				}
+				got, refs := string(s.Data[corev1.DockerConfigJsonKey]), d.Spec.Template.Spec.ImagePullSecrets
+				if got != credential || (len(refs) > 0) != (credential != "") {
+					t.Errorf("got the credential %q and the references %v, want %q", got, refs, credential)
+				}
+			}
+			want("") // The Secret does not exist yet.
+			w.must(w.Create(t.Context(), source))
+			for _, own := range []string{`"r.test":{"auth":"dTpw"}`, `"r.test":{"auth":"dTpy"}`} {
+				source.Data = map[string][]byte{corev1.DockerConfigJsonKey: []byte(auths(others + "," + own))}
+				w.must(w.Update(t.Context(), source))
+				want(auths(own))
+			}
+			source.Data[corev1.DockerConfigJsonKey] = []byte(auths(others))
+			w.must(w.Update(t.Context(), source))
+			want("")
+		})
+	}
+}

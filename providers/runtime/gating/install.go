@@ -56,7 +56,7 @@ type Installation struct {
 
 // Inspect compares a cluster with the gate that it should run. It returns a [kit.NotOursError] if the gate's namespace is somebody
 // else's.
-func Inspect(ctx context.Context, cluster client.Reader, image string, ports address.APIServerPorts) (Installation, error) {
+func Inspect(ctx context.Context, cluster client.Reader, image Image, ports address.APIServerPorts) (Installation, error) {
 	wanted, err := objects(image, ports)
 	if err != nil {
 		return Installation{}, err
@@ -92,6 +92,8 @@ func Inspect(ctx context.Context, cluster client.Reader, image string, ports add
 	if exists {
 		in.Created, in.Ready = &d.CreationTimestamp, d.Status.AvailableReplicas > 0
 		in.Pods = d.Status.AvailableReplicas
+		changes, err = image.dropCredential(ctx, cluster, d)
+		in.Changes = append(in.Changes, changes...)
 	}
 	return in, err
 }
@@ -137,13 +139,13 @@ func meta() metav1.ObjectMeta {
 }
 
 // objects returns what runs a gate, restrictions first. Its account has no rights outside its namespace, and reads no certificate.
-func objects(image string, ports address.APIServerPorts) ([]client.Object, error) {
+func objects(image Image, ports address.APIServerPorts) ([]client.Object, error) {
 	s, err := withoutDefaults(corev1.SchemeGroupVersion.WithKind("Service"), service())
 	if err != nil {
 		return nil, err
 	}
 	d, err := withoutDefaults(appsv1.SchemeGroupVersion.WithKind("Deployment"), deployment(image))
-	return []client.Object{
+	all := []client.Object{
 		&networkingv1.NetworkPolicy{ObjectMeta: meta(), Spec: networkingv1.NetworkPolicySpec{
 			PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeIngress, networkingv1.PolicyTypeEgress},
 			Ingress: []networkingv1.NetworkPolicyIngressRule{{
@@ -164,8 +166,11 @@ func objects(image string, ports address.APIServerPorts) ([]client.Object, error
 			RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: names.Gate},
 			Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: names.GateNamespace, Name: names.Gate}},
 		},
-		s, d,
-	}, err
+	}
+	if image.credential != nil {
+		all = append(all, image.pullSecret())
+	}
+	return append(all, s, d), err
 }
 
 func service() *corev1.Service {
@@ -188,7 +193,7 @@ func budget() *policyv1.PodDisruptionBudget {
 }
 
 // deployment has two replicas, on two nodes where the cluster has them. They share sessions and used links.
-func deployment(image string) *appsv1.Deployment {
+func deployment(image Image) *appsv1.Deployment {
 	probe := func(path string, period, failures int32) *corev1.Probe {
 		get := &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(route.HealthPort)}
 		return &corev1.Probe{ProbeHandler: corev1.ProbeHandler{HTTPGet: get}, PeriodSeconds: period, TimeoutSeconds: 5, FailureThreshold: failures}
@@ -198,6 +203,7 @@ func deployment(image string) *appsv1.Deployment {
 		Selector: &metav1.LabelSelector{MatchLabels: selector()},
 		Template: corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: meta().Labels}, Spec: corev1.PodSpec{
 			ServiceAccountName: names.Gate,
+			ImagePullSecrets:   image.pullSecretRefs(),
 			TopologySpreadConstraints: []corev1.TopologySpreadConstraint{{
 				MaxSkew: 1, TopologyKey: corev1.LabelHostname, WhenUnsatisfiable: corev1.ScheduleAnyway,
 				LabelSelector: &metav1.LabelSelector{MatchLabels: selector()}, MatchLabelKeys: []string{appsv1.DefaultDeploymentUniqueLabelKey},
@@ -206,7 +212,7 @@ func deployment(image string) *appsv1.Deployment {
 				RunAsNonRoot: new(true), SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 			},
 			Containers: []corev1.Container{{
-				Name: "gate", Image: image, Args: []string{"proxy"},
+				Name: "gate", Image: image.Name, Args: []string{"proxy"},
 				Ports:          []corev1.ContainerPort{{Name: "http", ContainerPort: route.Port}, {Name: "metrics", ContainerPort: route.HealthPort}},
 				ReadinessProbe: probe("/readyz", 2, 15), LivenessProbe: probe("/healthz", 10, 6),
 				Resources: corev1.ResourceRequirements{
