@@ -29,7 +29,7 @@ type artifact struct {
 	// namespace and secrets name the pull Secrets that the cluster will use.
 	namespace string
 	secrets   []string
-	// byNodes is true for an image whose pods get none of the platform's pull Secrets, because they run beside tenants' code.
+	// byNodes is true for an image whose pods get none of the platform's pull Secrets, because tenants could read the credential.
 	byNodes bool
 	// optional is true if the platform works without the artifact.
 	optional bool
@@ -49,7 +49,7 @@ func (o *Install) render(ctx context.Context, p *plan) (all []renderedRelease, _
 		}
 		manifests, err := o.Helm.Render(ctx, r, p.at.kubernetes)
 		if err != nil {
-			return nil, fmt.Errorf("cannot use the chart %s, so nothing was changed: %w", r.Chart.Ref, err)
+			return nil, fmt.Errorf("cannot use the chart %s, so nothing was changed: %w%s", r.Chart.Ref, err, o.Source.credentialHint(p.values))
 		}
 		all = append(all, renderedRelease{namespace: r.Last.Namespace, manifests: manifests})
 	}
@@ -111,7 +111,7 @@ func (o renderedObject) images(namespace string) (all []artifact, _ error) {
 	}
 	pod := spec.Template.Spec
 	for _, c := range slices.Concat(pod.Containers, pod.InitContainers) {
-		a := artifact{ref: c.Image, namespace: cmp.Or(o.Metadata.Namespace, namespace), byNodes: o.Metadata.Namespace == names.SystemNamespace}
+		a := artifact{ref: c.Image, namespace: cmp.Or(o.Metadata.Namespace, namespace)}
 		for _, s := range pod.ImagePullSecrets {
 			a.secrets = append(a.secrets, s.Name)
 		}
@@ -181,8 +181,8 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 	all = append(all, byProvider,
 		artifact{byNodes: true, ref: cmp.Or(given.CanonicalImage, defaults.CanonicalImage) + ":" + version},
 		artifact{byNodes: true, ref: cmp.Or(given.AgentImage, registry+"/agent") + ":" + chart.Version},
-		artifact{byNodes: true, ref: cmp.Or(given.Gate.Image, names.GateImage(chart.Repository, chart.Version))},
 		artifact{byNodes: true, ref: cmp.Or(backup.UnitImage, names.UnitImage(chart.Repository, chart.Version))})
+	all = append(all, gateArtifacts(cmp.Or(given.Gate.Image, names.GateImage(chart.Repository, chart.Version)), version, byProvider.secrets)...)
 	if given.Components != nil || len(defaults.Components) == 0 {
 		return all, nil
 	}
@@ -190,4 +190,16 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 		all = append(all, artifact{ref: defaults.Components[0].Prefix + "/" + name, namespace: byProvider.namespace, secrets: byProvider.secrets, optional: true})
 	}
 	return all, nil
+}
+
+// gateArtifacts returns the gate's image as the platform's cluster pulls it, and as tenants' clusters do if that differs.
+func gateArtifacts(image, version string, pullSecrets []string) []artifact {
+	if older(version, "0.6.0-0") { // Its provider gives the gate no pull Secret.
+		return []artifact{{ref: image, byNodes: true}}
+	}
+	all := []artifact{{ref: image, namespace: names.SystemNamespace, secrets: pullSecrets}}
+	if len(pullSecrets) > 0 {
+		all = append(all, artifact{ref: image, byNodes: true, optional: true})
+	}
+	return all
 }

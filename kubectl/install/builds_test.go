@@ -48,7 +48,8 @@ func TestBuildsGetNoCredentialThatPushes(t *testing.T) {
 		return "{metadata: {name: " + name + "}, data: {.dockerconfigjson: " + base64.StdEncoding.EncodeToString([]byte(dockerConfig(logins...))) + "}}"
 	}
 	at = at.with(answers{
-		tenantList: "items: [{metadata: {name: acme}, spec: {registry: {prefix: ghcr.io/acme, pullSecretRef: {name: acme-pull}}, builds: {pushSecretRef: {name: acme-push}}}}]",
+		tenantList: "items: [{metadata: {name: acme}, spec: {registry: {prefix: ghcr.io/acme, pullSecretRef: {name: acme-pull}}, builds: {pushSecretRef: {name: acme-push}}}," +
+			" status: {conditions: [{type: Ready, status: 'True'}]}}]",
 		secretList: "items: [" + secret("acme-pull", "ghcr.io=write", "quay.io=other") + ", " + secret("acme-push", "ghcr.io=write") + "]",
 	})
 	at.want(t, "install --tenant acme", "pull credentials for ghcr.io, quay.io", "Warning: the pull credentials can also push", "Nothing was changed")

@@ -1,7 +1,9 @@
 package install
 
 import (
+	"context"
 	"encoding/base64"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -12,6 +14,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -25,6 +28,9 @@ import (
 	"helm.sh/helm/v3/pkg/chartutil"
 	"helm.sh/helm/v3/pkg/engine"
 	"helm.sh/helm/v3/pkg/release"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 const (
@@ -193,7 +199,7 @@ func TestOneFlagSetsUpAPrivateRegistry(t *testing.T) {
 		return !slices.Contains([]string{"agent", "devops", "gate", "unit"}, strings.Split(path, "/")[3])
 	})
 	line := r.install(t, "--registry-config "+file(t, r.config(registryPassword)))
-	k3s.want(t, line, "3. Create the Secret steading-registry in crossplane-system 4. Install steading", "5. Create the Secret steading-registry", asks, "!Warning")
+	k3s.want(t, line, "3. Create the Secret steading-registry in crossplane-system 4. Install steading", ", and create the Secret steading-registry 5.", asks, "!Warning")
 	k3s.want(t, line+" --print values", "pullSecrets: - steading-registry", "pullSecretRef: name: steading-registry", "!"+registryPassword)
 	k3s.want(t, line+" --registry-config "+file(t, r.config("expired")), refused, "/you/provider-runtime:", "!/you/agent")
 	k3s.want(t, line+" --registry-config "+file(t, `{"credsStore": "desktop"}`), "error: ", "has no credential for "+r.host)
@@ -205,6 +211,51 @@ func TestOneFlagSetsUpAPrivateRegistry(t *testing.T) {
 
 	closed := newRegistry(t, func(string) bool { return true })
 	k3s.want(t, closed.install(t, "--registry-config "+file(t, closed.config(registryPassword))), refused, "credential on the nodes", "/you/agent:", "!/you/setup")
+}
+
+func TestThePlatformsOwnPodsPullAPrivateGateImage(t *testing.T) {
+	r := newRegistry(t, func(path string) bool { return strings.HasPrefix(path, "/v2/you/gate/") })
+	k3s.want(t, r.install(t, ""), refused, "--registry-config FILE: "+r.host+"/you/gate:", "!credential on the nodes")
+	k3s.want(t, r.install(t, "--registry-config "+file(t, r.config(registryPassword))), asks, "Warning: clusters that tenants register", "/you/gate:")
+	if old := gateArtifacts("gate:0.5.0", "v0.5.0", []string{registrySecret}); len(old) != 1 || len(old[0].secrets) > 0 || old[0].optional {
+		t.Errorf("the gate of v0.5.0 has no pull Secret, but is checked as %+v", old)
+	}
+}
+
+func TestThePullSecretIsCreatedWhileHelmRuns(t *testing.T) {
+	var hasNamespace atomic.Bool
+	rejected, created := make(chan struct{}, 100), make(chan struct{})
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if !hasNamespace.Load() || r.URL.Path != secretList {
+			w.WriteHeader(http.StatusNotFound)
+			rejected <- struct{}{}
+			return
+		}
+		close(created)
+		w.Header().Set("Content-Type", "application/json")
+		_, _ = w.Write([]byte("{}"))
+	}))
+	defer server.Close()
+	o := &Install{Caller: client.For(&rest.Config{Host: server.URL}, ""), Source: Source{credential: []byte("{}")}, progress: &progress{out: io.Discard}}
+	run := func(helm func() error) error {
+		return o.withLoginPullSecret(step{do: func(context.Context) error { return helm() }}).do(t.Context())
+	}
+	if err := run(func() error { return io.ErrUnexpectedEOF }); !errors.Is(err, io.ErrUnexpectedEOF) {
+		t.Errorf("after a failure of Helm: %v", err)
+	}
+	must(t, run(func() error {
+		<-rejected
+		hasNamespace.Store(true)
+		<-created
+		return nil
+	}))
+}
+
+func TestAnUpgradeFromAPrivateRegistryAsksForTheCredentialAgain(t *testing.T) {
+	t.Setenv("PATH", t.TempDir()) // Helm fails.
+	values := k3s.values(t, first+" --registry-config "+file(t, testRegistry{host: "ghcr.io"}.config("secret")))
+	installed(t).with(answers{ourRelease: revision{version: "0.4.0", values: values}.list(t)}).want(t, "install", "Pass --registry-config FILE again")
+	installed(t).want(t, "install --version 0.6.0", "cannot use the chart", "!--registry-config")
 }
 
 func TestThePullSecretHasNoOtherLogin(t *testing.T) {
@@ -244,7 +295,7 @@ func TestPullErrorsAndPendingVolumesAreReportedOnce(t *testing.T) {
 		return strings.Join(lines, "\n")
 	}
 	const (
-		pull    = "pod p waits: pull access denied"
+		pull    = "pod p cannot start: pull access denied"
 		waiting = "{type: Normal, reason: ExternalProvisioning, message: Waiting for the provisioner.}"
 	)
 	for want, got := range map[string]string{
@@ -256,16 +307,4 @@ func TestPullErrorsAndPendingVolumesAreReportedOnce(t *testing.T) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
-}
-
-func TestAnUpgradeWaitsUntilTheTenantsQuotasCountNewKinds(t *testing.T) {
-	await := func(used string, timeout time.Duration) error {
-		c := answers{"/api/v1/resourcequotas": "items: [{metadata: {namespace: acme-shop}, spec: {hard: {pods: 1}}}," +
-			" {metadata: {namespace: tenant-acme}, spec: {hard: {count/old: 9, count/new: 9}}, status: {used: {" + used + "}}}]"}.serve(t, "quotas")
-		return (&Install{Caller: c, progress: &progress{out: io.Discard, timeout: timeout}}).awaitQuotas(t.Context())
-	}
-	if err := await("count/old: 1", time.Millisecond); err == nil || !strings.Contains(err.Error(), "tenant-acme has no value for count/new") {
-		t.Errorf("with an uncounted kind: %v", err)
-	}
-	must(t, await("count/old: 1, count/new: 0", time.Minute))
 }

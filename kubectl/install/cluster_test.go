@@ -38,6 +38,8 @@ const (
 	itsCertManager = "/api/v1/namespaces/cert-manager/secrets?owner=helm,name=cert-manager"
 )
 
+const readyTenant = "{metadata: {name: acme}, status: {conditions: [{type: Ready, status: 'True'}]}}"
+
 // answers of an API server that takes no writes, as YAML by path, or by path and label selector. test/install asks a real cluster.
 type answers map[string]string
 

@@ -20,8 +20,8 @@ func (o *Install) command() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "install",
 		Short: "Install or upgrade the platform, with addresses and a first tenant",
-		Long: `Install or upgrade the platform. It shows its plan and asks, brings Crossplane and cert-manager if they are missing, and ends
-with a proof. It needs helm, and a cluster administrator's rights. A later run keeps what earlier flags have set.`,
+		Long: `Install or upgrade the platform. The command shows its plan, asks for confirmation, installs Crossplane and cert-manager if they are
+missing, and runs a smoke test. It needs helm and the permissions of a cluster administrator. A later run keeps the settings of earlier flags.`,
 		Example: `  # The DNS record *.dev.example.com leads to the cluster's ingress controller
   kubectl steading install --zone dev.example.com --tenant acme
 
@@ -53,7 +53,7 @@ with a proof. It needs helm, and a cluster administrator's rights. A later run k
 	o.platformFlags(cmd.Flags())
 	o.sourceFlags(cmd.Flags())
 	cmdline.ChoiceFlag(cmd, &o.Print, "print", "", "Only print the chart's values, or the new Tenant", printValues, printTenant)
-	cmd.Flags().BoolVar(&o.SkipProof, "skip-proof", false, "Do not try the platform with a small environment")
+	cmd.Flags().BoolVar(&o.SkipProof, "skip-proof", false, "Skip the smoke test, which starts a small environment")
 	cmd.Flags().StringSliceVar(&o.Checks.Skip, "skip-check", nil, "Checks to leave out before the first change: "+strings.Join(checkNames, ", "))
 	runFlags(cmd.Flags(), &o.DryRun, &o.Yes, &o.Helm)
 	return cmd

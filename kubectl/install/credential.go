@@ -1,6 +1,7 @@
 package install
 
 import (
+	"context"
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
@@ -9,7 +10,9 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/internal/pullsecret"
 )
@@ -52,4 +55,38 @@ func (s *Source) pullSecrets(namespace string) []*corev1.Secret {
 	secret.Namespace = namespace
 	secret.Type = corev1.SecretTypeDockerConfigJson
 	return []*corev1.Secret{secret}
+}
+
+// credentialHint explains a failure of Helm on a platform with a private registry. Helm reads its credential only from a file.
+func (s *Source) credentialHint(v *values) string {
+	if s.RegistryConfig != "" || !slices.Contains(v.Packages.PullSecrets, registrySecret) {
+		return ""
+	}
+	return "\nThe platform was installed from a private registry. Pass --registry-config FILE again, so that Helm can fetch the chart"
+}
+
+// withLoginPullSecret extends the step that installs Steading's chart, so that it creates the Secret of --registry-config as soon as
+// the chart has created its namespace. After the step, the login service's pods would already be in a back-off of minutes.
+func (o *Install) withLoginPullSecret(release step) step {
+	secret := o.Source.pullSecrets(names.SystemNamespace)[0]
+	return step{release.what + ", and create the Secret " + secret.Name, func(ctx context.Context) error {
+		creating, cancel := context.WithCancel(ctx)
+		defer cancel()
+		created := make(chan error, 1)
+		go func() {
+			created <- o.progress.await(creating, "the Secret "+secret.Name, func(ctx context.Context) error {
+				err := o.Caller.Create(ctx, named(secrets, secret.Namespace, ""), secret.DeepCopy())
+				if kerrors.IsAlreadyExists(err) { // The response to an earlier attempt was lost.
+					return nil
+				}
+				return refusal(err)
+			})
+		}()
+		if err := release.do(ctx); err != nil {
+			cancel()
+			<-created
+			return err
+		}
+		return <-created
+	}}
 }

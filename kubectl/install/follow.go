@@ -114,7 +114,7 @@ func isSetup(pod corev1.Pod) bool { return pod.Labels["app.kubernetes.io/name"] 
 
 func (f follower) newsOf(ctx context.Context, pod corev1.Pod) []string {
 	if why := stuck(pod); why != "" {
-		return []string{fmt.Sprintf("pod %s waits: %s", pod.Name, why)}
+		return []string{fmt.Sprintf("pod %s cannot start: %s", pod.Name, why)}
 	}
 	api, err := f.Caller.REST()
 	if err != nil || !isSetup(pod) {

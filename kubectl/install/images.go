@@ -36,8 +36,10 @@ const makePublic = "Check that they are published, and make them public (a new p
 var (
 	denied = pullFailure{heading: "the registry denies the cluster access to these artifacts. " + makePublic +
 		"or pass a credential that can read them with --registry-config FILE"}
-	deniedToNodes = pullFailure{heading: "the registry denies anonymous access to these images, whose pods get none of the platform's pull Secrets. " + makePublic +
-		"or configure a credential on the nodes and skip this check"}
+	deniedToNodes = pullFailure{heading: "the registry denies anonymous access to these images. They run in tenants' namespaces, which do not get the credential of " +
+		"--registry-config because tenants could read it. " + makePublic + "or configure a credential on the nodes and skip this check"}
+	deniedToTenantClusters = pullFailure{heading: "clusters that tenants register do not get the credential of --registry-config, so they cannot pull these images. " +
+		"If tenants use their own clusters, make the images public, or configure a credential on those nodes"}
 	notPublished = pullFailure{heading: "the registry does not have these artifacts. Publish or copy them, or correct --registry and --version"}
 )
 
@@ -84,6 +86,8 @@ func classifyPull(a artifact, err error) (f pullFailure) {
 	switch {
 	case err == nil:
 		return pullFailure{}
+	case isDenied && a.byNodes && a.optional:
+		f = deniedToTenantClusters
 	case isDenied && a.byNodes:
 		f = deniedToNodes
 	case isDenied:

@@ -95,8 +95,8 @@ func (o *Install) Run(ctx context.Context) error {
 	if err := o.progress.run(ctx, steps); err != nil {
 		return err
 	}
-	if p.steading().Due() && len(p.at.tenants) > 0 {
-		if err := o.awaitQuotas(ctx); err != nil {
+	if p.steading().Due() && p.at.hasPlatform() {
+		if err := o.awaitQuotas(ctx, p.at.tenants); err != nil {
 			return err
 		}
 	}
@@ -182,7 +182,7 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 	var lacks []string
 	for _, c := range checks {
 		switch {
-		case c.State == chain.Broken && c.Name != policies: // That check goes by names. The proof sends a packet.
+		case c.State == chain.Broken && c.Name != policies: // That check goes by names. The smoke test sends a packet.
 			lacks = append(lacks, c.State.Mark()+" "+c.Name+": "+c.Message)
 		case c.State != chain.Good:
 			doubts.Add(c.State.Mark()+" "+c.Name, c.Message)
@@ -196,14 +196,12 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 
 // steps returns what is left to do.
 func (o *Install) steps(p *plan) (steps []step, _ error) {
-	for _, r := range p.releases {
-		if r.Last.Name == p.steading().Last.Name { // The chart's hook needs this Secret, whose namespace comes with Crossplane.
-			steps = append(steps, o.secretSteps(o.Source.pullSecrets(names.CrossplaneNamespace), p.at)...)
-		}
+	for _, r := range p.releases[:len(p.releases)-1] {
 		if r.Due() {
 			steps = append(steps, o.releaseStep(r))
 		}
 	}
+	steps = append(steps, o.steadingSteps(p)...)
 	wanted, err := o.secrets(p)
 	if err != nil {
 		return nil, err
@@ -216,11 +214,24 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 	return steps, err
 }
 
+// steadingSteps write the Secrets of --registry-config as early as their namespaces exist, and install Steading's chart.
+func (o *Install) steadingSteps(p *plan) []step {
+	steps := o.secretSteps(o.Source.pullSecrets(names.CrossplaneNamespace), p.at)
+	if p.steading().Due() && o.Source.credential != nil && p.at.secret(registrySecret) == nil {
+		return append(steps, o.withLoginPullSecret(o.releaseStep(p.steading())))
+	}
+	steps = append(steps, o.secretSteps(o.Source.pullSecrets(names.SystemNamespace), p.at)...)
+	if p.steading().Due() {
+		steps = append(steps, o.releaseStep(p.steading()))
+	}
+	return steps
+}
+
 func (o *Install) secrets(p *plan) ([]*corev1.Secret, error) {
 	login, err1 := o.SignIn.secrets(p.values.Login, p.at)
 	bucket, err2 := o.Backups.secrets(p.values.Settings.Backup, p.at)
 	builds, _, err3 := o.Team.secrets(p.at)
-	return slices.Concat(o.Source.pullSecrets(names.SystemNamespace), login, bucket, builds), errors.Join(err1, err2, err3)
+	return slices.Concat(login, bucket, builds), errors.Join(err1, err2, err3)
 }
 
 func (o *Install) facts(p *plan) (rows terminal.Rows) {

@@ -63,7 +63,7 @@ func installed(t *testing.T) answers {
 		itsCertManager: revision{version: certManagerChart.Version, brought: true}.list(t),
 		anyCrossplane:  "items: [{}]",
 		issuerList:     "items: [{metadata: {name: steading}}]",
-		tenantList:     "items: [{metadata: {name: acme}, spec: {}}]",
+		tenantList:     "items: [" + readyTenant + "]",
 	})
 }
 
@@ -71,7 +71,7 @@ func TestANewServerGetsEverything(t *testing.T) {
 	k3s.want(t, first+" --dry-run",
 		"*.dev.example.com has to lead to IngressClass traefik, which is at 203.0.113.10", "by Let's Encrypt", "off: --bucket", "--builds",
 		"1. Install crossplane 2.4.0", "2. Install cert-manager", "3. Install steading 0.5.0 from oci://ghcr.io/steading-dev/charts/steading",
-		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and those that run 15Gi together", "5. Prove", "!error")
+		"4. Create the tenant acme. An environment gets up to 2 CPU and 3Gi, and those that run 15Gi together", "5. Run a smoke test", "!error")
 	k3s.want(t, first+" --print tenant", "access: Team", "!backup", "!status")
 
 	var got, want any
@@ -143,9 +143,9 @@ func TestASecondRunDoesWhatIsLeft(t *testing.T) {
 
 	at.want(t, first+" --yes", "Nothing was changed")
 	at.want(t, "install", "Nothing was changed")
-	with(revision{version: "0.5.0", values: values}).want(t, "install --dry-run", "1. Prove")
+	with(revision{version: "0.5.0", values: values}).want(t, "install --dry-run", "1. Run a smoke test")
 	with(revision{version: "0.5.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.5.0", "has not finished")
-	with(revision{version: "0.4.0", values: values, proved: true}).want(t, "install --dry-run", "1. Take steading from 0.4.0 to 0.5.0", "2. Prove")
+	with(revision{version: "0.4.0", values: values, proved: true}).want(t, "install --dry-run", "1. Take steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
 	with(revision{version: "0.6.0", values: values, proved: true}).want(t, "install", "Nothing was changed")
 
 	at.want(t, bucket, "Create the Secret backup-keys", "Create the Secret backup-bucket", "Give the tenant acme a backup each night")

@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	// probeNamespace stands for a neighbour of the proof's environment.
+	// probeNamespace is the namespace from which the smoke test connects to its environment.
 	probeNamespace = "steading-proof"
 	// closedPort is where the default image answers the kubelet, and nobody from another namespace.
 	closedPort = 9100

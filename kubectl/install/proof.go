@@ -25,15 +25,15 @@ import (
 )
 
 const (
-	// annotationProved is on the record of the Helm revision that has passed the proof.
+	// annotationProved is on the record of the Helm revision that has passed the smoke test.
 	annotationProved = "steading.dev/proved"
-	// The proof has a tenant of its own, so that it needs nobody's quota and gets no last backup.
+	// The smoke test has a tenant of its own, so that it needs nobody's quota and gets no last backup.
 	proofTenant, proofTenantName = "steadingproof", "The proof of kubectl steading install"
 	// The default image has this host, and answers at this path.
 	proofHost, proofPath = "mcp", "/mcp"
 )
 
-// A proof tries the platform with one small environment.
+// A proof is the smoke test. It tests the platform with one small environment.
 type proof struct {
 	Caller *client.Client
 	*progress
@@ -41,10 +41,10 @@ type proof struct {
 }
 
 func (p proof) step() step {
-	return step{"Prove it with a small environment, and remove that", func(ctx context.Context) error {
+	return step{"Run a smoke test with a temporary environment", func(ctx context.Context) error {
 		if err := p.run(ctx); err != nil {
-			return fmt.Errorf("the platform is installed, but its proof failed: %w\n"+
-				"Its environment stays until the next run: see kubectl steading status -n %s. --skip-proof leaves the proof out", err, names.TenantNamespace(proofTenant))
+			return fmt.Errorf("the platform is installed, but the smoke test failed: %w\n"+
+				"The test environment remains until the next run. Inspect it with kubectl steading status -n %s, or pass --skip-proof to skip the test", err, names.TenantNamespace(proofTenant))
 		}
 		return nil
 	}}
@@ -73,7 +73,7 @@ func (p proof) run(ctx context.Context) error {
 	if err := p.remove(ctx); err != nil {
 		return err
 	}
-	p.sayf("    ✓ it is removed")
+	p.sayf("    ✓ the test environment is deleted")
 	installed, err := helm.Last(ctx, p.Caller, p.plan.at.steading.Namespace, p.plan.at.steading.Name)
 	if err != nil {
 		return err
@@ -119,7 +119,7 @@ func (p proof) start(ctx context.Context, e *steading.Environment) error {
 		return unmet(has.Status.GetCondition(xpv2.TypeReady), has.Status.Message)
 	})
 	if err == nil {
-		p.sayf("    ✓ the environment runs")
+		p.sayf("    ✓ the test environment is running")
 	}
 	return err
 }
@@ -143,10 +143,10 @@ func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeS
 		return err
 	}
 	if !e.Spec.Expose.Access.NeedsLogin() {
-		p.sayf("    ✓ %s answers", link)
+		p.sayf("    ✓ %s responds", link)
 		return nil
 	}
-	p.sayf("    ✓ %s answers, and asks for a login", link)
+	p.sayf("    ✓ %s responds, and requires sign-in", link)
 	if s.Gate.LoginURL == "" {
 		return nil
 	}
@@ -155,13 +155,13 @@ func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeS
 		return visit(ctx, s.Gate.LoginURL+site.StartPath, "", http.StatusBadRequest)
 	})
 	if err == nil {
-		p.sayf("    ✓ %s answers", s.Gate.LoginURL)
+		p.sayf("    ✓ %s responds", s.Gate.LoginURL)
 	}
 	return err
 }
 
 func (p proof) awaitLink(ctx context.Context, e *steading.Environment, certified bool) (link string, _ error) {
-	err := p.await(ctx, "its address", func(ctx context.Context) error {
+	err := p.await(ctx, "the environment's URL", func(ctx context.Context) error {
 		has, err := client.Get[steading.Environment](ctx, p.Caller, client.RefOf(e))
 		if err != nil {
 			return err
@@ -190,19 +190,19 @@ func visit(ctx context.Context, link, body string, want int) error {
 	request.Header = http.Header{"Accept": {"application/json, text/event-stream"}, "Content-Type": {"application/json"}}
 	response, err := credential.Transport.RoundTrip(request)
 	if errors.As(err, new(*net.DNSError)) {
-		return fmt.Errorf("this computer finds no address for %s: add the zone's wildcard record", request.URL.Hostname())
+		return fmt.Errorf("this computer cannot resolve %s: create the zone's wildcard DNS record", request.URL.Hostname())
 	}
 	if err != nil {
 		return err
 	}
 	_ = response.Body.Close() // Only the status counts.
 	if response.StatusCode != want {
-		return fmt.Errorf("%s answers %s", link, response.Status)
+		return fmt.Errorf("%s responds with %s", link, response.Status)
 	}
 	return nil
 }
 
-// remove takes away what this proof has made, or an earlier one that was interrupted.
+// remove deletes the objects of this smoke test, or of an earlier one that was interrupted.
 func (p proof) remove(ctx context.Context) error {
 	ref := named(tenants, names.SystemNamespace, proofTenant)
 	has, err := client.Get[steading.Tenant](ctx, p.Caller, ref)
@@ -210,7 +210,7 @@ func (p proof) remove(ctx context.Context) error {
 		return err
 	}
 	if err == nil && has.Spec.DisplayName != proofTenantName {
-		return fmt.Errorf("somebody else's tenant is called %s", proofTenant)
+		return fmt.Errorf("the tenant %s exists, and does not belong to the smoke test", proofTenant)
 	}
 	return remove(ctx, p.Caller, p.progress, named(namespaces, "", probeNamespace), ref)
 }

@@ -153,11 +153,18 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 			return o.Caller.Patch(ctx, client.RefOf(want), patch)
 		}})
 	}
-	if o.Team.Name == "" || at.tenant(o.Team.Name) != nil {
+	if o.Team.Name == "" {
 		return steps, nil
 	}
 	first := newTenant(o.Team.Name, o.Team.firstSpec(v, at))
-	return append(steps, step{describeTenant(first), func(ctx context.Context) error { return createTenant(ctx, o.Caller, o.progress, first) }}), nil
+	create := func(ctx context.Context) error { return createTenant(ctx, o.Caller, o.progress, first) }
+	switch has := at.tenant(o.Team.Name); {
+	case has == nil:
+		steps = append(steps, step{describeTenant(first), create})
+	case has.DeletionTimestamp == nil && has.Status.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue: // An earlier run was interrupted.
+		steps = append(steps, step{"Wait until the tenant " + has.Name + " is ready", create})
+	}
+	return steps, nil
 }
 
 // tenantPatch has only the changes, since the Tenant may have fields that this plugin does not know.
@@ -173,7 +180,7 @@ func tenantPatch(has, want *steading.Tenant) (json.RawMessage, error) {
 	return jsonpatch.CreateMergePatch(before, after)
 }
 
-// createTenant waits until the tenant is ready.
+// createTenant creates the tenant unless it exists, and waits until it is ready.
 func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantManifest) error {
 	ref := named(tenants, names.SystemNamespace, t.Metadata.Name)
 	return p.await(ctx, "the tenant "+ref.Name, func(ctx context.Context) error {
