@@ -40,7 +40,7 @@ PLATFORMS ?= linux/amd64,linux/arm64
 help: ## List the commands.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-CHECKING = @echo 'Checking the programs. The first time, Go begins by compiling its standard library.'
+CHECKING = @echo 'Checking the required binaries. The first run downloads and compiles them, which takes several minutes.'
 # Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
 PREPARE = $(CHECKING); GOGC=400 $(GO) run ./local/cmd/prepare
 

@@ -20,7 +20,7 @@ var addons embed.FS
 // kernel without NFQUEUE it only warns.
 func (p *Plane) EnforcePolicies(ctx context.Context) error {
 	if exists(p.nodeFile("no-nfqueue")) {
-		p.progress("warning: this kernel has no NFQUEUE target for iptables, so network policies have no effect and environments can reach each other. " +
+		p.warn("Warning: this kernel has no NFQUEUE target for iptables, so network policies have no effect and environments can reach each other. " +
 			"To enforce them, use a kernel with the modules nfnetlink_queue and xt_NFQUEUE.")
 		return nil
 	}

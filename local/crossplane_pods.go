@@ -17,7 +17,7 @@ const crossplaneTimeout = 5 * time.Minute
 // installCrossplane installs Crossplane from its chart, as users do. It overrides the chart's version, which is a placeholder in
 // the source.
 func (p *Plane) installCrossplane(ctx context.Context, args []string) error {
-	p.progress("installing crossplane by its chart")
+	p.progress("installing Crossplane's Helm chart")
 	c, err := loader.LoadDir(p.tools.Asset(Crossplane, "cluster/charts/crossplane"))
 	if err != nil {
 		return fmt.Errorf("cannot load the chart of crossplane: %w", err)

@@ -15,7 +15,7 @@ var imageFolders = map[Tool]map[string]string{
 
 // pushNodeImages makes images of those tools that run as pods and pushes them to the plane's registry.
 func (p *Plane) pushNodeImages(ctx context.Context, from *Toolchain, tools ...Tool) error {
-	p.progress("making images of what runs as pods")
+	p.progress("building the images of the cluster's add-ons")
 	for _, tool := range tools {
 		if !slices.Contains([]Tool{Pause, CoreDNS, Provisioner, NetworkPolicies, Crossplane}, tool) {
 			continue

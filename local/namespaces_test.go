@@ -113,8 +113,8 @@ PATH="$1/bin:$PATH" sh namespaces.sh "$1" steading180 10.180.255.1 10.180.255.2 
 trap 'kill -KILL $!' EXIT
 timeout 60 cat up || { cat log; exit 1; }`, p.nodeFile(""))
 	var said string
-	p.progress = func(line string) { said += line }
-	if err := p.EnforcePolicies(t.Context()); err != nil || !strings.Contains(said, "warning: this kernel has no NFQUEUE") {
+	p.warn = func(line string) { said += line }
+	if err := p.EnforcePolicies(t.Context()); err != nil || !strings.Contains(said, "Warning: this kernel has no NFQUEUE") {
 		t.Errorf("got %q and error %v", said, err)
 	}
 }

@@ -94,9 +94,9 @@ func (p *Plane) nodeFile(path string) string { return p.file("node/" + path) }
 // startNamespaces starts the process that holds the node's namespaces, and the registry. The registry listens on the machine's
 // end of the veth pair, so the machine, the node and pods all use one address for it.
 func (p *Plane) startNamespaces(ctx context.Context) error {
-	p.progress("making the node's namespaces")
+	p.progress("creating the node's Linux namespaces")
 	var err error
-	p.subnet, err = newSubnet(p.progress)
+	p.subnet, err = newSubnet(p.warn)
 	if err != nil {
 		return err
 	}

@@ -60,6 +60,8 @@ type Options struct {
 	Meanwhile func(context.Context, *Plane) error
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
+	// Warn gets the warnings that the user has to see. Default: Progress.
+	Warn func(string)
 	// Front lets tests put a proxy between a ServiceAccount's process and the API server. It gets the real URL and CA, and
 	// returns those for the kubeconfig. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
@@ -76,6 +78,7 @@ type Plane struct {
 	dir      string
 	ownsDir  bool
 	progress func(string)
+	warn     func(string)
 	tools    *Toolchain
 	ports    *ports
 	ca       *authority
@@ -121,6 +124,10 @@ func newPlane(o Options) (*Plane, error) {
 	}
 	if p.progress == nil {
 		p.progress = func(string) {}
+	}
+	p.warn = o.Warn
+	if p.warn == nil {
+		p.warn = p.progress
 	}
 	if p.dir == "" {
 		dir, err := os.MkdirTemp("", "steading-"+p.name+"-")

@@ -32,12 +32,12 @@ type subnet struct {
 const subnetBits = 16
 
 // newSubnet reserves a network for a node on this machine.
-func newSubnet(progress func(string)) (*subnet, error) {
+func newSubnet(warn func(string)) (*subnet, error) {
 	routes, err := readRoutes("/proc/net/route")
 	if err != nil {
 		return nil, fmt.Errorf("cannot reserve a network for the node: %w", err)
 	}
-	s, err := chooseSubnet(routes, progress)
+	s, err := chooseSubnet(routes, warn)
 	if err != nil {
 		return nil, fmt.Errorf("cannot reserve a network for the node: %w", err)
 	}
@@ -46,7 +46,7 @@ func newSubnet(progress func(string)) (*subnet, error) {
 
 // chooseSubnet prefers a network that overlaps no route. Otherwise it takes one inside a wider route, such as a VPN's 10.0.0.0/8,
 // because the node's more specific route wins.
-func chooseSubnet(routes []netip.Prefix, progress func(string)) (*subnet, error) {
+func chooseSubnet(routes []netip.Prefix, warn func(string)) (*subnet, error) {
 	// A route that is wider than all of 10.0.0.0/8 is a default route, or a half of one as VPNs add them.
 	routes = slices.DeleteFunc(slices.Clone(routes), func(r netip.Prefix) bool { return r.Bits() < 8 })
 	s, err := reserveSubnet(routes)
@@ -55,7 +55,7 @@ func chooseSubnet(routes []netip.Prefix, progress func(string)) (*subnet, error)
 	}
 	s, err = reserveSubnet(slices.DeleteFunc(routes, func(r netip.Prefix) bool { return r.Bits() < subnetBits }))
 	if err == nil {
-		progress("warning: the node's network " + s.all() + " is a part of a wider route, such as a VPN's. Hosts in that part are unreachable until `make down`.")
+		warn("Warning: the node's network " + s.all() + " is a part of a wider route, such as a VPN's. Hosts in that part are unreachable until `make down`.")
 	}
 	return s, err
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/console"
 )
 
 type cli struct {
@@ -66,13 +67,14 @@ func (u *upCommand) Run(ctx context.Context, s *state) error {
 	if err := s.ensureSupervisor(ctx, u.Edge); err != nil {
 		return err
 	}
-	report, err := s.up(ctx, upRequest{Node: local.Node(u.Node), Examples: u.Examples, Timeout: u.Timeout}, func(line string) { fmt.Println(line) })
+	fmt.Println("Starting the platform. Log:", s.log())
+	terminal := console.Start(os.Stdout)
+	report, err := s.up(ctx, upRequest{Node: local.Node(u.Node), Examples: u.Examples, Timeout: u.Timeout}, terminal.Print)
+	terminal.Stop()
 	if ctx.Err() != nil {
-		return errors.New("interrupted: what was started goes on; `make down` ends it")
+		return errors.New("interrupted. The platform continues to start in the background: run `make down` to stop it")
 	}
 	if report != nil {
-		fmt.Println()
-		printClaims(os.Stdout, report.Claims)
 		fmt.Println()
 		printAccess(os.Stdout, report)
 	}
@@ -88,10 +90,10 @@ func (downCommand) Run(ctx context.Context, s *state) error {
 		return err
 	}
 	if !ran {
-		fmt.Printf("platform %s does not run\n", s.name)
+		fmt.Printf("The platform %s is not running.\n", s.name)
 		return nil
 	}
-	fmt.Printf("platform %s ended\n", s.name)
+	fmt.Printf("The platform %s is stopped.\n", s.name)
 	return nil
 }
 
@@ -121,6 +123,7 @@ func (statusCommand) Run(ctx context.Context, s *state) error {
 	fmt.Println()
 	printClaims(os.Stdout, report.Claims)
 	fmt.Println()
+	fmt.Println(report.Pods)
 	printAccess(os.Stdout, report)
 	return nil
 }

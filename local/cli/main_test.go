@@ -14,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/local/console"
 	"github.com/steading-dev/steading/local/platform"
 )
 
@@ -42,31 +43,36 @@ func TestWhatACrashLeavesIsInNobodysWay(t *testing.T) {
 			t.Fatal(err)
 		}
 		c.killSupervisor(t)
-		c.awaitStatus(t, "does not run")
+		c.awaitStatus(t, "is not running")
 	}
 	start()
 	crash()
 	start()
 	wantGone(t, s.platform())
-	c.want(t, "down", 0, "platform steading ended")
+	c.want(t, "down", 0, "The platform steading is stopped")
 	wantGone(t, s.dir)
 
 	start()
 	crash()
-	c.want(t, "down", 0, "does not run")
+	c.want(t, "down", 0, "is not running")
 	wantGone(t, s.dir)
 }
 
 func TestAPlatformThatCannotStartSaysWhyAndEndsItsSupervisor(t *testing.T) {
 	c, ended := newCommand(t), make(chan error, 1)
 	go func() {
-		ended <- Supervise(t.Context(), "steading", c.state, func(context.Context, platform.Options) (*platform.Platform, error) {
+		ended <- Supervise(t.Context(), "steading", c.state, func(_ context.Context, o platform.Options) (*platform.Platform, error) {
+			o.Console(console.Line{Text: "a detail", Detail: true})
+			o.Console(console.Line{Text: "a step"})
 			return nil, errors.New("the disk is full")
 		})
 	}()
 	c.awaitStatus(t, "is being started")
-	c.want(t, "up --node=kwok", 1, "the disk is full")
-	c.awaitStatus(t, "does not run")
+	out, code := c.run("up", "--node=kwok")
+	if code != 1 || !strings.Contains(out, "the disk is full") || !strings.Contains(out, "supervisor.log\n") || !strings.Contains(out, "\na step\n") || strings.Contains(out, "a detail") {
+		t.Errorf("got exit code %d, want 1 with the log's path, the step and the error, and without the detail:\n%s", code, out)
+	}
+	c.awaitStatus(t, "is not running")
 	if err := <-ended; err != nil {
 		t.Error(err)
 	}

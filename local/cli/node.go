@@ -15,7 +15,7 @@ const autoNode local.Node = "auto"
 // chooseNode returns the node for a new platform. If its pods are simulated, why gives the reason.
 func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (node local.Node, why string, err error) {
 	if wanted == local.NodeKWOK {
-		return wanted, "NODE=kwok asks for it", nil
+		return wanted, "selected by NODE=kwok", nil
 	}
 	if wanted == local.NodeContainerd {
 		return wanted, "", local.CanRunExamples(ctx, progress)
@@ -33,11 +33,11 @@ func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (
 // describeNode is the line that tells the user what runs the pods.
 func describeNode(node local.Node, why string) string {
 	if outside, inside := container.ReadOutside(); inside {
-		return "pods: real containers, in the docker container " + outside.Container + "; those on the edge cluster are simulated"
+		return "Pods run in real containers, inside the docker container " + outside.Container + ". Pods on the edge cluster are simulated."
 	}
 	if node == local.NodeContainerd {
-		return "pods: real containers on this machine; those on the edge cluster are simulated"
+		return "Pods run in real containers on this machine. Pods on the edge cluster are simulated."
 	}
-	return fmt.Sprintf("pods: simulated, so there are no logs, shells or backups (%s)\n"+
-		"For real ones, run `make down` and then `make up`: with sudo on Debian or Ubuntu, or with docker on any system.", why)
+	return fmt.Sprintf("Pods are simulated, so there are no logs, shells or backups (%s).\n"+
+		"For real containers, run `make down` and then `make up`: with sudo on Debian or Ubuntu, or with docker on any system.", why)
 }

@@ -46,7 +46,7 @@ func TestPlatformOfAPerson(t *testing.T) {
 	if out, code = c.run("up", "--node=auto", "--timeout=3m"); code != 0 || !strings.Contains(out, "export KUBECONFIG=") {
 		t.Fatalf("up: got exit code %d, want 0:\n%s", code, out)
 	}
-	if !strings.Contains(out, "pods: simulated") || !strings.Contains(out, "\npage: http://127.0.0.1:") {
+	if !strings.Contains(out, "Pods are simulated") || !strings.Contains(out, "\nWeb UI: http://127.0.0.1:") {
 		t.Errorf("up with --node=auto: want the platform to keep its node, and the address of the page:\n%s", out)
 	}
 	if out, code = c.run("up", "--node=containerd"); code != 1 || !strings.Contains(out, "run `make down` first") {
@@ -63,7 +63,7 @@ func TestPlatformOfAPerson(t *testing.T) {
 			t.Fatalf("after SIGKILL of the supervisor there still are:\n%s", strings.Join(c.processes(t), "\n"))
 		}
 	}
-	if out, code = c.run("status"); code != 1 || !strings.Contains(out, "does not run") {
+	if out, code = c.run("status"); code != 1 || !strings.Contains(out, "is not running") {
 		t.Fatalf("status after a crash: got exit code %d, want 1:\n%s", code, out)
 	}
 	if out, code = c.run("down"); code != 0 {

@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/console"
 	"github.com/steading-dev/steading/local/host"
 )
 
@@ -48,7 +49,7 @@ func (s *state) isDefault() bool {
 	return err == nil && s.dir == filepath.Join(planes, "steading")
 }
 
-var errNotRunning = errors.New("it does not run; `make up` starts it")
+var errNotRunning = errors.New("it is not running: start it with `make up`")
 
 // socket returns a path to the supervisor's socket. It goes through a descriptor of the folder, because socket paths are limited
 // to about 100 bytes.
@@ -133,7 +134,7 @@ func (s *state) clear(ctx context.Context) error {
 }
 
 // up asks the supervisor to install the platform and apply the examples. It passes the supervisor's output to progress.
-func (s *state) up(ctx context.Context, r upRequest, progress func(string)) (*report, error) {
+func (s *state) up(ctx context.Context, r upRequest, progress func(console.Line)) (*report, error) {
 	if !filepath.IsAbs(r.Examples) {
 		source, err := local.ModuleDir(ctx)
 		if err != nil {
@@ -148,7 +149,7 @@ func (s *state) up(ctx context.Context, r upRequest, progress func(string)) (*re
 	var last *report
 	err = s.call(ctx, http.MethodPost, "/up", body, func(m message) error {
 		if m.Line != "" {
-			progress(m.Line)
+			progress(console.Line{Text: m.Line, Detail: m.Detail})
 		}
 		if m.Report != nil {
 			last = m.Report

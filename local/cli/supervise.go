@@ -16,6 +16,7 @@ import (
 	ctrllog "sigs.k8s.io/controller-runtime/pkg/log"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/console"
 	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/local/toolchain"
@@ -24,10 +25,13 @@ import (
 // message is one JSON line of a supervisor's response.
 type message struct {
 	Line   string  `json:"line,omitempty"`
+	Detail bool    `json:"detail,omitempty"`
 	Report *report `json:"report,omitempty"`
 	Error  string  `json:"error,omitempty"`
 	Last   bool    `json:"last,omitempty"`
 }
+
+func progressMessage(l console.Line) message { return message{Line: l.Text, Detail: l.Detail} }
 
 // upRequest asks a supervisor to install and apply.
 type upRequest struct {
@@ -94,7 +98,7 @@ func (s *state) supervise(ctx context.Context, edge bool, start Start) error {
 	if err := os.WriteFile(s.pid(), []byte(strconv.Itoa(os.Getpid())), 0o600); err != nil {
 		return err
 	}
-	sv := &supervisor{state: s, edge: edge, start: start, listeners: map[chan string]struct{}{}}
+	sv := &supervisor{state: s, edge: edge, start: start, listeners: map[chan console.Line]struct{}{}}
 	ctx, sv.end = context.WithCancel(ctx)
 	defer sv.end()
 	return sv.serve(ctx)
@@ -115,7 +119,7 @@ type supervisor struct {
 
 	mu        sync.Mutex
 	platform  *platform.Platform
-	listeners map[chan string]struct{}
+	listeners map[chan console.Line]struct{}
 }
 
 func (s *supervisor) serve(ctx context.Context) error {
@@ -182,10 +186,10 @@ func (s *supervisor) follow(w http.ResponseWriter, r *http.Request, work func() 
 	for {
 		select {
 		case line := <-lines:
-			answer(w, message{Line: line})
+			answer(w, progressMessage(line))
 		case m := <-done:
 			for len(lines) > 0 {
-				answer(w, message{Line: <-lines})
+				answer(w, progressMessage(<-lines))
 			}
 			answer(w, m)
 			if s.running() == nil {
@@ -220,17 +224,19 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 		if wanted != autoNode && wanted != s.node {
 			return fmt.Errorf("cannot switch to NODE=%s while the platform runs with %s: run `make down` first", wanted, s.node)
 		}
+		s.announce(s.pods)
 		return p.Install(ctx)
 	}
-	node, why, err := chooseNode(ctx, wanted, s.tell)
+	node, why, err := chooseNode(ctx, wanted, s.announce)
 	if err != nil {
 		return err
 	}
 	s.node, s.pods = node, describeNode(node, why)
-	s.tell(s.pods)
+	s.announce(s.pods)
 	outside, _ := container.ReadOutside()
 	p, err := s.start(ctx, platform.Options{
-		Name: s.state.name, Dir: s.state.platform(), Node: node, Gradual: true, Edge: s.edge, Backups: true, Uplink: true, Addresses: true, Progress: s.tell,
+		Name: s.state.name, Dir: s.state.platform(), Node: node, Gradual: true, Edge: s.edge, Backups: true, Uplink: true, Addresses: true,
+		SingleReplica: true, Console: s.tell,
 		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
 		Builds:     os.Getenv("STEADING_BUILDS") != "false",
 		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx), Outside: outside,
@@ -276,9 +282,11 @@ func (s *supervisor) reportOn(p *platform.Platform) *report {
 	return r
 }
 
+func (s *supervisor) announce(text string) { s.tell(console.Line{Text: text}) }
+
 // tell sends a progress line to the log and to all connected clients.
-func (s *supervisor) tell(line string) {
-	fmt.Println(line)
+func (s *supervisor) tell(line console.Line) {
+	line.Log(os.Stdout)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for l := range s.listeners {
@@ -289,15 +297,15 @@ func (s *supervisor) tell(line string) {
 	}
 }
 
-func (s *supervisor) listen() chan string {
-	l := make(chan string, 1000)
+func (s *supervisor) listen() chan console.Line {
+	l := make(chan console.Line, 1000)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.listeners[l] = struct{}{}
 	return l
 }
 
-func (s *supervisor) ignore(l chan string) {
+func (s *supervisor) ignore(l chan console.Line) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	delete(s.listeners, l)

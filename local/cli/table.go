@@ -44,49 +44,51 @@ func printComponents(w io.Writer, components []component) {
 	_ = t.Flush()
 }
 
+// printAccess ends with the lines that the user has to paste.
 func printAccess(w io.Writer, r *report) {
+	if r.Page != "" {
+		line(w, "Web UI: "+r.Page)
+	}
 	for _, c := range r.Claims {
 		if c.URL != "" {
-			line(w, "address of "+c.Name+": "+c.URL)
+			line(w, "Environment "+c.Name+": "+c.URL)
 		}
 	}
-	line(w, r.Pods)
-	printPrograms(w, r)
-	line(w, "\nPaste these lines to use kubectl and `kubectl steading`:")
+	if r.Edge != "" && !r.InDocker {
+		line(w, "Kubeconfig of the edge cluster: "+r.Edge)
+	}
+	if r.Login != "" {
+		line(w, "To sign in as a second user, run `kubectl steading invite ada --tenant globex`, and then `kubectl steading login 'LINK'`.")
+	}
+	printMissingBinaries(w, r)
+	line(w, "\nPaste these lines into your shell to use kubectl and `kubectl steading`:")
 	line(w, "export KUBECONFIG="+quoted(r.Kubeconfig))
 	line(w, "export PATH="+quoted(r.Bin)+`:"$PATH" STEADING_REGISTRY=`+r.Registry)
-	if r.Login != "" {
-		line(w, "\nto be a second person: kubectl steading invite ada --tenant globex, then kubectl steading login 'LINK'")
-	}
-	if r.Page != "" {
-		line(w, "\npage: "+r.Page)
-	}
 }
 
-// printPrograms says where the edge's kubeconfig and kubectl are, and how to get the programs that Bin lacks.
-func printPrograms(w io.Writer, r *report) {
-	lacks := func(program string) bool {
-		_, err := os.Stat(filepath.Join(r.Bin, program))
+// printMissingBinaries explains how to get the binaries that are not in r.Bin.
+func printMissingBinaries(w io.Writer, r *report) {
+	missing := func(binary string) bool {
+		_, err := os.Stat(filepath.Join(r.Bin, binary))
 		return err != nil
 	}
 	if r.InDocker {
-		if lacks("kubectl") {
-			line(w, "kubectl: use your own, such as Docker Desktop's, or see https://kubernetes.io/docs/tasks/tools/")
+		if missing("kubectl") {
+			line(w, "Use your own kubectl, or install it: https://kubernetes.io/docs/tasks/tools/")
 		}
-		if lacks("crossplane") {
-			line(w, "the crossplane command: see https://docs.crossplane.io/latest/cli/")
+		if missing("crossplane") {
+			line(w, "The optional crossplane command is not included: https://docs.crossplane.io/latest/cli/")
 		}
 		return
 	}
-	if r.Edge != "" {
-		line(w, "edge cluster: "+r.Edge)
+	if missing("kubectl") {
+		line(w, "kubectl: "+r.Kubectl)
 	}
-	line(w, "kubectl of the same version: "+r.Kubectl)
-	if lacks("kubectl-steading") {
-		line(w, "the plugin: make up is still compiling it")
+	if missing("kubectl-steading") {
+		line(w, "The kubectl plugin is still being compiled.")
 	}
-	if lacks("crossplane") {
-		line(w, "the crossplane command: `make tools` compiles it, and the next `make up` puts it on the PATH below")
+	if missing("crossplane") {
+		line(w, "To get the optional crossplane command, run `make tools`, and then `make up` again.")
 	}
 }
 

@@ -79,7 +79,7 @@ func (m machine) choose(node string) (way, error) {
 	case m.privileged:
 		return withContainers, nil
 	case m.hasSudo:
-		m.say("Real containers need root's rights, so this runs sudo.")
+		m.say("Real containers need root privileges, so make up runs sudo.")
 		return withSudo, nil
 	}
 	return 0, errors.New("cannot run containers on this machine without root or sudo: try NODE=docker, or NODE=kwok, which simulates pods")

@@ -48,10 +48,10 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 
 	absent := daemon.Registry.Host() + "/absent:1"
 	ada.types("! STEADING_BASE_IMAGE="+absent+" make up", "cannot start a container from "+absent, "NODE=kwok")
-	up := ada.types("STEADING_BASE_IMAGE=base:13 make up", "pods: real containers, in the docker container steading-"+ordinary, "\npage: http://127.0.0.1:")
+	up := ada.types("STEADING_BASE_IMAGE=base:13 make up", "Pods run in real containers, inside the docker container steading-"+ordinary, "\nWeb UI: http://127.0.0.1:")
 	t.Log(up)
 	ada.types(visitHello(up), "Hello from Steading")
-	ada.types("curl -fsSL -b /dev/null '"+regexp.MustCompile(`page: (\S+)`).FindStringSubmatch(up)[1]+"'", "globex")
+	ada.types("curl -fsSL -b /dev/null '"+regexp.MustCompile(`Web UI: (\S+)`).FindStringSubmatch(up)[1]+"'", "globex")
 	ada.types("make status", "environment/hello", "edge/kube-apiserver")
 	ada.types("! make up NODE=kwok", "run `make down` first")
 	ada.wantOwnHome()
@@ -61,7 +61,7 @@ func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	busybox := ada.types(exports(up) + "echo $STEADING_REGISTRY/local/busybox:1")
 	tutorial.Judge(t, ada.types(exports(up)+tutorial.Script(t, strings.TrimSpace(postgres), strings.TrimSpace(busybox))))
 
-	ada.types("make down", "platform steading ended")
+	ada.types("make down", "The platform steading is stopped")
 	if left := ada.types("docker ps --all --quiet; docker volume ls --quiet; find ~/.cache -xdev -name container"); left != "steading-cache\nsteading-modules\n" {
 		t.Errorf("make down has left:\n%s", left)
 	}

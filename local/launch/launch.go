@@ -113,7 +113,7 @@ func down(ctx context.Context, box *container.Container) error {
 		if err := box.Remove(ctx); err != nil {
 			return err
 		}
-		fmt.Println("platform steading ended")
+		fmt.Println("The platform steading is stopped.")
 		return nil
 	}
 	if _, err := os.Stat(filepath.Join(stateDir(), "platform", "plane", "node")); err == nil && !platformRuns() && !host.Privileged() {
@@ -145,7 +145,7 @@ func platformRuns() bool {
 // steadingLocal replaces this process with that program.
 func steadingLocal(args ...string) error {
 	if runtime.GOOS != "linux" {
-		return errors.New("no platform runs; `make up` starts one in docker")
+		return errors.New("the platform is not running: start it with `make up`")
 	}
 	return become("go", slices.Concat([]string{"run", "-trimpath"}, toolchain.BuildFlags(), []string{"./local/cmd/steading-local"}, args)...)
 }

@@ -13,8 +13,8 @@ import (
 // asCaller is the command that sudo runs.
 const asCaller = "as-caller"
 
-const question = `Real containers need root's rights. With sudo, make up installs containerd and a few other packages, and the
-platform keeps those rights until make down. Its files stay yours. Without sudo it uses docker, or simulates pods.
+const question = `Real containers need root privileges. With sudo, make up installs containerd and a few other packages, and the
+platform keeps these privileges until make down. Its files stay yours. Without sudo it uses docker, or simulates pods.
 Use sudo? [Y/n] `
 
 // agreesToSudo asks the user. Without a terminal the answer is no.

@@ -28,13 +28,13 @@ func TestAUserAgreesToSudo(t *testing.T) {
 	t.Cleanup(func() { ada.types("make down") })
 
 	up := ada.types("echo y | script -qec 'make up' "+os.DevNull,
-		"Use sudo? [Y/n]", "pods: real containers on this machine", "the first link is ready")
+		"Use sudo? [Y/n]", "Pods run in real containers on this machine", "The first example is running at")
 	t.Log(up)
 	ada.types(visitHello(up), "Hello from Steading")
 	ada.types(exports(up)+"kubectl-steading exec globex/hello -- sh -c 'echo $((6*7))'", "42")
 	ada.types("make status", "environment/hello")
 	ada.shell = runHere // The user may no longer use sudo.
-	ada.types("make down && test ! -e ~/.cache/steading/planes/steading", "platform steading ended")
+	ada.types("make down && test ! -e ~/.cache/steading/planes/steading", "The platform steading is stopped")
 	ada.wantOwnHome()
 }
 

@@ -55,7 +55,7 @@ func (p *Platform) ensureBuilds(ctx context.Context) error {
 	}
 	p.buildKit.retry()
 	if restricted, _ := os.ReadFile("/proc/sys/kernel/apparmor_restrict_unprivileged_userns"); strings.TrimSpace(string(restricted)) == "1" {
-		p.say("warning: AppArmor restricts user namespaces on this machine, which builders need. " +
+		p.announce("Warning: AppArmor restricts user namespaces on this machine, which builders need. " +
 			"If a build fails to start, run `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`.")
 	}
 	// The annotation comes first, so that no build finds the tenant without it.

@@ -26,7 +26,7 @@ const privateCA = "private-ca"
 
 // installChart installs the chart of cluster/install, which holds the objects that Crossplane packages cannot carry.
 func (p *Platform) installChart(ctx context.Context, a build.Artifact) error {
-	p.say("installing cluster/install by its chart")
+	p.say("installing Steading's Helm chart")
 	c, err := pullChart(a.Tagged())
 	if err != nil {
 		return err
@@ -52,16 +52,31 @@ func (p *Platform) installChart(ctx context.Context, a build.Artifact) error {
 
 // chartValues derives the chart's values from the options, and creates the ConfigMap that they refer to.
 func (p *Platform) chartValues(ctx context.Context) (map[string]any, error) {
-	if len(p.options.RegistryCA) == 0 {
-		return map[string]any{}, nil
+	runtimes := map[string]any{}
+	set := func(process, key string, value any) {
+		settings, ok := runtimes[process].(map[string]any)
+		if !ok {
+			settings = map[string]any{}
+			runtimes[process] = settings
+		}
+		settings[key] = value
 	}
+	if p.options.SingleReplica {
+		for _, process := range Processes() {
+			set(process, "replicas", 1)
+		}
+	}
+	if len(p.options.RegistryCA) == 0 {
+		return map[string]any{"runtimes": runtimes}, nil
+	}
+	set(Provider, "caBundle", privateCA)
 	bundle := &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: local.CrossplaneNamespace, Name: privateCA}, Data: map[string]string{"ca.crt": string(p.options.RegistryCA)},
 	}
 	if err := p.Plane.Client().Create(ctx, bundle); err != nil && !kerrors.IsAlreadyExists(err) {
 		return nil, fmt.Errorf("cannot write the registries' CA: %w", err)
 	}
-	return map[string]any{"runtimes": map[string]any{Provider: map[string]any{"caBundle": privateCA}}}, nil
+	return map[string]any{"runtimes": runtimes}, nil
 }
 
 func pullChart(ref string) (*chart.Chart, error) {

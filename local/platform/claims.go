@@ -304,7 +304,7 @@ func stateOf(u *unstructured.Unstructured) Claim {
 	i := slices.IndexFunc(conditions, func(c metav1.Condition) bool { return c.Type == "Ready" })
 	if i < 0 {
 		c.Reason = "NotSeen"
-		c.Message = "no controller has seen the claim yet"
+		c.Message = "no controller has reconciled the claim yet"
 		return c
 	}
 	r := conditions[i]

@@ -39,7 +39,7 @@ func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.U
 	return all, nil
 }
 
-// applyFirst applies the examples in the subfolder "containers" with their tenants, and says their addresses.
+// applyFirst applies the examples in the subfolder "containers" with their tenants, and prints their URLs.
 func (p *Platform) applyFirst(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
 	folder := filepath.Join(path, containersFolder)
 	if _, err := os.Stat(folder); err != nil {
@@ -56,7 +56,7 @@ func (p *Platform) applyFirst(ctx context.Context, path string, within time.Dura
 	claims, err := p.applyAll(ctx, withTenants(all, len(own)), within, within) // The first address waits for the gate to start.
 	for _, c := range claims {
 		if c.URL != "" {
-			p.say("== the first link is ready: " + c.URL + p.browserHint())
+			p.announce("The first example is running at " + c.URL + p.browserHint())
 		}
 	}
 	return claims, err

@@ -15,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/console"
 	"github.com/steading-dev/steading/local/container"
 	"github.com/steading-dev/steading/local/s3"
 	"github.com/steading-dev/steading/local/toolchain"
@@ -75,6 +76,8 @@ type Options struct {
 	Edge bool
 	// Gradual leaves out of Start what the first link does not need, such as the edge and backups. [Platform.Complete] adds it.
 	Gradual bool
+	// SingleReplica runs one pod of the function and of each provider, which leaves more of a small machine to environments.
+	SingleReplica bool
 	// Outside is the user's machine, if the platform runs in a docker container. Optional.
 	Outside *container.Outside
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
@@ -99,6 +102,8 @@ type Options struct {
 	FixedPorts bool
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
+	// Console gets the same lines without the time, and with the steps and warnings distinguished from the details. Optional.
+	Console func(console.Line)
 	// Front puts a proxy before the control plane's API server; see [local.Options]. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
 }
@@ -122,8 +127,10 @@ type Platform struct {
 	ownsDir bool
 	options Options
 	began   atomic.Pointer[time.Time] // start of the current Start or Install
-	say     func(string)
-	left    atomic.Int32 // steps up to the end of Complete
+
+	reporting sync.Mutex // orders the lines of progress, and protects the fields below
+	steps     int        // up to the end of Complete
+	finished  int
 
 	canBuild atomic.Bool // whether builders have an image, or get one on demand
 	buildKit *onDemand   // nil before the first ensureBuilds
@@ -183,7 +190,6 @@ func newPlatform(ctx context.Context, o Options) (*Platform, error) {
 		p.options.RunnerImage = "code.forgejo.org/forgejo/runner:12.13.2"
 	}
 	p.began.Store(new(time.Now()))
-	p.say = p.progress(o.Progress)
 	var err error
 	if p.source == "" {
 		if p.source, err = local.ModuleDir(ctx); err != nil {
@@ -197,19 +203,6 @@ func newPlatform(ctx context.Context, o Options) (*Platform, error) {
 		p.ownsDir = true
 	}
 	return p, nil
-}
-
-// progress prefixes each line with the time since the start, or since the last [Platform.Install].
-func (p *Platform) progress(to func(string)) func(string) {
-	var mu sync.Mutex
-	return func(line string) {
-		if to == nil {
-			return
-		}
-		mu.Lock()
-		defer mu.Unlock()
-		to(fmt.Sprintf("%6.1fs  %s", time.Since(*p.began.Load()).Seconds(), line))
-	}
 }
 
 func (p *Platform) start(ctx context.Context) error {
@@ -339,7 +332,7 @@ func (p *Platform) install(ctx context.Context, b built) error {
 	if err != nil {
 		return err
 	}
-	p.say("the platform takes claims")
+	p.say("the platform accepts claims")
 	return nil
 }
 

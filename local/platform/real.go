@@ -26,8 +26,8 @@ func (p *Platform) startReal(ctx context.Context) error {
 		return err
 	}
 	p.Plane, err = local.Start(ctx, local.Options{
-		Name: p.name, Dir: filepath.Join(p.dir, "plane"), Node: p.options.Node, Crossplane: true, FixedPorts: p.options.FixedPorts, CrossplaneArgs: p.options.CrossplaneArgs, Progress: p.say,
-		Uplink: p.options.Uplink, PoliciesLater: p.options.Gradual, Meanwhile: p.publishAndStartEdge, APIServerArgs: p.options.APIServerArgs,
+		Name: p.name, Dir: filepath.Join(p.dir, "plane"), Node: p.options.Node, Crossplane: true, FixedPorts: p.options.FixedPorts, CrossplaneArgs: p.options.CrossplaneArgs,
+		Progress: p.say, Warn: p.announce, Uplink: p.options.Uplink, PoliciesLater: p.options.Gradual, Meanwhile: p.publishAndStartEdge, APIServerArgs: p.options.APIServerArgs,
 	})
 	if err != nil {
 		return err

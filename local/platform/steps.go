@@ -21,13 +21,13 @@ type step struct {
 // later lists what the first link does not need. These steps run side by side, and each gets its own tools.
 var later = []step{
 	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).offerPage},
-	{name: "the login", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
+	{name: "the login service", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
 	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
 	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
-	{name: "the builder", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds, optional: true},
+	{name: "remote builds", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds, optional: true},
 }
 
-// Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and says their addresses. Then it
+// Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and prints their URLs. Then it
 // adds what Start has left out, and meanwhile does what [Platform.ApplyClaims] does.
 func (p *Platform) Complete(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
 	if p.real() {
@@ -50,8 +50,8 @@ func (p *Platform) runBeside(ctx context.Context, steps []step, work func() erro
 			case err == nil:
 				p.done(s.name)
 			case s.optional:
-				p.left.Add(-1)
-				warnings <- fmt.Sprintf("warning: cannot start %s: %v\nThe platform works without %[1]s, and the next `make up` tries again.", s.name, err)
+				p.finish("Failed", s.name)
+				warnings <- fmt.Sprintf("Warning: cannot start %s: %v\nThe platform works without %[1]s, and the next `make up` tries again.", s.name, err)
 			default:
 				return fmt.Errorf("cannot start %s: %w", s.name, err)
 			}
@@ -61,7 +61,7 @@ func (p *Platform) runBeside(ctx context.Context, steps []step, work func() erro
 	err := local.Together(all...)
 	close(warnings)
 	for warning := range warnings {
-		p.say(warning)
+		p.announce(warning)
 	}
 	return err
 }
@@ -87,31 +87,15 @@ func (p *Platform) laterSteps() []step {
 
 // plan counts the steps up to the end of [Platform.Complete], given the number of those before it.
 func (p *Platform) plan(before int) {
-	left := before + len(p.laterSteps()) + 1
+	p.reporting.Lock()
+	defer p.reporting.Unlock()
+	p.finished = 0
+	p.steps = before + len(p.laterSteps()) + 1
 	if p.real() {
-		left++
+		p.steps++
 	}
 	if p.options.Edge {
-		left++
-	}
-	p.left.Store(int32(left)) //nolint:gosec // A handful.
-	if p.options.Gradual {
-		p.say(fmt.Sprintf("== %d steps to go", left))
-	}
-}
-
-// done says that a step has ended, and how many are left.
-func (p *Platform) done(name string) {
-	if !p.options.Gradual {
-		return
-	}
-	switch left := p.left.Add(-1); {
-	case left > 1:
-		p.say(fmt.Sprintf("== ready: %s; %d steps left", name, left))
-	case left == 1:
-		p.say("== ready: " + name + "; 1 step left")
-	default:
-		p.say("== ready: " + name)
+		p.steps++
 	}
 }
 
@@ -120,6 +104,6 @@ func (p *Platform) offerPage(ctx context.Context) error {
 	if err := p.StartPage(ctx); err != nil {
 		return err
 	}
-	p.say("to begin now, run `make status` in another terminal")
+	p.announce("To use the platform before the remaining steps finish, run `make status` in another terminal.")
 	return nil
 }

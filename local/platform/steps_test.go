@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/local"
+	"github.com/steading-dev/steading/local/console"
 )
 
 func TestTheFirstLinkNeedsOnlyHelloAndItsTenant(t *testing.T) {
@@ -28,9 +29,9 @@ func TestTheFirstLinkNeedsOnlyHelloAndItsTenant(t *testing.T) {
 	}
 }
 
-func TestStepsCountDownToTheLastOne(t *testing.T) {
+func TestStepsAreCountedUpToTheLastOne(t *testing.T) {
 	p, said := listening(t)
-	p.options = Options{Gradual: true, Node: local.NodeContainerd, Edge: true}
+	p.options = Options{Gradual: true, Node: local.NodeContainerd, Edge: true, Progress: p.options.Progress}
 	p.plan(0)
 	p.done("the first example")
 	for _, s := range p.laterSteps() {
@@ -41,7 +42,7 @@ func TestStepsCountDownToTheLastOne(t *testing.T) {
 	}
 	p.done("the edge cluster")
 	p.done("all examples")
-	if last := (*said)[len(*said)-2:]; !strings.HasSuffix(last[0], "; 1 step left") || !strings.HasSuffix(last[1], "ready: all examples") {
+	if last := (*said)[len(*said)-2:]; !strings.Contains(last[0], "[5/6] Ready: the edge cluster") || !strings.Contains(last[1], "[6/6] Ready: all examples") {
 		t.Errorf("it said %q", *said)
 	}
 }
@@ -51,9 +52,28 @@ func TestAnOptionalStepThatFailsIsAWarningAtTheEnd(t *testing.T) {
 	for _, optional := range []bool{false, true} {
 		p, said := listening(t)
 		err := p.runBeside(t.Context(), []step{{name: "the builder", run: fail, optional: optional}}, func() error { p.say("examples"); return nil })
-		warned := strings.Contains((*said)[len(*said)-1], "warning: cannot start the builder: no network")
+		warned := strings.Contains((*said)[len(*said)-1], "Warning: cannot start the builder: no network")
 		if warned != optional || (err == nil) != optional {
 			t.Errorf("optional is %t: it said %q, and returned %v", optional, *said, err)
 		}
+	}
+}
+
+func TestOnlyStepsAndWarningsReachTheTerminal(t *testing.T) {
+	p, _ := listening(t)
+	var printed []string
+	p.options = Options{Gradual: true, Console: func(l console.Line) {
+		if !l.Detail {
+			printed = append(printed, l.Text)
+		}
+	}}
+	p.plan(0)
+	failing := step{name: "builds", optional: true, run: func(*Platform, context.Context) error { return errors.New("no network") }}
+	err := p.runBeside(t.Context(), []step{failing}, func() error {
+		p.sayChanges([]Claim{{Name: "dev", Reason: "NotSeen"}}, errors.New("no quota yet"), map[string]string{})
+		return nil
+	})
+	if err != nil || len(printed) != 2 || !strings.HasPrefix(printed[0], "[1/3] Failed: builds") || !strings.HasPrefix(printed[1], "Warning: cannot start builds") {
+		t.Errorf("got %q and error %v", printed, err)
 	}
 }

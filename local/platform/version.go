@@ -57,7 +57,7 @@ func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error
 	if err := p.waitOffered(ctx); err != nil {
 		return err
 	}
-	p.say("the platform takes claims")
+	p.say("the platform accepts claims")
 	return nil
 }
 

@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 	"syscall"
 	"time"
 
+	"github.com/steading-dev/steading/local/console"
 	"github.com/steading-dev/steading/local/host"
 	"github.com/steading-dev/steading/local/internal/apt"
 	"github.com/steading-dev/steading/local/toolchain"
@@ -43,7 +45,7 @@ func run() error {
 	switch strings.Join(os.Args[1:], " ") {
 	case "up", "up auto":
 		if err := host.CanRunContainers(ctx); err != nil {
-			progress("a new platform will simulate its pods: " + err.Error())
+			fmt.Printf("Pods will be simulated: %v.\n", err)
 			return Up(ctx, toolchain.AllTools)
 		}
 		return UpWithContainers(ctx)
@@ -74,14 +76,35 @@ func UpWithContainers(ctx context.Context) error {
 	defer installing.Wait() // Also after a failure of Up, so that dpkg is not interrupted.
 	if host.Privileged() {
 		// The platform tries again, and then reports a failure or simulates its pods.
-		installing.Go(func() { _ = apt.Provide(ctx, timed(), "a real node", apt.Examples...) })
+		installing.Go(func() { _ = apt.Provide(ctx, func(line string) { fmt.Println(line) }, "a real node", apt.Examples...) })
 	}
 	return Up(ctx, toolchain.FirstTools)
 }
 
-// Up gets the tools and compiles our programs meanwhile. The first failure ends both.
+// Up gets the tools and compiles Steading's binaries. It writes its progress to a log file, and prints only a part of it.
 func Up(ctx context.Context, tools []toolchain.Tool) error {
-	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: timed()})
+	dir, err := toolchain.CacheDir("logs")
+	if err != nil {
+		return err
+	}
+	log, err := os.Create(filepath.Join(dir, "build.log")) //nolint:gosec // A file in the user's cache.
+	if err != nil {
+		return fmt.Errorf("cannot create the build log: %w", err)
+	}
+	defer log.Close() //nolint:errcheck // Its writes are not buffered.
+	fmt.Println("Building Steading and its tools. Log:", log.Name())
+	terminal := console.Start(os.Stdout)
+	defer terminal.Stop()
+	return build(ctx, tools, func(text string) {
+		line := console.Line{Text: text, Detail: true}
+		line.Log(log)
+		terminal.Print(line)
+	})
+}
+
+// build gets the tools and compiles Steading's binaries concurrently. The first failure cancels both.
+func build(ctx context.Context, tools []toolchain.Tool, progress func(string)) error {
+	cache, err := toolchain.Open(ctx, toolchain.Options{Releases: true, FixedPorts: true, Progress: progress})
 	if err != nil {
 		return err
 	}

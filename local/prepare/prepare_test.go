@@ -5,6 +5,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -32,5 +33,27 @@ func TestOursArePrograms(t *testing.T) {
 	out, err := cmd.CombinedOutput()
 	if err != nil || strings.ReplaceAll(string(out), "main\n", "") != "" {
 		t.Errorf("got error %v, want a program for each of %q:\n%s", err, ours, out)
+	}
+}
+
+func TestMakeUpWritesTheBuildsDetailsToALog(t *testing.T) {
+	mirror := httptest.NewServer(http.NotFoundHandler())
+	defer mirror.Close()
+	builds, err := exec.Command("go", "env", "GOCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	cache := t.TempDir()
+	cmd := exec.Command("go", "run", "../cmd/prepare", "up", "kwok")
+	cmd.Env = append(os.Environ(), "GOPROXY=off", "GOMODCACHE="+t.TempDir(), "XDG_CACHE_HOME="+cache,
+		"GOCACHE="+strings.TrimSpace(string(builds)), "STEADING_SOURCES=build", "STEADING_MIRROR="+mirror.URL)
+	out, _ := cmd.CombinedOutput() // It fails, because it can fetch no module.
+	const detail = "building from its Go module"
+	path := filepath.Join(cache, "steading", "logs", "build.log")
+	if !strings.Contains(string(out), path) || !strings.Contains(string(out), "GOPROXY=off") || strings.Contains(string(out), detail) {
+		t.Errorf("want the log's path and the error, and no detail, in:\n%s", out)
+	}
+	if log, err := os.ReadFile(path); !strings.Contains(string(log), detail) {
+		t.Errorf("got error %v, want %q in the log:\n%s", err, detail, log)
 	}
 }

@@ -28,7 +28,7 @@ import (
 func testFirstSteps(t *testing.T) {
 	must(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, t.Name(), map[string]string{"/usr/bin/curl": "curl", "/usr/bin/ssh": "openssh-client"}))
 	up := makeUp.printed
-	for _, text := range []string{"pods: real containers", "the first link is ready: http://web.globex-hello.localhost:", "1 step left", "environment/hello", "\npage: "} {
+	for _, text := range []string{"Pods run in real containers", "The first example is running at http://web.globex-hello.localhost:", "Ready: all examples", "\nWeb UI: "} {
 		if !strings.Contains(up, text) {
 			t.Fatalf("want %q in what make up prints:\n%s", text, up)
 		}
@@ -36,8 +36,7 @@ func testFirstSteps(t *testing.T) {
 	typed(t, "platform status", "edge/kube-apiserver", "environment/web")
 
 	t.Run("the page", func(t *testing.T) {
-		_, address, _ := strings.Cut(up, "\npage: ")
-		resp, err := http.Get(strings.TrimSpace(address))
+		resp, err := http.Get(regexp.MustCompile(`\nWeb UI: (\S+)`).FindStringSubmatch(up)[1])
 		must(t, err)
 		defer resp.Body.Close() //nolint:errcheck // Only read.
 		if body, _ := io.ReadAll(resp.Body); !strings.Contains(string(body), "globex") {

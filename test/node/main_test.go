@@ -38,7 +38,8 @@ func TestMain(m *testing.M) {
 
 // adjust is all that differs from the platform of make up.
 func adjust(o *platform.Options) {
-	o.Builds = false // BuildKit takes too long to compile. The long tests that need it call StartBuilds.
+	o.Builds = false        // BuildKit takes too long to compile. The long tests that need it call StartBuilds.
+	o.SingleReplica = false // The tests of failover and eviction need the replicas of a real installation.
 	o.ProviderArgs, o.RegistryCA = harness.NoPolling(), registryCA
 	// Only a rollout that fails is rolled back, so a slow one on a busy machine is safe.
 	o.ProviderEnv = []string{"ROLLBACK_AFTER=20s"}

@@ -74,7 +74,7 @@ func Provide(ctx context.Context, progress func(string), what string, needs ...N
 	if !host.HasPackages() {
 		return fmt.Errorf("cannot run %s: this machine lacks %s, as Debian calls them: install what has the same programs in the same places", what, strings.Join(missing, ", "))
 	}
-	progress(what + " needs " + strings.Join(missing, ", ") + ": " + command)
+	progress("Installing packages for " + what + " with apt-get: " + strings.Join(missing, ", "))
 	if err := install(ctx, missing); err != nil {
 		return fmt.Errorf("cannot run %s: %w: run %s by hand", what, err, command)
 	}

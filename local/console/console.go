@@ -1,0 +1,86 @@
+// Package console keeps the output of make up short. It prints steps and warnings at once, and shows a detail only while a step
+// takes long. It imports no other module, so it works before Go has compiled Steading.
+package console
+
+import (
+	"fmt"
+	"io"
+	"sync"
+	"time"
+)
+
+// maxSilence is the longest time without output.
+const maxSilence = 40 * time.Second
+
+// A Line is one message about the progress of a command.
+type Line struct {
+	Text string
+	// Detail is true for a line that belongs in the log, and false for a step or a warning.
+	Detail bool
+}
+
+// Log writes the line to a log file, with the time of day.
+func (l Line) Log(to io.Writer) {
+	_, _ = fmt.Fprintln(to, time.Now().Format(time.TimeOnly), l.Text) // A full disk must not hide the command's own error.
+}
+
+// A Printer writes lines to a terminal. It is safe for concurrent use.
+type Printer struct {
+	out   io.Writer
+	began time.Time
+
+	mu sync.Mutex // protects the fields below, and writes to out
+	// silence is nil after Stop.
+	silence *time.Timer
+	// detail is the latest one since the last step.
+	detail string
+}
+
+// Start returns a Printer, which reports long waits until [Printer.Stop] is called.
+func Start(out io.Writer) *Printer {
+	p := &Printer{out: out, began: time.Now()}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.silence = time.AfterFunc(maxSilence, p.reportWait)
+	return p
+}
+
+// Print writes a step or a warning. It keeps a detail for the next report of a long wait.
+func (p *Printer) Print(l Line) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if l.Detail {
+		p.detail = l.Text
+		return
+	}
+	p.detail = ""
+	p.write(l.Text)
+}
+
+// Stop ends the output.
+func (p *Printer) Stop() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.silence != nil {
+		p.silence.Stop()
+	}
+	p.silence = nil
+}
+
+func (p *Printer) reportWait() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	text := "  Still working after " + time.Since(p.began).Round(time.Second).String()
+	if p.detail != "" {
+		text += ": " + p.detail
+	}
+	p.write(text)
+}
+
+func (p *Printer) write(text string) {
+	if p.silence == nil {
+		return
+	}
+	_, _ = fmt.Fprintln(p.out, text) // There is nowhere to report the error.
+	p.silence.Reset(maxSilence)
+}
