@@ -2517,6 +2517,20 @@ spec:
                         standard input, which keeps a shell from exiting. Default
                         false.
                       type: boolean
+                    unsetEnv:
+                      description: |-
+                        UnsetEnv names variables of the image, or of envFrom, that are removed for its command, its ready check, postStart, preStop and
+                        kubectl steading exec. The command keeps them if command is not set and the platform cannot read the image. Default: none.
+                      items:
+                        maxLength: 128
+                        type: string
+                        x-kubernetes-validations:
+                        - message: write only the variable's name, such as LOG_LEVEL,
+                            which may not begin with a digit
+                          rule: self.matches("^[A-Za-z_][A-Za-z0-9_.-]*$")
+                      maxItems: 256
+                      type: array
+                      x-kubernetes-list-type: set
                     update:
                       description: |-
                         Update moves the service to newer images, and back if one fails. The claim is not written: status.updates says what runs. The

@@ -25,6 +25,7 @@ const (
 	HoldCommand     = "hold"
 	RunCommand      = "run"
 	HandOverCommand = "hand-over"
+	UnsetCommand    = "unset"
 )
 
 // Paths in the containers.
@@ -55,6 +56,8 @@ const (
 	DataVariable = "STEADING_DATA"
 	// UserVariable names the user of a container that starts as root, since only its image knows that user's numbers.
 	UserVariable = "STEADING_USER"
+	// UnsetVariable lists the variables that the agent removes before it does anything else, separated by spaces.
+	UnsetVariable = "STEADING_UNSET"
 	// ExpandVariable lists the variables that a ready check's command may name, separated by commas.
 	ExpandVariable = "STEADING_EXPAND"
 )

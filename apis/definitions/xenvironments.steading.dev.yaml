@@ -1108,6 +1108,12 @@ schema:
                 type: array
               terminal:
                 type: boolean
+              unsetEnv:
+                items:
+                  maxLength: 128
+                  type: string
+                maxItems: 256
+                type: array
               update:
                 properties:
                   range:

@@ -104,6 +104,15 @@ type Service struct {
 	// +kubebuilder:validation:MaxItems=8
 	EnvFrom []VariablesFrom `json:"envFrom,omitempty"`
 
+	// UnsetEnv names variables of the image, or of envFrom, that are removed for its command, its ready check, postStart, preStop and
+	// kubectl steading exec. The command keeps them if command is not set and the platform cannot read the image. Default: none.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=256
+	// +kubebuilder:validation:items:MaxLength=128
+	// +kubebuilder:validation:items:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
+	UnsetEnv []string `json:"unsetEnv,omitempty"`
+
 	// Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment every
 	// port answers, listed or not. Default: none.
 	// +optional

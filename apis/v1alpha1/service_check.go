@@ -207,6 +207,14 @@ func (c *serviceCheck) variables(m Service) {
 		if strings.HasPrefix(v.Name, "STEADING_") {
 			c.refuse(m, "variables that begin with STEADING_ are set by the platform: rename %s", v.Name)
 		}
+		if slices.Contains(m.UnsetEnv, v.Name) {
+			c.refuse(m, "%s is in both env and unsetEnv: remove it from one", v.Name)
+		}
+	}
+	for _, name := range m.UnsetEnv {
+		if strings.HasPrefix(name, "STEADING_") {
+			c.refuse(m, "variables that begin with STEADING_ are set by the platform: remove %s from unsetEnv", name)
+		}
 	}
 }
 

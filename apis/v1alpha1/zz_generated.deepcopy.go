@@ -2225,6 +2225,11 @@ func (in *Service) DeepCopyInto(out *Service) {
 		*out = make([]VariablesFrom, len(*in))
 		copy(*out, *in)
 	}
+	if in.UnsetEnv != nil {
+		in, out := &in.UnsetEnv, &out.UnsetEnv
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.Ports != nil {
 		in, out := &in.Ports, &out.Ports
 		*out = make([]int32, len(*in))

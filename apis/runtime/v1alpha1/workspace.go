@@ -59,6 +59,8 @@ const (
 	FeatureLifecycleHooks ChartFeature = "lifecycle-hooks"
 	// FeatureRetries is an agent that limits the retries of a service's command. The chart has it from 0.6.0 on.
 	FeatureRetries ChartFeature = "retries"
+	// FeatureUnsetEnv is an agent that removes the variables of a service's unsetEnv. The chart has it from 0.6.0 on.
+	FeatureUnsetEnv ChartFeature = "unset-env"
 )
 
 // NeedsWorkloads reports whether a container has a field that only a chart with [FeatureWorkloads] can run.

@@ -36,6 +36,8 @@ func (w Workspace) Request() *runtimev1.WorkspaceRequest {
 		request.Feature = runtimev1.FeatureLifecycleHooks
 	case slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return s.Retries != nil }):
 		request.Feature = runtimev1.FeatureRetries
+	case slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return len(s.UnsetEnv) > 0 }):
+		request.Feature = runtimev1.FeatureUnsetEnv
 	case spec.Builder != nil:
 		request.Feature = runtimev1.FeatureComposeLike
 	case slices.ContainsFunc(spec.Containers(), runtimev1.NeedsWorkloads), steading.SyncedVolume(spec.Volumes) != nil:

@@ -25,6 +25,7 @@
 //	agent run ORDER COMMAND      becomes a one-off command, for kubectl steading run
 //	agent hand-over USER COMMAND gives the home to a user of the image, and becomes the command as that user
 //	agent as USER COMMAND        becomes the command, as a user of the image
+//	agent unset COMMAND          becomes the command, without the variables of the service's unsetEnv
 //	agent rest                   does nothing until it is stopped
 //	agent sync [SESSION]         receives a project's files on standard input, for kubectl steading up and sync
 //	agent builder BYTES HOST...  runs BuildKit in a builder, and keeps its cache within the volume
@@ -64,6 +65,7 @@ import (
 )
 
 func main() {
+	service.UnsetVariables()
 	err := run(context.Background(), os.Args[1:])
 	if err == nil {
 		return
@@ -146,6 +148,8 @@ func run(ctx context.Context, args []string) error {
 		return service.HandOver(volumeMount, args[1], args[2:])
 	case len(args) > 2 && args[0] == service.AsCommand:
 		return service.As(args[1], args[2:])
+	case len(args) > 1 && args[0] == service.UnsetCommand: // Main has removed the variables.
+		return service.Become(args[1:])
 	case len(args) > 0 && args[0] == filesync.Command:
 		return filesync.Serve(filesync.Mount, os.Stdin, os.Stdout)
 	case len(args) > 1 && args[0] == builder.DaemonCommand:

@@ -22,6 +22,7 @@ var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	},
 	v1alpha1.FeatureLifecycleHooks: {"postStart and preStop", "0.6.0"},
 	v1alpha1.FeatureRetries:        {"retries of a service", "0.6.0"},
+	v1alpha1.FeatureUnsetEnv:       {"unsetEnv of a service", "0.6.0"},
 }
 
 // missingFeature returns a feature that the applicant needs and the configured chart lacks, or "".

@@ -42,7 +42,7 @@ func (p *pod) stopSeconds() string { return strconv.Itoa(int(p.StopSeconds())) }
 
 // front is what the agent does before the command. Each part becomes the next.
 func (p *pod) front() []string {
-	front := slices.Concat(p.hold(), p.as())
+	front := slices.Concat(p.hold(), p.unset(), p.as())
 	if len(p.Setup) > 0 {
 		records := service.OnceFolder
 		if p.IsRuntime() {
@@ -70,6 +70,13 @@ func (p *pod) hold() []string {
 		return nil
 	}
 	return literal(agent.Program, service.HoldCommand, p.heldSince())
+}
+
+func (p *pod) unset() []string {
+	if len(p.UnsetEnv) == 0 {
+		return nil
+	}
+	return []string{agent.Program, service.UnsetCommand}
 }
 
 func (p *pod) init() imagefacts.Init { return InitOf(p.Container, p.facts) }

@@ -73,6 +73,33 @@ func TestALimitOnRetriesReachesTheAgentAndRunsNoTaskAgain(t *testing.T) {
 	}
 }
 
+func TestUnsetVariablesReachTheAgentAndRunNoTaskAgain(t *testing.T) {
+	workloads := func(unset ...string) (db, migrate Workload) {
+		in := shop()
+		for i := range in.Workspace.Stack.Services {
+			in.Workspace.Stack.Services[i].UnsetEnv = unset
+			in.Workspace.Stack.Services[i].Command = []string{"serve"}
+		}
+		v, err := Build(in)
+		if err != nil {
+			t.Fatal(err)
+		}
+		of := func(name string) Workload {
+			return v.Workloads[slices.IndexFunc(v.Workloads, func(w Workload) bool { return w.Service == name })]
+		}
+		return of("db"), of("migrate")
+	}
+	db, migrate := workloads("A", "B")
+	c := db.Spec.Template.Spec.Containers[0]
+	if !slices.Equal(c.Command[1:], []string{service.UnsetCommand, "serve"}) || !slices.Contains(c.Env, corev1.EnvVar{Name: service.UnsetVariable, Value: "A B"}) {
+		t.Errorf("it runs %q with %v", c.Command, c.Env)
+	}
+	_, before := workloads()
+	if diff := cmp.Diff(before.Settings[service.ChangeKey], migrate.Settings[service.ChangeKey]); diff != "" {
+		t.Errorf("unsetEnv counts as a change of the task:\n%s", diff)
+	}
+}
+
 const digestA, digestB = "sha256:aa", "sha256:bb"
 
 // shop has a database, a migration, and a runtime that waits for both.

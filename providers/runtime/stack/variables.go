@@ -24,6 +24,9 @@ func (p *pod) variables() []corev1.EnvVar {
 	if p.startsAsRoot() {
 		all = append(all, corev1.EnvVar{Name: service.UserVariable, Value: p.User})
 	}
+	if len(p.UnsetEnv) > 0 {
+		all = append(all, corev1.EnvVar{Name: service.UnsetVariable, Value: strings.Join(p.UnsetEnv, " ")})
+	}
 	if asked := p.env.Restarts.Asked[p.Name]; asked != "" {
 		all = append(all, corev1.EnvVar{Name: service.RestartVariable, Value: literal(asked)[0]})
 	}
@@ -64,6 +67,8 @@ func (p *pod) change() string {
 	s.Aliases, s.DependsOn = nil, nil
 	s.Update = nil
 	s.Retries = nil
+	s.UnsetEnv = nil
+	s.PreStop = nil
 	return Digest(s, p.settings.Variables, p.settings.Files, p.plan.Clone)
 }
 

@@ -142,7 +142,7 @@ func failureOf(s steading.Service, pod corev1.Pod, v podstate.Verdict) string {
 		return v.Problem() + ": read its logs, and restart it"
 	case own && last.ExitCode == 0:
 		return "its command ends at once, and is started again: set once or restart: OnFailure if it is meant to end, or terminal for a shell; " +
-			"in a compose file, that is x-steading: {once: true}, or tty: true"
+			"in a compose file, that is restart: on-failure or x-steading: {once: true}, or tty: true"
 	case own && last.ExitCode > 0 && s.Once:
 		return fmt.Sprintf("its command failed with exit code %d, and is tried again: read its logs", last.ExitCode)
 	case own && last.ExitCode > 0:

@@ -28,7 +28,7 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 		fmt.Sprintf(runs, "01"): "true service db: it runs, but its ready check does not pass (port 5432)",
 		`{conditions: [{type: Ready, status: "True"}]}`:                                                           "db Running , web Starting , false starting service web",
 		fmt.Sprintf(crashed, "{exitCode: 2}"):                                                                     "true service db: it keeps crashing with exit code 2",
-		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     "if it is meant to end, or terminal for a shell; in a compose file, that is x-steading",
+		fmt.Sprintf(crashed, "{exitCode: 0}"):                                                                     "if it is meant to end, or terminal for a shell; in a compose file, that is restart: on-failure",
 		fmt.Sprintf(crashed, "{exitCode: 0, message: finished}"):                                                  "db Completed , web Starting , false",
 		fmt.Sprintf(crashed, "{exitCode: 137, reason: OOMKilled}"):                                                "db Failed it ran out of its 256Mi of memory: set memory: 512Mi for db in spec.services",
 		`{initContainerStatuses: [{name: prepare, image: x, state: {waiting: {reason: ErrImagePull}}}]}`:          "true service db: cannot pull image x",
