@@ -159,7 +159,7 @@ func (s *service) sendWatched(source *folder.Source, target string) bool {
 		source.To = reached
 		return true
 	default:
-		s.changed("develop", "nothing is sent to %s, which belongs to another mount, so the rule has no effect; use a bind mount there", target)
+		s.changed("develop", "nothing is sent to %s, which belongs to another mount, so the rule has no effect, and runs no exec; use a bind mount there", target)
 		return false
 	}
 	s.Sync.Add(*source)

@@ -30,13 +30,19 @@ func TestAnUnreadableEnvFileRefusesOnlyItsService(t *testing.T) {
 	}
 }
 
-func TestANameWithoutAValueIsReportedIfTheImageMaySetIt(t *testing.T) {
+func TestANameWithoutAValueIsUnsetOrReported(t *testing.T) {
 	inspect := func(image string) (Image, bool) { return Image{Env: []string{"MODE=production"}}, image == "known" }
 	s := Translate(load(t, files{"compose.yaml": `services:
-  a: {image: known, environment: [MODE, NOT_IN_IMAGE]}
-  b: {image: unknown, environment: [NOT_IN_IMAGE]}`}.write(t)), Options{Name: "shop", Inspect: inspect})
-	s.want(t, Changed, "a environment: MODE has no value", "b environment: NOT_IN_IMAGE has no value")
-	if strings.Contains(s.text(Changed), "a environment: NOT_IN_IMAGE") {
+  a: {image: unknown, environment: [MODE, NOT_IN_IMAGE, STEADING_OWN], pre_start: [{command: prepare}]}
+  cloud: {image: acme.azurecr.io/app, environment: [MODE]}
+  dev: {image: known, environment: [MODE, NOT_IN_IMAGE]}`}.write(t)), Options{Name: "shop", Inspect: inspect, Runtime: "dev"})
+	for i, want := range []string{"MODE NOT_IN_IMAGE", "MODE NOT_IN_IMAGE", "MODE"} {
+		if got := s.Spec.Services[i]; strings.Join(got.UnsetEnv, " ") != want {
+			t.Errorf("%s unsets %q, want %q", got.Name, got.UnsetEnv, want)
+		}
+	}
+	s.want(t, Changed, "dev environment: MODE has no value", "cloud environment: MODE has no value")
+	if strings.Contains(s.text(Changed), "NOT_IN_IMAGE") {
 		t.Errorf("changed:\n%s", s.text(Changed))
 	}
 }

@@ -15,6 +15,11 @@ import (
 // Limits of postStart and preStop that apis has as markers only.
 const maxLifecycleHooks, maxWordsOfHook, maxWordOfHook = 8, 32, 4096
 
+// IsPreStopVariable reports whether a variable only carries a secret value of a pre_stop hook.
+func IsPreStopVariable(v steading.ServiceVariable) bool {
+	return strings.HasPrefix(v.Name, "COMPOSE_PRE_STOP_")
+}
+
 // lifecycle translates post_start and pre_stop.
 func (s *service) lifecycle() {
 	if s.out.Once {

@@ -54,12 +54,17 @@ func (s *service) restartPolicy() (key, policy string) {
 	}
 }
 
-// restart lets a service stay finished once it has exited with 0. That puts an init in front of its command, which is left out where the
-// service has ports: a server that ends has failed, and many have to be the first process.
+// isServer reports whether a service has to keep running although its policy does not say so: it is a known server, or it publishes ports
+// and has no policy. If such a service exits, the change has to fail and be rolled back. Expose only documents ports, and so does not count.
+func (s *service) isServer(policy string) bool {
+	return len(s.out.Ports) > 0 && (s.product().Port != 0 || len(s.in.Ports) > 0 && policy == "")
+}
+
+// restart lets a service stay finished once it has exited with 0. That puts an init in front of its command.
 func (s *service) restart() {
 	key, policy := s.restartPolicy()
 	always := policy == types.RestartPolicyAlways || policy == types.RestartPolicyUnlessStopped
-	if !always && !s.out.Once && len(s.out.Ports) == 0 && ptr.Deref(s.in.Init, true) && s.in.Name != s.options.Runtime {
+	if !always && !s.out.Once && !s.isServer(policy) && ptr.Deref(s.in.Init, true) && s.in.Name != s.options.Runtime {
 		s.out.Restart = steading.RestartOnFailure
 	}
 	switch ends := s.out.Once || s.out.Restart == steading.RestartOnFailure; {

@@ -14,6 +14,7 @@ func TestWhichServicesMayFinish(t *testing.T) {
 		"image: x": true, `image: x, restart: "no"`: true, "image: x, restart: 'on-failure:3'": true,
 		"image: x, restart: always, deploy: {restart_policy: {condition: none}}": true,
 		"image: x, restart: unless-stopped":                                      false, "image: x, deploy: {restart_policy: {condition: any}}": false,
+		"image: x, expose: [80-90]": true, `image: x, ports: [80], restart: "no"`: true, `image: postgres, expose: [5432], restart: "no"`: false,
 		"image: x, ports: [80]": false, "image: postgres": false, "image: x, init: false": false, "image: x, x-steading: {once: true}": false,
 	} {
 		s := translate(t, files{"compose.yaml": "services: {a: {" + keys + "}}"})

@@ -118,6 +118,7 @@ func (s *service) inheritVariables(of *service) {
 		i := slices.IndexFunc(of.out.Env, func(v steading.ServiceVariable) bool { return v.Name == name })
 		switch value := s.in.Environment[name]; {
 		case value == nil:
+			s.unsetVariable(name)
 		case i >= 0 && reflect.DeepEqual(value, of.in.Environment[name]):
 			s.out.Env = append(s.out.Env, *of.out.Env[i].DeepCopy())
 		case !variableName.MatchString(name):

@@ -57,12 +57,25 @@ func (s *service) variables() {
 	}
 }
 
-// unsetVariable reports a variable that docker would unset, unless the image is known not to set it.
+// unsetVariable removes a variable that the image may set, as docker does. The result does not depend on the image, so that the claim is the
+// same whether or not the registry answers.
 func (s *service) unsetVariable(name string) {
-	image, known := s.options.Inspect.Of(s.out.Image)
-	if !known || slices.ContainsFunc(image.Env, func(v string) bool { return strings.HasPrefix(v, name+"=") }) {
-		s.changed("environment", "%s has no value, and a pod cannot unset a variable, so a value from the image stays; write %[1]s= to make it empty", name)
+	switch {
+	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"): // The claim cannot name these.
+	case s.in.Name != s.options.Runtime:
+		s.out.UnsetEnv = append(s.out.UnsetEnv, name)
+		if InCloudRegistry(s.out.Image) && len(s.in.Entrypoint) == 0 && s.imageMaySet(name) {
+			s.changed("environment", "%s has no value, and keeps the image's if the platform cannot read the image's command from its registry; "+
+				"set entrypoint, or write %[1]s= to make it empty", name)
+		}
+	case s.imageMaySet(name):
+		s.changed("environment", "%s has no value, and a dev container keeps the image's; write %[1]s= to make it empty", name)
 	}
+}
+
+func (s *service) imageMaySet(name string) bool {
+	image, known := s.options.Inspect.Of(s.out.Image)
+	return !known || slices.ContainsFunc(image.Env, func(v string) bool { return strings.HasPrefix(v, name+"=") })
 }
 
 func looksSecret(name, value string) bool {

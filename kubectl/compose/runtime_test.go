@@ -16,6 +16,7 @@ func TestNoFieldOfAServiceIsDroppedForADevContainer(t *testing.T) {
 	// The runtime has its own name, terminal and share, and never ends. No compose key sets the others.
 	own := map[string]bool{
 		"Name": true, "Terminal": true, "Share": true, "Once": true, "EnvFrom": true, "ExtendedResources": true, "Update": true, "Restart": true, "Retries": true,
+		"UnsetEnv": true, // The report names such a variable of a dev container.
 	}
 	become := func(out steading.Service) Stack {
 		all := &Project{Project: &types.Project{Services: types.Services{"app": {Name: "app"}, "db": {Name: "db"}}}}

@@ -145,6 +145,7 @@ func (s *service) limits() {
 		}
 	}
 	most("environment", "variables", len(s.out.Env), steading.MostServiceVariables)
+	most("environment", "variables without a value", len(s.out.UnsetEnv), steading.MostServiceVariables)
 	most("volumes", "mounts", len(s.out.Mounts), maxMounts)
 	most("secrets", "files", len(s.out.Files), steading.MostServiceFiles)
 	most("entrypoint", "words", len(s.out.Command), maxWords)

@@ -174,6 +174,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 			return err
 		}
 	}
+	o.unsetVariables(ctx, n, p, spec)
 	return execute(ctx, o.Streams, inPod{n, p}, o.commandLine(), true, o.tty)
 }
 

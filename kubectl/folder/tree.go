@@ -28,6 +28,9 @@ type Tree struct {
 	unread []string
 }
 
+// HasFolder reports whether the tree has a folder at a path of the volume.
+func (t *Tree) HasFolder(name string) bool { return t.files[name].Kind == filesync.Folder }
+
 // A file is also a folder or a link. Its sum is zero until it is needed.
 type file struct {
 	filesync.Entry

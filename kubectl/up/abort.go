@@ -78,6 +78,7 @@ type attachment struct {
 
 // runUntilExit follows the services until one exits, stops them, and returns the exit code.
 func (o *Options) runUntilExit(ctx context.Context, a attachment) error {
+	sayStreamsAreMerged(o.Streams)
 	var mu sync.Mutex // The logs and the progress are written concurrently, possibly to the same stream.
 	o.Out = lockedWriter{&mu, o.Out}
 	o.Err = lockedWriter{&mu, o.Err}

@@ -65,7 +65,7 @@ func lookBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*pro
 	if err := (&Options{Files: cmd.Files, Services: []string{cmd.Service}}).enableProfiles(ctx, p, c.env); err != nil {
 		return nil, nil, err
 	}
-	sync, err := syncOf(p, c.env)
+	sync, err := syncOf(p, c.env, io.Discard)
 	if err != nil {
 		return nil, nil, err
 	}

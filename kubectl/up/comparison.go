@@ -70,6 +70,9 @@ func (c *comparison) containerKeys(ctx context.Context, was, now steading.Servic
 		a.Revision = b.Revision
 		return a == b
 	}
+	needsImagesValue := func(name string) bool {
+		return !slices.Contains(now.UnsetEnv, name) && !slices.ContainsFunc(now.Env, func(v steading.ServiceVariable) bool { return v.Name == name })
+	}
 	return differing(map[string]bool{
 		"image":           was.Image == now.Image || strings.HasPrefix(was.Image, now.Image+"@"),
 		"volumes":         slices.EqualFunc(was.Mounts, now.Mounts, sameMount),
@@ -80,6 +83,7 @@ func (c *comparison) containerKeys(ctx context.Context, was, now steading.Servic
 		"shm_size":        was.ShmSize == now.ShmSize,
 		"resource limits": was.Memory == now.Memory && equality.Semantic.DeepEqual(was.CPU, now.CPU),
 		// The image's own value is not known here.
+		"environment": !slices.ContainsFunc(was.UnsetEnv, needsImagesValue),
 		"user":        now.User != "" || was.User == "",
 		"working_dir": now.WorkingDir != "" || was.WorkingDir == "",
 	})
@@ -98,7 +102,7 @@ func (c *comparison) processKeys(ctx context.Context, was, now steading.Service,
 	// Only up asks the registry for the image's own command, and may have written it out.
 	writtenOut := len(now.Command) == 0 && compose.InCloudRegistry(now.Image)
 	return differing(map[string]bool{
-		"environment": slices.EqualFunc(was.Env, now.Env, sameVariable),
+		"environment": slices.EqualFunc(uncorrected(was).Env, uncorrected(now).Env, sameVariable),
 		"command":     writtenOut || slices.Equal(was.Command, now.Command) && slices.Equal(was.Args, now.Args),
 		"user":        was.User == now.User,
 		"working_dir": was.WorkingDir == now.WorkingDir,

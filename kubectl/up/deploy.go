@@ -53,7 +53,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 		return err
 	}
 	o.requestRestarts(stored, e, stack, earlierExits)
-	o.postponeRetries(stored, e)
+	o.postponeCorrections(stored, e, stack)
 	o.recordSources(e, p, stack)
 	switches := o.switches(stored, e)
 	o.stopRolledBack(stored, e, switches)

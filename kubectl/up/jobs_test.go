@@ -7,6 +7,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
@@ -201,7 +203,7 @@ func TestAnUnchangedServiceOfAnEarlierReleaseGetsItsLimitLater(t *testing.T) {
 	c.predatesRetries = false
 	c.edit(func(e *steading.Environment) { delete(e.Annotations, names.AnnotationComposeSources) })
 	for range 2 {
-		if c.want("up", "shop: db seed tests", "seed, tests is still retried without limit"); limited() != "" {
+		if c.want("up", "shop: db seed tests", "seed, tests is retried without limit, as before the upgrade"); limited() != "" {
 			t.Fatalf("up has changed %s", limited())
 		}
 	}
@@ -211,6 +213,53 @@ func TestAnUnchangedServiceOfAnEarlierReleaseGetsItsLimitLater(t *testing.T) {
 	c.write(map[string]string{"compose.yaml": strings.Replace(jobsFile, "[it]", "[more]", 1)})
 	if c.want("up", "shop: db seed tests"); limited() != "seed tests " {
 		t.Errorf("the services with a limit are %q", limited())
+	}
+}
+
+func TestOtherCorrectionsWaitForTheServicesNextChange(t *testing.T) {
+	const file = `name: shop
+x-any: &any {image: "${APP_IMAGE}", entrypoint: [run], command: [it]}
+services:
+  db: {<<: *any, restart: always, pre_stop: [{command: flush, environment: {KEY: a}}]}
+  tests: {<<: *any, expose: [80], environment: [NOT_SET_ANYWHERE], depends_on: [db]}
+`
+	c := newCluster(t, map[string]string{"compose.yaml": file})
+	c.want("up", "shop: db tests")
+	corrected := c.shop().Spec
+	c.edit(func(e *steading.Environment) {
+		delete(e.Annotations, names.AnnotationComposeSources)
+		for i, s := range e.Spec.Services {
+			e.Spec.Services[i] = steading.Service{Name: s.Name, Image: s.Image, Command: s.Command, Args: s.Args, Ports: s.Ports, Links: s.Links}
+		}
+	})
+	released := c.shop().Spec
+	for range 2 {
+		c.want("up", "shop: db tests", "pre_stop of db does not run", "in tests, a variable without a value keeps", "tests is restarted after it has exited with 0")
+		if diff := cmp.Diff(released, c.shop().Spec); diff != "" {
+			t.Fatalf("up has changed the claim:\n%s", diff)
+		}
+	}
+	if c.command("run tests -- true", "if the image sets NOT_SET_ANYWHERE") == "" {
+		t.Error("run takes a postponed correction for a difference")
+	}
+	c.want("up --force-recreate", "shop: db tests")
+	if diff := cmp.Diff(corrected, c.shop().Spec); diff != "" {
+		t.Errorf("recreated services are missing corrections:\n%s", diff)
+	}
+	c.write(map[string]string{"compose.yaml": strings.Replace(file, "NOT_SET_ANYWHERE", "", 1)})
+	if c.command("run tests -- true", "tests differs from the last up in environment") != "" {
+		t.Error("the command has run without the image's value")
+	}
+}
+
+func TestUpStartsAServerAgainThatHasExited(t *testing.T) {
+	c := newCluster(t, map[string]string{"compose.yaml": strings.Replace(jobsFile, "depends_on: [db]", "expose: [80]", 1)})
+	c.want("up", "shop: db seed tests")
+	c.edit(setState("seed", steading.ServiceCompleted))
+	c.edit(setState("tests", steading.ServiceCompleted))
+	c.wantExit("up", 0)
+	if got := c.restarted(); got != "tests" {
+		t.Errorf("up has started %q again, want only the service with a port", got)
 	}
 }
 

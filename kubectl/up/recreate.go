@@ -52,12 +52,15 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 	}
 }
 
-// startsAgain reports whether a service that does not run needs a new pod to run. A completed task runs again only if up waits for an
-// exit, since its last result must not pass for a new one.
+// startsAgain reports whether a service that does not run needs a new pod to run. A completed task without ports runs again only if up
+// waits for an exit, since its last result must not pass for a new one.
 func (o *Options) startsAgain(stored *steading.Environment, c steading.Container) bool {
 	state := power.StateOf(stored, c.Name)
 	if o.Abort.enabled() {
 		return state == steading.ServiceFailed || state != steading.ServiceRunning && mayExit(c)
+	}
+	if state == steading.ServiceCompleted { // A server that was shut down from within is not a completed task.
+		return !c.Once && len(c.Ports) > 0
 	}
 	return state == steading.ServiceFailed && containerOf(stored, c.Name).Retries != nil
 }

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/client-go/util/retry"
 
+	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
@@ -40,7 +41,7 @@ func (f *projectFolder) send(ctx context.Context, c *connection, o folder.SendOp
 		terminal.Sayf(c.Err, "%s%s in %.1fs", strings.ToUpper(line[:1]), line[1:], time.Since(began).Seconds())
 	}
 	for _, name := range r.Conflicts {
-		terminal.Sayf(c.Err, "Warning: a file had changed in the environment too. That version is now %s there.", f.Shown(name))
+		terminal.Say(c.Err, "Warning: "+f.explainConflict(name))
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Failed)) {
 		if !f.failed[name] {
@@ -53,6 +54,17 @@ func (f *projectFolder) send(ctx context.Context, c *connection, o folder.SendOp
 		f.failed[name] = true
 	}
 	return r, nil
+}
+
+// explainConflict describes a file that was renamed to make room. The pod that receives files mounts only the synced volume, so unlike
+// docker it cannot write to where a link leads in a service's container.
+func (f *projectFolder) explainConflict(renamed string) string {
+	if original, _, _ := strings.Cut(renamed, filesync.ConflictSuffix); f.tree.HasFolder(original) {
+		return fmt.Sprintf("%s is a directory here, and replaces a symbolic link or a file in the environment, which is now %s there. "+
+			"Files are never synced through a link: to sync them to the link's destination, make that the target of its own develop.watch rule or bind mount, "+
+			"and ignore the directory in the present rule.", f.Shown(original), f.Shown(renamed))
+	}
+	return fmt.Sprintf("a file had changed in the environment too. That version is now %s there.", f.Shown(renamed))
 }
 
 // count names a few files, and counts many.

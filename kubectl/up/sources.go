@@ -21,8 +21,8 @@ type source struct {
 	ImageGiven bool `json:"imageGiven,omitempty"`
 	// BaseImage is the image to which up has added the service's bind mounts as a layer.
 	BaseImage string `json:"baseImage,omitempty"`
-	// RetriesPending is true while the claim does not have the service's limit on retries. See [Options.postponeRetries].
-	RetriesPending bool `json:"retriesPending,omitempty"`
+	// Postponed is true while the claim is missing a [correction] of the service.
+	Postponed bool `json:"postponed,omitempty"`
 }
 
 // sourcesOf returns the record of each service, by its name in the claim. A claim of an earlier release has none.
@@ -47,8 +47,8 @@ func (o *Options) recordSources(e *steading.Environment, p *project.Project, sta
 	for written, name := range stack.Names {
 		if _, exists := all[name]; exists && o.selection.has(name) {
 			given := slices.ContainsFunc(o.Images, func(text string) bool { return strings.HasPrefix(text, written+"=") })
-			pending := containerIn(stack, name).Retries != nil && containerOf(e, name).Retries == nil
-			all[name] = source{Files: filesOf(p), ImageGiven: given, BaseImage: baseImageOf(p, written), RetriesPending: pending}
+			postponed := lacksCorrection(containerOf(e, name).Service, containerIn(stack, name).Service)
+			all[name] = source{Files: filesOf(p), ImageGiven: given, BaseImage: baseImageOf(p, written), Postponed: postponed}
 		}
 	}
 	text, _ := json.Marshal(all) //nolint:errchkjson // It holds only text and booleans.

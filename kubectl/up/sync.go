@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -49,7 +50,7 @@ func (o *Sync) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	sync, err := syncOf(p, e)
+	sync, err := syncOf(p, e, o.Err)
 	if err != nil {
 		return err
 	}
@@ -70,8 +71,8 @@ func (o *Sync) Run(ctx context.Context) error {
 	return err
 }
 
-// syncOf returns what an environment that runs gets of a project.
-func syncOf(p *project.Project, e *steading.Environment) (*compose.Sync, error) {
+// syncOf returns what an environment that runs gets of a project. It prints the rules of develop.watch that do not work as under docker.
+func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*compose.Sync, error) {
 	switch name := client.NameOf(e); {
 	case e.UID == "":
 		return nil, fmt.Errorf("there is no environment %s: run kubectl steading up", name)
@@ -89,6 +90,7 @@ func syncOf(p *project.Project, e *steading.Environment) (*compose.Sync, error) 
 			return nil, fmt.Errorf("%s is refused: %s", refused.Key, refused.Text)
 		}
 	}
+	sayFindings(notes, stack.Report, "develop", nil)
 	if stack.Sync == nil {
 		return nil, errors.New("no service of the compose file mounts the project's folder: check -f and --profile")
 	}

@@ -168,9 +168,12 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 			return err
 		}
 		maps.Copy(images, built)
-		if stack, err = o.translate(p, e, images); err != nil {
+		shown := stack.Report
+		stack, err = o.translate(p, e, images)
+		if err != nil {
 			return err
 		}
+		sayFindings(o.reportTo(nil), stack.Report, "environment", shown) // These depend on the registry of a built image.
 	}
 	o.keepUpdates(e, stack)
 	if err := o.pinImages(ctx, e, stack); err != nil {

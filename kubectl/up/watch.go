@@ -47,6 +47,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 		return err
 	}
 	terminal.Say(o.Err, "Watching. Ctrl-C ends that, and leaves the environment running.")
+	sayStreamsAreMerged(o.Streams)
 	holder := connection{Writer: o.Writer, env: c.env, silence: maxSilence}
 	background.Go(func() { holder.holdRollback(ctx) })
 	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })

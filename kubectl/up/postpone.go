@@ -1,0 +1,133 @@
+package up
+
+import (
+	"context"
+	"maps"
+	"regexp"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// A correction is a setting that v0.5.0 did not derive from the same compose file.
+type correction struct {
+	// without describes the services that do not have the setting. It has a %s for their names.
+	without string
+	// remove takes the setting out of a service, without modifying the service's slices.
+	remove func(*steading.Service)
+}
+
+var (
+	limitedRetries = correction{"after a failure, %s is retried without limit", func(s *steading.Service) { s.Retries = nil }}
+	unsetVariables = correction{"in %s, a variable without a value keeps the image's value", func(s *steading.Service) { s.UnsetEnv = nil }}
+	preStopHooks   = correction{"pre_stop of %s does not run", func(s *steading.Service) {
+		s.PreStop = nil
+		s.Env = slices.DeleteFunc(slices.Clone(s.Env), compose.IsPreStopVariable)
+	}}
+	exitWithPorts = correction{"%s is restarted after it has exited with 0", func(s *steading.Service) {
+		if len(s.Ports) > 0 {
+			s.Restart = ""
+		}
+	}}
+	corrections = []correction{limitedRetries, unsetVariables, preStopHooks, exitWithPorts}
+)
+
+func (c correction) isIn(s steading.Service) bool {
+	without := s
+	c.remove(&without)
+	return !equality.Semantic.DeepEqual(s, without)
+}
+
+// uncorrected returns a service as v0.5.0 translated it.
+func uncorrected(s steading.Service) steading.Service {
+	for _, c := range corrections {
+		c.remove(&s)
+	}
+	return s
+}
+
+// lacksCorrection reports whether a service of the claim is missing a correction that its translation has.
+func lacksCorrection(written, translated steading.Service) bool {
+	return slices.ContainsFunc(corrections, func(c correction) bool { return c.isIn(translated) && !c.isIn(written) })
+}
+
+// postponeCorrections leaves a container as an earlier release has deployed it, until it restarts for another reason. The first up after an
+// upgrade then restarts nothing.
+func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *compose.Stack) {
+	if stored.Spec.State != steading.StateRunning {
+		return
+	}
+	sources := sourcesOf(stored)
+	var postponed []steading.Service
+	for i, s := range e.Spec.Services {
+		ofEarlierRelease := len(sources[s.Name].Files) == 0 || sources[s.Name].Postponed
+		if !ofEarlierRelease || slices.Contains(o.restarts.containers, s.Name) || !equality.Semantic.DeepEqual(uncorrected(s), containerOf(stored, s.Name).Service) {
+			continue
+		}
+		e.Spec.Services[i] = uncorrected(s)
+		postponed = append(postponed, s)
+		maps.DeleteFunc(stack.Secret, func(key string, _ []byte) bool {
+			return slices.ContainsFunc(s.Env, func(v steading.ServiceVariable) bool {
+				return compose.IsPreStopVariable(v) && v.From != nil && v.From.Key == key
+			})
+		})
+	}
+	postponed = append(postponed, o.postponeInRuntime(stored, e)...)
+	for _, c := range corrections {
+		if affected := c.affected(postponed); affected != "" && !o.watching {
+			terminal.Sayf(o.Err, "Note: "+c.without+", as before the upgrade. That ends with its next change, or with up --force-recreate.", affected)
+		}
+	}
+}
+
+// postponeInRuntime returns the runtime if its pre_stop is postponed. A dev container has no other correction, and no record of its source.
+func (o *Options) postponeInRuntime(stored, e *steading.Environment) []steading.Service {
+	if e.Spec.Runtime == nil || slices.Contains(o.restarts.containers, e.Spec.Runtime.Container().Name) {
+		return nil
+	}
+	translated, without := e.Spec.Runtime.Container().Service, *e.Spec.Runtime
+	without.PreStop = nil
+	if !equality.Semantic.DeepEqual(&without, stored.Spec.Runtime) {
+		return nil
+	}
+	e.Spec.Runtime = &without
+	return []steading.Service{translated}
+}
+
+// affected lists the services that have the correction, or returns "".
+func (c correction) affected(services []steading.Service) string {
+	var all []string
+	for _, s := range services {
+		if c.isIn(s) {
+			all = append(all, shown(s.Name))
+		}
+	}
+	return some(all)
+}
+
+// unknownCorrection matches the error of a platform before v0.6.0.
+var unknownCorrection = regexp.MustCompile(`unknown field \\?"spec\.services\[\d+\]\.(retries|unsetEnv)`)
+
+// validate has the API server check the claim. For a platform before v0.6.0, it removes the fields that the services can run without.
+func (o *Options) validate(ctx context.Context, p *project.Project, stored, e *steading.Environment, stack *compose.Stack) error {
+	_, err := o.write(ctx, stored, e, true)
+	if err == nil || !unknownCorrection.MatchString(err.Error()) {
+		return err
+	}
+	for _, c := range []correction{limitedRetries, unsetVariables} {
+		if affected := c.affected(e.Spec.Services); affected != "" {
+			terminal.Sayf(o.Err, "Warning: "+c.without+", since this platform is older than v0.6.0.", affected)
+		}
+		for i := range e.Spec.Services {
+			c.remove(&e.Spec.Services[i])
+		}
+	}
+	o.recordSources(e, p, stack)
+	_, err = o.write(ctx, stored, e, true)
+	return err
+}
