@@ -38,6 +38,10 @@ type cluster struct {
 	unready string
 	// predatesRetries rejects that field, as a platform before v0.6.0 does.
 	predatesRetries bool
+	// tty is the terminal at which commands run, or nil.
+	tty *os.File
+	// intercept reports whether it has answered a request, unless it is nil.
+	intercept func(http.ResponseWriter, *http.Request) bool
 	// heard is called after each request, unless it is nil.
 	heard func(*http.Request)
 
@@ -71,7 +75,7 @@ func (c *cluster) run(ctx context.Context, line string) (string, int) {
 	c.t.Helper()
 	ctx, cancel := context.WithTimeout(ctx, timeout.Call)
 	defer cancel()
-	return plugintest.Execute(ctx, c.t, "-n tenant-acme --server "+c.server.URL+" "+line)
+	return plugintest.ExecuteAt(ctx, c.t, "-n tenant-acme --server "+c.server.URL+" "+line, c.tty)
 }
 
 func (c *cluster) wantExit(line string, want int, phrases ...string) string {
@@ -115,6 +119,7 @@ func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		c.lock.Unlock()
 	}
 	switch last := path.Base(r.URL.Path); {
+	case c.intercept != nil && c.intercept(w, r):
 	case c.predatesRetries && bytes.Contains(body, []byte(`"retries"`)):
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(http.StatusBadRequest)

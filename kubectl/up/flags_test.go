@@ -1,3 +1,5 @@
+//go:build linux
+
 package up_test
 
 import (
@@ -23,7 +25,7 @@ import (
 // composeCommands have the arguments that each command runs with, unless a trial has others.
 var composeCommands = map[string]string{
 	"up": "", "down": "", "stop": "db", "start": "tests", "restart": "db", "ps": "", "logs": "", "wait": "seed", "config": "",
-	"run": "web -- true", "exec": "web -- true", "attach": "web",
+	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "",
 }
 
 // A trial runs a command with and without a flag.
@@ -62,16 +64,19 @@ var trials = map[string]trial{
 	"up on": {value: "=edge"}, "up hours": {value: "=8:00-20:00"}, "up stop-after-idle": {value: "=2h"}, "up expire-after": {value: "=14d"},
 	"up allow": {value: "=10.0.0.0/8", args: "--isolated"}, "up access": {value: "=Owners"}, "up route": {value: "=db/api=db:80", args: "--expose db:80"},
 	"up public": {value: "=db/hooks", args: "--expose db:80 --access Owners"}, "up no-expose": {args: "--expose db:80"},
-	"up exit-code-from": {value: "=seed"}, "up no-deps": {args: "tests"}, "up always-recreate-deps": {args: "tests"},
-	"up remove-orphans": {args: "-f other/part.yaml --project-directory ."}, "up force": {before: ofAnotherProject},
+	"up exit-code-from": {value: "=seed"}, "up no-deps": {args: "tests", before: annotated(names.AnnotationStopOf("web"), "true")},
+	"up always-recreate-deps": {args: "tests"},
+	"up remove-orphans":       {args: "-f other/part.yaml --project-directory ."}, "up force": {before: ofAnotherProject},
 	"up build":    {args: "-f mounted.yaml --dry-run=client"},
 	"up no-build": {args: "-f built.yaml --dry-run=client --registry example.com/acme --platform linux/amd64"},
 	"up registry": {value: "=example.com/acme", args: "-f built.yaml --dry-run=client -o yaml --platform linux/amd64"},
 	"up platform": {value: "=linux/arm64", args: "-f built.yaml --dry-run=client -o yaml --registry example.com/acme"},
 	"up builder":  {value: "=cluster", args: "-f built.yaml --dry-run=client -o yaml --registry example.com/acme --platform linux/amd64"},
 	"up no-sync":  {args: "-f mounted.yaml --dry-run=client"}, "up repository-secret": {value: "=key"},
+	"up send-ignored": {args: "-f mounted.yaml --dry-run=server --timeout 1ns"},
 
 	"down volumes": {args: "--yes --wait=false"}, "down skip-backup": {args: "--volumes --yes --wait=false"},
+	"down yes":   {args: "--volumes --wait=false", before: atTerminal},
 	"down force": {before: ofAnotherProject}, "start for": {value: "=5h"},
 	"stop force": {args: "--wait=false", before: inGit(steading.StateRunning)}, "start force": {before: inGit(steading.StateStopped)},
 	"restart force":   {args: "--wait=false", before: inGit(steading.StateStopped)},
@@ -84,14 +89,11 @@ var trials = map[string]trial{
 	"run env-file": {value: "=extra.env"}, "exec env-file": {value: "=extra.env", args: "-e EXTRA web -- true"},
 	"run no-deps": {args: "tests -- true", before: annotated(names.AnnotationStopOf("web"), "true")},
 
+	"no-tty": {before: atTerminal}, "exec tty": {args: "acme/shop web -- true", before: atTerminal}, "exec stdin": {args: "acme/shop web -- true"},
+	"relay": {before: onContext}, "cp quiet": {before: withFiles}, "cp service": {value: "=db", args: "web.env acme/shop:/copy"},
+
 	"config format": {value: "=json"}, "config output": {value: "=out.yaml"}, "config no-path-resolution": {args: "-f built.yaml"},
 	"config no-consistency": {args: "-f inconsistent.yaml"},
-}
-
-// untried are the flags whose effect this fake cannot show, each with the reason.
-var untried = map[string]string{
-	"no-tty": "it needs a terminal", "exec tty": "it needs a terminal", "down yes": "it needs a terminal", "exec stdin": "it needs an agent's session",
-	"relay": "it needs a Context's cluster", "up send-ignored": "it needs the pod that receives files",
 }
 
 var flagFiles = map[string]string{
@@ -109,8 +111,8 @@ services:
 	"inconsistent.yaml": "services: {web: {}}", ".devcontainer.json": `{"image": "${localEnv:APP_IMAGE}"}`,
 }
 
-// varying matches what differs between two runs of the same command: times, durations, ports and temporary folders.
-var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)|\b\d+m?s\b|127\.0\.0\.1:\d+|\S*TestEach[^\s"]*|\b\d{3}-dev\b|\b\d{3}\b`)
+// varying matches what differs between two runs of the same command: times, durations, ports, keys, drafts and temporary folders.
+var varying = regexp.MustCompile(`\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-][\d:]+)|\b[\d.]+m?s\b|age1\w+|plan-\w+|127\.0\.0\.1:\d+|\S*TestEach[^\s"]*|\b\d{3}-dev\b|\b\d{3}\b`)
 
 // behavior runs a command on a new cluster, and returns its exit code, its output and its requests.
 func behavior(t *testing.T, line string, before func(*cluster)) string {
@@ -132,7 +134,8 @@ func behavior(t *testing.T, line string, before func(*cluster)) string {
 		if strings.HasSuffix(r.URL.Path, "/pods") {
 			polls++
 		}
-		if r.URL.Query().Get("follow") == "true" && r.URL.Query().Get("sinceSeconds") == "" || polls > 8 {
+		follows := r.URL.Query().Get("follow") == "true" && r.URL.Query().Get("sinceSeconds") == ""
+		if follows || polls > 8 || r.URL.Path == names.RelayPath(names.ClusterRelay) { // The fake has no relay.
 			cancel()
 		}
 	}
@@ -161,6 +164,16 @@ func isListedWithoutEffect(command, flag string) bool {
 	})
 }
 
+func TestEachAcceptedCommandOfComposeHasItsFlagsTried(t *testing.T) {
+	seen := map[string]bool{habits.Any: true}
+	for _, row := range habits.Table() {
+		if _, tried := composeCommands[row.Command]; !seen[row.Command] && row.Verdict != habits.Refused && !tried {
+			t.Errorf("%s is missing from composeCommands", row.Command)
+		}
+		seen[row.Command] = true
+	}
+}
+
 func TestEachFlagHasAnEffectOrIsListedWithoutOne(t *testing.T) {
 	usualBehavior := map[string]string{}
 	for _, cmd := range kubectl.Command("test").Commands() {
@@ -170,7 +183,7 @@ func TestEachFlagHasAnEffectOrIsListedWithoutOne(t *testing.T) {
 		}
 		cmd.LocalFlags().VisitAll(func(f *pflag.Flag) {
 			name := cmd.Name() + " " + f.Name
-			if isListedWithoutEffect(cmd.Name(), f.Name) || cmp.Or(untried[name], untried[f.Name]) != "" {
+			if isListedWithoutEffect(cmd.Name(), f.Name) {
 				return
 			}
 			t.Run(name, func(t *testing.T) {

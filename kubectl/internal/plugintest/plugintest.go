@@ -3,6 +3,7 @@ package plugintest
 
 import (
 	"context"
+	"io"
 	"os"
 	"strings"
 	"testing"
@@ -13,11 +14,30 @@ import (
 // Execute runs a command line without a kubeconfig, and returns all its output.
 func Execute(ctx context.Context, t *testing.T, line string) (string, int) {
 	t.Helper()
+	return ExecuteAt(ctx, t, line, nil)
+}
+
+// A screen collects output, and has the descriptor of a terminal.
+type screen struct {
+	io.Writer
+	tty *os.File
+}
+
+func (s screen) Fd() uintptr { return s.tty.Fd() }
+
+// ExecuteAt is [Execute] at a terminal, from which the command reads its input. The terminal may be nil.
+func ExecuteAt(ctx context.Context, t *testing.T, line string, tty *os.File) (string, int) {
+	t.Helper()
 	t.Setenv("KUBECONFIG", os.DevNull)
 	t.Setenv("KUBERNETES_SERVICE_HOST", "")
 	root, out := kubectl.Command("test"), &strings.Builder{} //nolint:contextcheck // Run gives the commands their context.
 	root.SetOut(out)
 	root.SetErr(out)
+	if tty != nil {
+		root.SetIn(tty)
+		root.SetOut(screen{out, tty})
+		root.SetErr(screen{out, tty})
+	}
 	root.SetArgs(strings.Fields(line))
 	code := kubectl.Run(ctx, root)
 	return out.String(), code
