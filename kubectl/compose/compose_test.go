@@ -406,7 +406,7 @@ services:
 	s.want(t, Changed, "the name a-b leads to a-b alone", "db-init restart: by its name it runs once")
 	s.wantSpec(t, fmt.Sprintf(`
 services:
-- {name: a-b, image: x, ports: [3000], localhost: [db], dependsOn: [{service: db, until: Started, restart: true}]}
+- {name: a-b, image: x, ports: [3000], restart: OnFailure, retries: 0, localhost: [db], dependsOn: [{service: db, until: Started, restart: true}]}
 - {name: %s, image: x, aliases: [a_b], restart: OnFailure, retries: 0, dependsOn: [{service: db, until: Started, restart: true}]}
 - name: db
   image: postgres:12

@@ -56,6 +56,39 @@ volumes:
 	"worker/bin/work":   "#!/bin/sh\n",
 }
 
+// releasedKeys is another compose file for that project, with the keys that v0.6.0 translates differently. It must not change either.
+const releasedKeys = `name: shop
+x-app: &app {build: ./worker}
+services:
+  api:
+    <<: *app
+    expose: [8080]
+    environment: [NOT_SET_ANYWHERE, MODE=dev]
+    volumes: [".:/app", /data]
+    develop: {watch: [{action: sync+exec, path: src, target: /data, exec: {command: reload}}, {action: sync, path: assets, target: /assets}]}
+    pre_stop: [{command: drain, user: root, environment: {TOKEN: "${PASSWORD}"}}]
+    depends_on: [cache, mysql]
+  site:
+    image: nginx:1
+    ports: ["8080:80"]
+    restart: "on-failure:3"
+    volumes: ["./assets:/usr/share/nginx/html:ro", "./package.json:/etc/site.json"]
+    configs: [inline]
+    secrets: [logo]
+    extra_hosts: [legacy=10.0.0.1]
+    networks: {default: {aliases: [www]}}
+  worker: {<<: *app, volumes: [".:/app"], user: nobody, tmpfs: [/scratch], stop_grace_period: 20s, mem_limit: 256m}
+  retrier: {<<: *app, deploy: {restart_policy: {condition: on-failure, max_attempts: 2}}}
+  seed: {<<: *app, environment: [NOT_SET_ANYWHERE], env_file: .env, depends_on: [mongo]}
+  cache: {image: "redis:7", user: redis, restart: unless-stopped, volumes: ["cache:/data"]}
+  mysql: {image: "mysql:8", environment: {MYSQL_ROOT_PASSWORD: "${PASSWORD}"}, volumes: ["./mysql:/var/lib/mysql"]}
+  mongo: {image: "mongo:7", expose: [27017], volumes: ["mongo:/data/db"]}
+  queue: {image: "rabbitmq:4", volumes: ["queue:/var/lib/rabbitmq"]}
+configs: {inline: {content: text}}
+secrets: {logo: {file: assets/logo}}
+volumes: {cache: , mongo: , queue: }
+`
+
 // writeReleasedProject changes to a folder with that project. Its modes are 644 and 755, whatever the umask is.
 func writeReleasedProject(t *testing.T) {
 	t.Helper()
@@ -130,5 +163,21 @@ func TestTheFirstUpAfterAnUpgradeRebuildsAndRestartsNothing(t *testing.T) {
 				t.Errorf("another mode has to change the image that migrate runs:\n%s", output)
 			}
 		})
+	}
+}
+
+func TestTheFirstUpAfterAnUpgradePostponesEachCorrection(t *testing.T) {
+	stored, err := os.ReadFile(filepath.Join("testdata", "v0.5.0", "keys.json"))
+	noError(t, err)
+	writeReleasedProject(t)
+	noError(t, os.WriteFile("compose.yaml", []byte(releasedKeys), 0o644))
+	output, written := dryRunAgainst(t, stored, "")
+	if strings.Contains(written, `"spec"`) {
+		t.Errorf("up changes the claim of v0.5.0 with %s:\n%s", written, output)
+	}
+	for _, note := range []string{"api, retrier, seed, site, worker is retried", "in api, seed, a variable", "pre_stop of api", "api, site is restarted"} {
+		if !strings.Contains(output, note) {
+			t.Errorf("want %q in:\n%s", note, output)
+		}
 	}
 }
