@@ -63,7 +63,8 @@ func TestPlatformOfAPerson(t *testing.T) {
 			t.Fatalf("after SIGKILL of the supervisor there still are:\n%s", strings.Join(c.processes(t), "\n"))
 		}
 	}
-	if out, code = c.run("status"); code != 1 || !strings.Contains(out, "is not running") {
+	out, code = c.run("status")
+	if code != 1 || !strings.Contains(out, "is not running") {
 		t.Fatalf("status after a crash: got exit code %d, want 1:\n%s", code, out)
 	}
 	if out, code = c.run("down"); code != 0 {
