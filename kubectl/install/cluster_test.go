@@ -130,7 +130,7 @@ func (a answers) want(t *testing.T, line string, phrases ...string) {
 type revision struct {
 	version, values string
 	status          release.Status
-	brought, proved bool
+	brought, tested bool
 }
 
 // list returns its Secret as Helm's own code writes it.
@@ -148,8 +148,8 @@ func (r revision) list(t *testing.T) string {
 	must(t, driver.NewSecrets(store).Create("sh.helm.release.v1.r.v1", record))
 	all, err := store.List(t.Context(), metav1.ListOptions{})
 	must(t, err)
-	if r.proved {
-		all.Items[0].Annotations = map[string]string{annotationProved: "true"}
+	if r.tested {
+		all.Items[0].Annotations = map[string]string{annotationTested: "true"}
 	}
 	text, err := json.Marshal(all)
 	must(t, err)

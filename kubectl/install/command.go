@@ -53,7 +53,7 @@ missing, and runs a smoke test. It needs helm and the permissions of a cluster a
 	o.platformFlags(cmd.Flags())
 	o.sourceFlags(cmd.Flags())
 	cmdline.ChoiceFlag(cmd, &o.Print, "print", "", "Only print the chart's values, or the new Tenant", printValues, printTenant)
-	cmd.Flags().BoolVar(&o.SkipProof, "skip-proof", false, "Skip the smoke test, which starts a small environment")
+	cmd.Flags().BoolVar(&o.SkipSmokeTest, "skip-proof", false, "Skip the smoke test, which starts a small environment")
 	cmd.Flags().StringSliceVar(&o.Checks.Skip, "skip-check", nil, "Checks to leave out before the first change: "+strings.Join(checkNames, ", "))
 	runFlags(cmd.Flags(), &o.DryRun, &o.Yes, &o.Helm)
 	return cmd

@@ -45,8 +45,8 @@ type Install struct {
 	ValueFiles []string
 
 	// Print is a value of --print. Like DryRun, it changes nothing.
-	Print                  string
-	DryRun, Yes, SkipProof bool
+	Print                      string
+	DryRun, Yes, SkipSmokeTest bool
 
 	progress *progress
 }
@@ -208,8 +208,8 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 	}
 	tenants, err := o.tenantSteps(p.values, p.at)
 	steps = slices.Concat(steps, o.secretSteps(wanted, p.at), tenants)
-	if !o.SkipProof && (p.steading().Due() || p.at.steading.Secret.Annotations[annotationProved] == "") {
-		steps = append(steps, proof{Caller: o.Caller, progress: o.progress, plan: p}.step())
+	if !o.SkipSmokeTest && (p.steading().Due() || p.at.steading.Secret.Annotations[annotationTested] == "") {
+		steps = append(steps, smokeTest{Caller: o.Caller, progress: o.progress, plan: p}.step())
 	}
 	return steps, err
 }

@@ -58,7 +58,7 @@ func (a answers) values(t *testing.T, line string) string {
 func installed(t *testing.T) answers {
 	t.Helper()
 	return k3s.with(answers{
-		ourRelease:     revision{version: "0.5.0", values: k3s.values(t, first), proved: true}.list(t),
+		ourRelease:     revision{version: "0.5.0", values: k3s.values(t, first), tested: true}.list(t),
 		itsCrossplane:  revision{version: crossplaneChart.Version, brought: true}.list(t),
 		itsCertManager: revision{version: certManagerChart.Version, brought: true}.list(t),
 		anyCrossplane:  "items: [{}]",
@@ -145,8 +145,8 @@ func TestASecondRunDoesWhatIsLeft(t *testing.T) {
 	at.want(t, "install", "Nothing was changed")
 	with(revision{version: "0.5.0", values: values}).want(t, "install --dry-run", "1. Run a smoke test")
 	with(revision{version: "0.5.0", values: values, status: release.StatusPendingInstall}).want(t, first+" --dry-run", "1. Install steading 0.5.0", "has not finished")
-	with(revision{version: "0.4.0", values: values, proved: true}).want(t, "install --dry-run", "1. Take steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
-	with(revision{version: "0.6.0", values: values, proved: true}).want(t, "install", "Nothing was changed")
+	with(revision{version: "0.4.0", values: values, tested: true}).want(t, "install --dry-run", "1. Take steading from 0.4.0 to 0.5.0", "2. Run a smoke test")
+	with(revision{version: "0.6.0", values: values, tested: true}).want(t, "install", "Nothing was changed")
 
 	at.want(t, bucket, "Create the Secret backup-keys", "Create the Secret backup-bucket", "Give the tenant acme a backup each night")
 	at.with(answers{secretList: "items: [{metadata: {name: backup-keys}}]"}).want(t, bucket, "!backup-keys")

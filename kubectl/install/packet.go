@@ -30,8 +30,8 @@ const (
 
 // blocksPackets connects to the environment from another namespace, and expects that to fail. No API says whether a network plugin
 // enforces policies.
-func (p proof) blocksPackets(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
-	running, err := list[corev1.Pod](ctx, p.Caller, named(pods, names.Environment(proofTenant, e.Name), ""))
+func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
+	running, err := list[corev1.Pod](ctx, p.Caller, named(pods, names.Environment(smokeTenant, e.Name), ""))
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func listens(pod corev1.Pod) bool {
 }
 
 // makeNeighbour creates the probe's namespace, with the pull Secrets of the environment's pod.
-func (p proof) makeNeighbour(ctx context.Context, target *corev1.Pod) error {
+func (p smokeTest) makeNeighbour(ctx context.Context, target *corev1.Pod) error {
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: probeNamespace, Labels: map[string]string{labelPartOf: partOf}}}
 	if err := p.Caller.Create(ctx, namespaces, namespace); err != nil {
 		return fmt.Errorf("cannot create the namespace %s: %w", probeNamespace, err)

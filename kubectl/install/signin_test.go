@@ -5,7 +5,7 @@ import "testing"
 func TestALaterRunChangesTheSignIn(t *testing.T) {
 	with := func(login string) answers {
 		values := `{packages: {install: true}, login: {url: "https://sso.example.com", clientID: c, clientSecretName: s, usernameClaim: email, ` + login + `}}`
-		return installed(t).with(answers{ourRelease: revision{version: "0.5.0", values: values, proved: true}.list(t)})
+		return installed(t).with(answers{ourRelease: revision{version: "0.5.0", values: values, tested: true}.list(t)})
 	}
 	const show = "install --print values "
 	guessed := with("issuer: i, scopes: [email, profile, offline_access]")

@@ -56,7 +56,7 @@ func newTenant(name string, spec steading.TenantSpec) *tenantManifest {
 // The API server has the same rules for a tenant's name, but could only say so minutes later.
 var (
 	tenantName    = regexp.MustCompile(`^[a-z][a-z0-9]{0,19}$`)
-	reservedNames = []string{"argocd", "cert", "crossplane", "default", "kube", "steading", "tenant", proofTenant}
+	reservedNames = []string{"argocd", "cert", "crossplane", "default", "kube", "steading", "tenant", smokeTenant}
 )
 
 func (t Team) check() error {
@@ -138,7 +138,7 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 		if !equality.Semantic.DeepEqual(has.Spec, want.Spec) {
 			gains = append(gains, "what the flags name")
 		}
-		if o.Backups.Bucket != "" && want.Spec.Backup == nil && has.Name != proofTenant {
+		if o.Backups.Bucket != "" && want.Spec.Backup == nil && has.Name != smokeTenant {
 			want.Spec.Backup = nightlyBackups()
 			gains = append(gains, backupsText)
 		}

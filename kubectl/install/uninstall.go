@@ -84,7 +84,7 @@ func (o *Uninstall) refuseData(ctx context.Context) error {
 	onMachines, err2 := list[object](ctx, o.Caller, selected(workloads, "!"+names.LabelTenant, ""))
 	var commands []string
 	for _, e := range environments {
-		if tenant := client.TenantOf(&e); tenant != proofTenant {
+		if tenant := client.TenantOf(&e); tenant != smokeTenant {
 			commands = append(commands, "  kubectl steading delete "+tenant+"/"+e.Name)
 		}
 	}

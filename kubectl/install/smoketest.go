@@ -25,32 +25,32 @@ import (
 )
 
 const (
-	// annotationProved is on the record of the Helm revision that has passed the smoke test.
-	annotationProved = "steading.dev/proved"
+	// annotationTested is on the record of the Helm revision that has passed the smoke test.
+	annotationTested = "steading.dev/proved"
 	// The smoke test has a tenant of its own, so that it needs nobody's quota and gets no last backup.
-	proofTenant, proofTenantName = "steadingproof", "The proof of kubectl steading install"
+	smokeTenant, smokeTenantName = "steadingproof", "The proof of kubectl steading install"
 	// The default image has this host, and answers at this path.
-	proofHost, proofPath = "mcp", "/mcp"
+	smokeHost, smokePath = "mcp", "/mcp"
 )
 
-// A proof is the smoke test. It tests the platform with one small environment.
-type proof struct {
+// A smokeTest tests the platform with one small environment.
+type smokeTest struct {
 	Caller *client.Client
 	*progress
 	plan *plan
 }
 
-func (p proof) step() step {
+func (p smokeTest) step() step {
 	return step{"Run a smoke test with a temporary environment", func(ctx context.Context) error {
 		if err := p.run(ctx); err != nil {
 			return fmt.Errorf("the platform is installed, but the smoke test failed: %w\n"+
-				"The test environment remains until the next run. Inspect it with kubectl steading status -n %s, or pass --skip-proof to skip the test", err, names.TenantNamespace(proofTenant))
+				"The test environment remains until the next run. Inspect it with kubectl steading status -n %s, or pass --skip-proof to skip the test", err, names.TenantNamespace(smokeTenant))
 		}
 		return nil
 	}}
 }
 
-func (p proof) run(ctx context.Context) error {
+func (p smokeTest) run(ctx context.Context) error {
 	s := &runtimeSettings{}
 	if err := settingsInto(p.Caller, s, "runtime")(ctx); err != nil {
 		return err
@@ -59,7 +59,7 @@ func (p proof) run(ctx context.Context) error {
 		return err
 	}
 	e := p.environment(s)
-	stop := follower{Caller: p.Caller, progress: p.progress}.follow(ctx, names.Environment(proofTenant, e.Name), names.GateNamespace, names.SystemNamespace)
+	stop := follower{Caller: p.Caller, progress: p.progress}.follow(ctx, names.Environment(smokeTenant, e.Name), names.GateNamespace, names.SystemNamespace)
 	defer stop()
 	if err := p.start(ctx, e); err != nil {
 		return err
@@ -78,13 +78,13 @@ func (p proof) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return installed.Annotate(ctx, p.Caller, annotationProved, "true")
+	return installed.Annotate(ctx, p.Caller, annotationTested, "true")
 }
 
 // environment runs the default image. Its name is new each time, since Let's Encrypt certifies the same host only five times a week.
-func (p proof) environment(s *runtimeSettings) *steading.Environment {
+func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 	e := &steading.Environment{
-		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(proofTenant), Name: "t" + strings.ToLower(rand.Text()[:5])},
+		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(smokeTenant), Name: "t" + strings.ToLower(rand.Text()[:5])},
 		Spec: steading.EnvironmentSpec{
 			Type: steading.TypeRuntime, Version: "v" + p.plan.steading().Chart.Version, Runtime: &steading.Runtime{},
 			Size: steading.MustResources("500m", "512Mi", "4Gi"),
@@ -96,15 +96,15 @@ func (p proof) environment(s *runtimeSettings) *steading.Environment {
 	case s.Gate != nil && s.carriesLogin():
 		// The public path shows that requests reach the environment, without a person who signs in.
 		e.Spec.Expose = steading.Expose{
-			Services: []string{proofHost}, Access: steading.AccessOwners,
-			Routes: []steading.Route{{Host: proofHost, Path: proofPath, Access: steading.AccessPublic}},
+			Services: []string{smokeHost}, Access: steading.AccessOwners,
+			Routes: []steading.Route{{Host: smokeHost, Path: smokePath, Access: steading.AccessPublic}},
 		}
 	}
 	return e
 }
 
-func (p proof) start(ctx context.Context, e *steading.Environment) error {
-	tenant := newTenant(proofTenant, steading.TenantSpec{DisplayName: proofTenantName, DeletionPolicy: steading.DeletionDelete})
+func (p smokeTest) start(ctx context.Context, e *steading.Environment) error {
+	tenant := newTenant(smokeTenant, steading.TenantSpec{DisplayName: smokeTenantName, DeletionPolicy: steading.DeletionDelete})
 	if err := createTenant(ctx, p.Caller, p.progress, tenant); err != nil {
 		return err
 	}
@@ -125,7 +125,7 @@ func (p proof) start(ctx context.Context, e *steading.Environment) error {
 }
 
 // answers visits the environment's address and the login from this computer, as a developer's browser will.
-func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
+func (p smokeTest) answers(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
 	if s.PlatformCluster.Exposure == nil {
 		return nil
 	}
@@ -134,7 +134,7 @@ func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeS
 		return err
 	}
 	err = p.await(ctx, link, func(ctx context.Context) error {
-		if err := visit(ctx, link+proofPath, `{"jsonrpc": "2.0", "id": 1, "method": "ping"}`, http.StatusOK); err != nil || !e.Spec.Expose.Access.NeedsLogin() {
+		if err := visit(ctx, link+smokePath, `{"jsonrpc": "2.0", "id": 1, "method": "ping"}`, http.StatusOK); err != nil || !e.Spec.Expose.Access.NeedsLogin() {
 			return err
 		}
 		return visit(ctx, link, "", http.StatusUnauthorized)
@@ -160,7 +160,7 @@ func (p proof) answers(ctx context.Context, e *steading.Environment, s *runtimeS
 	return err
 }
 
-func (p proof) awaitLink(ctx context.Context, e *steading.Environment, certified bool) (link string, _ error) {
+func (p smokeTest) awaitLink(ctx context.Context, e *steading.Environment, certified bool) (link string, _ error) {
 	err := p.await(ctx, "the environment's URL", func(ctx context.Context) error {
 		has, err := client.Get[steading.Environment](ctx, p.Caller, client.RefOf(e))
 		if err != nil {
@@ -203,14 +203,14 @@ func visit(ctx context.Context, link, body string, want int) error {
 }
 
 // remove deletes the objects of this smoke test, or of an earlier one that was interrupted.
-func (p proof) remove(ctx context.Context) error {
-	ref := named(tenants, names.SystemNamespace, proofTenant)
+func (p smokeTest) remove(ctx context.Context) error {
+	ref := named(tenants, names.SystemNamespace, smokeTenant)
 	has, err := client.Get[steading.Tenant](ctx, p.Caller, ref)
 	if err != nil && !kerrors.IsNotFound(err) {
 		return err
 	}
-	if err == nil && has.Spec.DisplayName != proofTenantName {
-		return fmt.Errorf("the tenant %s exists, and does not belong to the smoke test", proofTenant)
+	if err == nil && has.Spec.DisplayName != smokeTenantName {
+		return fmt.Errorf("the tenant %s exists, and does not belong to the smoke test", smokeTenant)
 	}
 	return remove(ctx, p.Caller, p.progress, named(namespaces, "", probeNamespace), ref)
 }
