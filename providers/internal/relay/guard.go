@@ -42,7 +42,7 @@ func (g *guard) authenticate(r *http.Request) (user.Info, error) {
 	if err != nil || !ok {
 		return nil, kerrors.NewUnauthorized("the relay answers only through the API server")
 	}
-	return client.User, nil
+	return caller.User, nil
 }
 
 // authenticator reads the settings on demand, so that an unused relay costs no watch.

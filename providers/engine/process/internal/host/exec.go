@@ -46,7 +46,7 @@ func relay(ctx context.Context, w *store.Workload, r wire.Request, caller *wire.
 	if err != nil {
 		return 0, err
 	}
-	go func() { _, _ = io.Copy(supervisor.Out, client.In) }()
-	err = supervisor.Await(&code, client.Writer(wire.Data), client.Writer(wire.Stderr))
+	go func() { _, _ = io.Copy(supervisor.Out, caller.In) }()
+	err = supervisor.Await(&code, caller.Writer(wire.Data), caller.Writer(wire.Stderr))
 	return code, err
 }
