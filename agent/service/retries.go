@@ -7,10 +7,6 @@ import (
 	"strconv"
 )
 
-// Exhausted is the termination message of a container whose command has failed and has no retries left. The container idles from its
-// next start on, because a Deployment's pod cannot leave a container terminated.
-const Exhausted = "retries exhausted"
-
 // Retries counts the failures of a task's command within one pod.
 type Retries struct {
 	// Folder is [PodFolder].

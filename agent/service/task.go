@@ -17,9 +17,6 @@ const ChangeKey = "change"
 // Unkept as [DataVariable] says that the task's results may have ended with another service's pod.
 const Unkept = "unkept"
 
-// Finished is the termination message of a container whose command has completed, and which rests from its next start on.
-const Finished = "finished"
-
 const (
 	rolledBackPrefix = "rolled-back:"
 	// maxCompleted is how many changes are remembered, for rollbacks.

@@ -15,6 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -40,7 +41,7 @@ func backupCommand(c *client.Client) *cobra.Command {
 
   # So that not even the platform can open it
   kubectl steading backup web --passphrase`,
-		Args: oneName, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+		Args: oneName, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	cmd.Flags().StringVar(&o.name, "name", "", "Name of the backup (default: the environment's, with the time in UTC)")
 	cmd.Flags().StringVar(&o.keepFor, "keep-for", "", "Delete the backup after this long, such as 14d (default: it stays)")

@@ -20,6 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/answer"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -46,7 +47,7 @@ It comes straight from the platform's bucket, which this machine has to reach.`,
 
   # Another one, for your age key
   kubectl steading download web --from before-upgrade --recipient age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p`,
-		Args: oneName, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+		Args: oneName, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	FromFlag(cmd, c, &o.from, "the newest")
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "The file to write (default: BACKUP.tar)")

@@ -41,7 +41,7 @@ func listCommand(c *client.Client) *cobra.Command {
 
   # Look for a file in an older one
   kubectl steading backups web --from before-upgrade --path src --recursive`,
-		Args: o.args, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+		Args: o.args, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	cmdline.OutputFlag(cmd, &o.format)
 	FromFlag(cmd, c, &o.from, "the newest that has the path")

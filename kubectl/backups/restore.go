@@ -57,7 +57,7 @@ backup's version is put beside it. Without --path the environment is paused, a s
 
   # Each environment of the tenant acme, from its newest good backup
   kubectl steading restore --all acme`,
-		Args: o.args, ValidArgsFunction: c.CompleteEnvironment, RunE: o.run,
+		Args: o.args, ValidArgsFunction: cmdline.CompleteEnvironment(c), RunE: o.run,
 	}
 	FromFlag(cmd, c, &o.from, "the newest good one")
 	o.flags(cmd, "Restore only this component's data; devops is the home with all services", "Restore only this file or folder: absolute, or from the home")

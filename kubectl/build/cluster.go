@@ -10,6 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/agent/builder"
 	"github.com/steading-dev/steading/agent/filesync"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -23,7 +25,7 @@ func (c *Cluster) digestOf(ctx context.Context, r Recipe, tag string) (string, e
 	if err != nil {
 		return "", err
 	}
-	found, err := enter.AskForImage(ctx, c.Caller, claim, enter.ImageRequest{Name: r.Image, Tag: tag})
+	found, err := client.RequestImage(ctx, c.Caller, claim, runtimev1.ImageRequest{Name: r.Image, Tag: tag})
 	return found.Digest, err
 }
 
@@ -135,6 +137,6 @@ func (j remoteJob) push(ctx context.Context, tag, digest string) error {
 		return err
 	}
 	_, _ = fmt.Fprintln(j.log, "pushing to", j.Repository)
-	_, err = enter.AskForImage(ctx, j.cluster.Caller, claim, enter.ImageRequest{Name: j.Image, Tag: tag, Digest: digest})
+	_, err = client.RequestImage(ctx, j.cluster.Caller, claim, runtimev1.ImageRequest{Name: j.Image, Tag: tag, Digest: digest})
 	return err
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
@@ -16,10 +17,10 @@ func (w *Writer) AddFlags(cmd *cobra.Command) {
 
 // AddDryRunFlags adds -o and --dry-run.
 func (w *Writer) AddDryRunFlags(cmd *cobra.Command) {
-	w.DryRun = DryRunNone
+	w.DryRun = client.DryRunNone
 	cmdline.OutputFlag(cmd, &w.Format)
-	cmdline.ChoiceFlag(cmd, &w.DryRun, "dry-run", "", "Change nothing: client only prints, server also validates", DryRunNone, DryRunClient, DryRunServer)
-	cmd.Flags().Lookup("dry-run").NoOptDefVal = DryRunClient
+	cmdline.ChoiceFlag(cmd, &w.DryRun, "dry-run", "", "Change nothing: client only prints, server also validates", client.DryRunNone, client.DryRunClient, client.DryRunServer)
+	cmd.Flags().Lookup("dry-run").NoOptDefVal = client.DryRunClient
 }
 
 // AddWaitFlag adds --wait.

@@ -17,20 +17,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Values of --dry-run.
-const (
-	DryRunNone   = "none"
-	DryRunClient = "client"
-	DryRunServer = "server"
-)
-
 // A Writer writes claims as the flags of a command say, reports what it has done, and waits for the outcome.
 type Writer struct {
 	terminal.Streams
 	Caller *client.Client
 	// Format prints the manifest in place of the report. It may be empty.
 	Format string
-	// DryRun is [DryRunClient] to only print, or [DryRunServer] to validate too. Any other value writes.
+	// DryRun is [client.DryRunClient] to only print, or [client.DryRunServer] to validate too. Any other value writes.
 	DryRun string
 	Wait   bool
 	// Timeout ends the wait. Zero is no limit.
@@ -38,7 +31,9 @@ type Writer struct {
 }
 
 // IsDryRun reports whether nothing may change.
-func (w *Writer) IsDryRun() bool { return w.DryRun == DryRunClient || w.DryRun == DryRunServer }
+func (w *Writer) IsDryRun() bool {
+	return w.DryRun == client.DryRunClient || w.DryRun == client.DryRunServer
+}
 
 // Waits reports whether there is a change to wait for, and the caller wants to.
 func (w *Writer) Waits() bool { return w.Wait && !w.IsDryRun() }
@@ -46,7 +41,7 @@ func (w *Writer) Waits() bool { return w.Wait && !w.IsDryRun() }
 // Ref names an environment for a write, which is a dry run if the server should only validate.
 func (w *Writer) Ref(e *steading.Environment) client.Ref {
 	ref := client.RefOf(e)
-	ref.DryRun = w.DryRun == DryRunServer
+	ref.DryRun = w.DryRun == client.DryRunServer
 	return ref
 }
 
@@ -55,7 +50,7 @@ func (w *Writer) Report(e *steading.Environment, verb string) error {
 	if w.Format != "" {
 		return terminal.Encode(w.Out, w.Format, manifest.Of(e))
 	}
-	suffix := map[string]string{DryRunClient: " (dry run)", DryRunServer: " (server dry run)"}[w.DryRun]
+	suffix := map[string]string{client.DryRunClient: " (dry run)", client.DryRunServer: " (server dry run)"}[w.DryRun]
 	_, err := fmt.Fprintf(w.Out, "environment.%s/%s %s%s\n", steading.Group, e.Name, verb, suffix)
 	return err
 }
@@ -80,7 +75,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 
 // Submit creates a claim as the caller's, as far as --dry-run allows.
 func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
-	if w.DryRun == DryRunClient {
+	if w.DryRun == client.DryRunClient {
 		w.Caller.NamePerson(ctx, e)
 		return nil
 	}

@@ -6,31 +6,19 @@ import (
 	"strings"
 	"time"
 
-	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
 // completionTimeout keeps a cluster that does not answer from freezing the shell.
 const completionTimeout = 10 * time.Second
 
-// CompleteEnvironment completes the first argument with the names of environments.
-func (c *Client) CompleteEnvironment(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	return c.Complete(cmd.Context(), "", typed, Environments), cobra.ShellCompDirectiveNoFileComp
-}
-
-// CompleteClaim completes the first argument with the names of claims of all kinds, or of the kind that was typed.
-func (c *Client) CompleteClaim(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
+// CompleteAnyKind offers the names of claims of all kinds, or of the kind that was typed.
+func (c *Client) CompleteAnyKind(ctx context.Context, typed string) []string {
 	word, rest, cut := strings.Cut(typed, "/")
 	if resource, ok := kindOf(word); ok && cut {
-		return c.Complete(cmd.Context(), word+"/", rest, resource), cobra.ShellCompDirectiveNoFileComp
+		return c.Complete(ctx, word+"/", rest, resource)
 	}
-	return c.Complete(cmd.Context(), "", typed, kinds...), cobra.ShellCompDirectiveNoFileComp
+	return c.Complete(ctx, "", typed, kinds...)
 }
 
 // Complete offers names after a prefix: bare where they are unique, else as TENANT/NAME. A shell cannot show errors, so it returns none.

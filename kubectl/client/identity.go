@@ -44,7 +44,7 @@ func (c *Client) Session(ctx context.Context) string {
 func (c *Client) May(ctx context.Context, verb string, on Ref) (bool, error) {
 	review := &authorizationv1.SelfSubjectAccessReview{}
 	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
-		Verb: verb, Group: on.Resource.Group, Resource: on.Resource.Resource, Namespace: on.Namespace, Name: on.Name,
+		Verb: verb, Group: on.Resource.Group, Resource: on.Resource.Resource, Subresource: on.Subresource, Namespace: on.Namespace, Name: on.Name,
 	}
 	err := c.Create(ctx, Ref{Resource: authorizationv1.SchemeGroupVersion.WithResource("selfsubjectaccessreviews")}, review)
 	return review.Status.Allowed, err

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // PersonOf returns the user whose environment it is, or "".
@@ -80,6 +80,6 @@ func (c *Client) Colleague(ctx context.Context, e *steading.Environment) string 
 // Announce says whose environment the caller is about to change, if it is a colleague's.
 func (c *Client) Announce(ctx context.Context, to io.Writer, e *steading.Environment) {
 	if colleague := c.Colleague(ctx, e); colleague != "" {
-		terminal.Sayf(to, "%s belongs to %s.", NameOf(e), colleague)
+		display.Sayf(to, "%s belongs to %s.", NameOf(e), colleague)
 	}
 }

@@ -16,18 +16,20 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
 // Resources that several commands read.
 var (
-	Environments = steading.GroupVersion.WithResource("environments")
-	RunnerPools  = steading.GroupVersion.WithResource("runnerpools")
-	Contexts     = steading.GroupVersion.WithResource("contexts")
-	Tenants      = steading.GroupVersion.WithResource("tenants")
-	Pods         = corev1.SchemeGroupVersion.WithResource("pods")
-	Events       = corev1.SchemeGroupVersion.WithResource("events")
-	Quotas       = corev1.SchemeGroupVersion.WithResource("resourcequotas")
+	Environments   = steading.GroupVersion.WithResource("environments")
+	RunnerPools    = steading.GroupVersion.WithResource("runnerpools")
+	Contexts       = steading.GroupVersion.WithResource("contexts")
+	Tenants        = steading.GroupVersion.WithResource("tenants")
+	AccessRequests = runtimev1.GroupVersion.WithResource("accessrequests")
+	Pods           = corev1.SchemeGroupVersion.WithResource("pods")
+	Events         = corev1.SchemeGroupVersion.WithResource("events")
+	Quotas         = corev1.SchemeGroupVersion.WithResource("resourcequotas")
 )
 
 // A Ref names one object, or without a name all that its selectors match.

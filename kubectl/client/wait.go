@@ -63,3 +63,11 @@ func until(ctx context.Context, timeout time.Duration, changed <-chan struct{}, 
 		}
 	}
 }
+
+// Sleep returns after d, or earlier if ctx ends.
+func Sleep(ctx context.Context, d time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
+}

@@ -2,8 +2,11 @@
 package cmdline
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -26,4 +29,23 @@ func SplitAtDash(cmd *cobra.Command, args []string) (before, command []string) {
 		return args[:dash], args[dash:]
 	}
 	return args, nil
+}
+
+// CompleteEnvironment completes the first argument with the names of environments.
+func CompleteEnvironment(c *client.Client) cobra.CompletionFunc {
+	return completeFirst(func(ctx context.Context, typed string) []string {
+		return c.Complete(ctx, "", typed, client.Environments)
+	})
+}
+
+// CompleteClaim completes the first argument with the names of claims of any kind.
+func CompleteClaim(c *client.Client) cobra.CompletionFunc { return completeFirst(c.CompleteAnyKind) }
+
+func completeFirst(offers func(ctx context.Context, typed string) []string) cobra.CompletionFunc {
+	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
+		if len(args) > 0 {
+			return nil, cobra.ShellCompDirectiveNoFileComp
+		}
+		return offers(cmd.Context(), typed), cobra.ShellCompDirectiveNoFileComp
+	}
 }

@@ -66,7 +66,7 @@ func explainService(ctx context.Context, c *client.Client, command string, err e
 func commandsFor(claims []client.Claim, command, service string) (lines []string) {
 	for _, claim := range claims {
 		if env, ok := claim.(*steading.Environment); ok && len(env.Spec.Services) > 0 {
-			if _, found := serviceCalled(env, service); found {
+			if _, found := client.FindService(env, service); found {
 				lines = append(lines, fmt.Sprintf("kubectl steading %s %s/%s %s", command, client.TenantOf(env), env.Name, service))
 			}
 		}

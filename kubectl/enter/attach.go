@@ -32,7 +32,7 @@ type attachment struct {
 
 func attachCommand(c *client.Client) *cobra.Command {
 	var (
-		ch    = choice{wakes: true}
+		ch    = choice{entryOptions: entryOptions{wakes: true}}
 		files project.Files
 		a     attachment
 	)
@@ -85,9 +85,9 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	}
 	all, name := slices.Concat(p.Spec.InitContainers, p.Spec.Containers), n.containerOf(p)
 	i := slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name })
-	shown := cmp.Or(n.container, n.service, name)
+	shown := cmp.Or(n.Container, n.Service, name)
 	if i < 0 || !p.runs(name) {
-		return n.lacks("running container " + shown)
+		return n.Missing("running container " + shown)
 	}
 	attached, detach := context.WithCancelCause(ctx)
 	defer detach(nil)
@@ -95,9 +95,9 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	switch {
 	case a.noStdin:
 	case !all[i].Stdin:
-		n.say("%s takes no input, so this only shows its output. For a prompt, give it stdin_open: true and tty: true, and run up.", shown)
+		n.Sayf("%s takes no input, so this only shows its output. For a prompt, give it stdin_open: true and tty: true, and run up.", shown)
 	default:
-		n.say("Attached to %s. If you see no prompt, press Enter. %s leaves it running.", shown, a.detachKeys)
+		n.Sayf("Attached to %s. If you see no prompt, press Enter. %s leaves it running.", shown, a.detachKeys)
 		in := a.In
 		if all[i].TTY && terminal.Is(in) {
 			in = terminal.Keyboard(in, runtime.GOOS)
@@ -109,7 +109,7 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	case errors.Is(context.Cause(attached), errDetached):
 		return nil
 	case err == nil:
-		n.say("The command of %s has ended, or the connection has.", shown)
+		n.Sayf("The command of %s has ended, or the connection has.", shown)
 	}
 	return unlessDone(ctx, err)
 }

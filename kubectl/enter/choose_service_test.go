@@ -2,9 +2,7 @@ package enter
 
 import (
 	"fmt"
-	"io"
 	"strings"
-	"sync"
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -32,13 +30,14 @@ func TestTheServiceThatIsEntered(t *testing.T) {
 		{withRuntime, "app", "<>"},
 		{`version: "1"`, "ls", "put -- before a command"},
 	} {
-		v, s := &visit{choice: choice{service: c.asked}, env: environment(t, c.spec)}, steading.Service{}
-		err := v.resolveService()
+		e, s := environment(t, c.spec), steading.Service{}
+		e.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
+		v, err := (&choice{Selector: client.Selector{Service: c.asked}}).visitOf(nil, e, nil)
 		if err == nil {
 			err = v.checkLasting()
 		}
 		if err == nil {
-			s, err = v.chosenService()
+			s, err = v.SelectedService()
 		}
 		if got := fmt.Sprintf("<%s> %v", s.Name, err); !strings.Contains(got, c.want) || (err == nil) != strings.HasPrefix(c.want, "<") {
 			t.Errorf("%q in %s: got %s, want %s", c.asked, c.spec, got, c.want)
@@ -62,17 +61,6 @@ func TestOpenReachesEveryPortOfAService(t *testing.T) {
 		if got := fmt.Sprintf("%s:%s %v", name, port, err); got != c.want && (err == nil || !strings.Contains(got, c.want)) {
 			t.Errorf("%s:%s: got %s, want %s", c.service, c.port, got, c.want)
 		}
-	}
-}
-
-func TestTheLinesOfTwoLogsDoNotMix(t *testing.T) {
-	out, mu := &strings.Builder{}, &sync.Mutex{}
-	a, b := &prefixed{mu: mu, to: out, prefix: "a | "}, &prefixed{mu: mu, to: out, prefix: "b | "}
-	_, _ = io.WriteString(a, "one\r\ntw")
-	_, _ = io.WriteString(b, "x\n")
-	_, _ = io.WriteString(a, "o\nend")
-	if err := a.flush(); err != nil || out.String() != "a | one\nb | x\na | two\na | end\n" {
-		t.Errorf("got %q, %v", out, err)
 	}
 }
 

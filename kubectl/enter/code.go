@@ -16,6 +16,7 @@ import (
 
 	agent "github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 )
@@ -35,7 +36,7 @@ func codeCommand(c *client.Client) *cobra.Command {
   # Open another folder, in an editor that is built on VS Code
   kubectl steading code dev /srv --editor cursor`,
 		Args:              environmentAndPart,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			program, err := exec.LookPath(editor)
 			if err != nil {
@@ -46,7 +47,7 @@ func codeCommand(c *client.Client) *cobra.Command {
 				return err
 			}
 			if s.InFolder && len(s.Rest) > 0 && (len(s.Rest) > 1 || project.HasService(s.Environment, s.Rest[0])) {
-				ch.service, s.Rest = s.Rest[0], s.Rest[1:]
+				ch.Service, s.Rest = s.Rest[0], s.Rest[1:]
 			}
 			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
@@ -60,10 +61,10 @@ func codeCommand(c *client.Client) *cobra.Command {
 				return err
 			}
 			if startsOnWindows(program, os.Getenv("WSL_DISTRO_NAME")) {
-				v.say("Warning: %s starts the editor of Windows, which does not read the SSH settings of WSL. If it cannot find the host, "+
+				v.Sayf("Warning: %s starts the editor of Windows, which does not read the SSH settings of WSL. If it cannot find the host, "+
 					"install the plugin on Windows too, and run kubectl steading config-ssh there.", editor)
 			}
-			v.say("Opening %s on %s. The editor needs its extension Remote - SSH.", folder, v.host(f.suffix))
+			v.Sayf("Opening %s on %s. The editor needs its extension Remote - SSH.", folder, v.host(f.suffix))
 			return runInFront(context.WithoutCancel(cmd.Context()), cmd, []string{program, "--folder-uri", folderURI(v.host(f.suffix), folder)})
 		},
 	}
@@ -100,7 +101,7 @@ func (v *visit) folder(ctx context.Context, wanted string) (string, error) {
 // knownToSSH does what config-ssh does, if that has not run. It leaves hosts alone that may lead to another platform.
 func (v *visit) knownToSSH(cmd *cobra.Command, f sshFiles) error {
 	config, noConfig := sshconfig.At(f.config)
-	hosts, noHosts := v.hosts(cmd, v.platform, f.suffix)
+	hosts, noHosts := sshHosts(cmd, v.Client, f.suffix, v.ForceRelay)
 	if err := errors.Join(noConfig, noHosts); err != nil {
 		return err
 	}
@@ -111,7 +112,7 @@ func (v *visit) knownToSSH(cmd *cobra.Command, f sshFiles) error {
 		return fmt.Errorf("the hosts *.%s in %s use another context or login: run kubectl steading config-ssh to replace them, or pass --suffix",
 			f.suffix, config.Own)
 	}
-	v.say("Adding the hosts *.%s to %s. To undo that: kubectl steading config-ssh --remove", f.suffix, config.User)
+	v.Sayf("Adding the hosts *.%s to %s. To undo that: kubectl steading config-ssh --remove", f.suffix, config.User)
 	return config.Add(hosts)
 }
 

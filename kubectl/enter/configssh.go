@@ -61,7 +61,7 @@ func configSSHCommand(c *client.Client) *cobra.Command {
 }
 
 func (ch *choice) addHosts(cmd *cobra.Command, c *client.Client, config sshconfig.Config, suffix string, dryRun bool) (string, error) {
-	hosts, err := ch.hosts(cmd, c, suffix)
+	hosts, err := sshHosts(cmd, c, suffix, ch.ForceRelay)
 	if err != nil {
 		return "", err
 	}

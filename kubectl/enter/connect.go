@@ -33,7 +33,7 @@ func connectCommand(c *client.Client) *cobra.Command {
   # Keep a kubeconfig; it holds no secret, and renews its token with your login
   kubectl steading connect dev > dev.kubeconfig`,
 		Args:              environmentAndCommand,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, command := cmdline.SplitAtDash(cmd, args)
 			v, err := ch.visit(cmd, c, args)
@@ -56,11 +56,11 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(cmd.Context()))
 	defer cancel()
 	ignoreInterrupt := context.AfterFunc(cmd.Context(), cancel)
-	s, err := v.logIn(ctx)
+	s, err := v.NewTokenSession(ctx)
 	if err != nil {
 		return err
 	}
-	config, err := kubeconfig(v.namespace(), s.server, credential)
+	config, err := kubeconfig(v.Namespace(), s.Server, credential)
 	if err != nil {
 		return err
 	}
@@ -68,13 +68,13 @@ func (v *visit) connect(cmd *cobra.Command, command []string) error {
 		ignoreInterrupt()
 		return runWith(ctx, cmd, config, command)
 	}
-	if s.relayed && !cmd.Flags().Changed("relay") { // A script must not hang here unexpectedly.
+	if s.Relayed && !cmd.Flags().Changed("relay") { // A script must not hang here unexpectedly.
 		return errors.New("this computer does not reach the cluster: add -- COMMAND, or --relay for a kubeconfig that works until you press Ctrl-C")
 	}
-	if _, err := cmd.OutOrStdout().Write(config); err != nil || !s.relayed {
+	if _, err := cmd.OutOrStdout().Write(config); err != nil || !s.Relayed {
 		return err
 	}
-	v.say("This kubeconfig works while this command runs. Ctrl-C ends it.")
+	v.Sayf("This kubeconfig works while this command runs. Ctrl-C ends it.")
 	<-ctx.Done()
 	return nil
 }

@@ -53,7 +53,7 @@ func cpCommand(c *client.Client) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			ch.service = cmp.Or(cmp.Or(s.Rest...), ch.service)
+			ch.Service = cmp.Or(cmp.Or(s.Rest...), ch.Service)
 			v, err := ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 			if err != nil {
 				return err

@@ -31,13 +31,13 @@ func credentialCommand(c *client.Client) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			t, err := v.renewedToken(cmd.Context(), args[1])
+			t, err := v.RenewToken(cmd.Context(), args[1])
 			if err != nil {
 				return err
 			}
 			return json.NewEncoder(cmd.OutOrStdout()).Encode(clientauthv1.ExecCredential{
 				TypeMeta: metav1.TypeMeta{APIVersion: clientauthv1.SchemeGroupVersion.String(), Kind: "ExecCredential"},
-				Status:   &clientauthv1.ExecCredentialStatus{Token: t.bearer, ExpirationTimestamp: &metav1.Time{Time: time.Now().Add(renewal)}},
+				Status:   &clientauthv1.ExecCredentialStatus{Token: t.Bearer, ExpirationTimestamp: &metav1.Time{Time: time.Now().Add(client.TokenRenewal)}},
 			})
 		},
 	}
@@ -72,10 +72,10 @@ func pinLogin(cmd *cobra.Command, c *client.Client) (pinnedLogin, error) {
 }
 
 func (v *visit) execConfig(cmd *cobra.Command) (*api.ExecConfig, error) {
-	login, err := pinLogin(cmd, v.platform)
+	login, err := pinLogin(cmd, v.Client)
 	return &api.ExecConfig{
 		APIVersion: clientauthv1.SchemeGroupVersion.String(), InteractiveMode: api.IfAvailableExecInteractiveMode, Command: login.program,
-		Args: append([]string{"credential", v.name(), string(v.env.UID)}, login.flags...),
+		Args: append([]string{"credential", v.Name(), string(v.Env.UID)}, login.flags...),
 		Env:  []api.ExecEnvVar{{Name: clientcmd.RecommendedConfigPathEnvVar, Value: strings.Join(login.files, string(filepath.ListSeparator))}},
 	}, err
 }

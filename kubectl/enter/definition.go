@@ -36,11 +36,11 @@ func (d *Definition) resolveAddresses(ctx context.Context, n *namespace) error {
 	if len(names.AddressesIn(strings.Join(slices.Concat(texts...), " "))) == 0 {
 		return nil
 	}
-	c, err := n.login(ctx)
+	c, err := n.Login(ctx)
 	if err != nil {
 		return err
 	}
-	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.namespace(), Name: names.Addresses(n.tenant)}
+	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: n.Namespace(), Name: names.Addresses(n.Tenant)}
 	addresses, err := client.Get[corev1.ConfigMap](ctx, c, ref)
 	if kerrors.IsNotFound(err) {
 		return nil

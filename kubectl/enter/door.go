@@ -33,7 +33,7 @@ func SSH(ctx context.Context, c *client.Client, name string, o SSHOptions) (*ssh
 	if o.Progress == nil {
 		o.Progress = io.Discard
 	}
-	v, err := (&choice{service: o.Service}).find(ctx, c, name, o.Progress)
+	v, err := (&choice{Selector: client.Selector{Service: o.Service}}).find(ctx, c, name, o.Progress)
 	if err != nil {
 		return nil, err
 	}
@@ -66,8 +66,8 @@ type door struct {
 }
 
 func (m machine) door(context.Context) (door, error) {
-	if m.visit.env.Status.Power == steading.PowerStopped {
-		return door{}, m.visit.lacks("running container")
+	if m.visit.Env.Status.Power == steading.PowerStopped {
+		return door{}, m.visit.Missing("running container")
 	}
 	return door{m.visit, m.exec}, nil
 }
@@ -87,15 +87,15 @@ func (n *namespace) doorOf(p pod) (door, error) {
 	container := n.containerOf(p)
 	switch {
 	case !p.runs(container) || p.DeletionTimestamp != nil:
-		return door{}, n.lacks("running container " + cmp.Or(n.container, n.service, container))
+		return door{}, n.Missing("running container " + cmp.Or(n.Container, n.Service, container))
 	case !p.hasAgent(container):
 		return door{}, fmt.Errorf("environment %s runs without Steading's agent, which serves ssh and files: "+
-			"set its spec.stopAfterIdle, spec.runtime or spec.repository, which restarts it once", n.env.Name)
+			"set its spec.stopAfterIdle, spec.runtime or spec.repository, which restarts it once", n.Env.Name)
 	}
 	return door{n.visit, func(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 		query.Set("container", container)
 		marked := p
-		marked.session = n.platform.Session(ctx)
+		marked.session = n.Client.Session(ctx)
 		query["command"] = append(query["command"], marked.author(ctx)...)
 		return p.execInBulk(ctx, query, s)
 	}}, nil
@@ -114,9 +114,9 @@ func (d door) carry(ctx context.Context, in io.Reader, out io.Writer) error {
 		return err
 	case strings.HasPrefix(said.text, "usage: agent"), strings.Contains(said.text, "no such command"):
 		return fmt.Errorf("environment %s has the agent of an earlier release, which serves no ssh: "+
-			"run kubectl steading stop %s, and then start", d.visit.env.Name, d.visit.name())
+			"run kubectl steading stop %s, and then start", d.visit.Env.Name, d.visit.Name())
 	default:
-		return fmt.Errorf("the agent of environment %s ended with code %d. %s", d.visit.env.Name, exit.Code, said.text)
+		return fmt.Errorf("the agent of environment %s ended with code %d. %s", d.visit.Env.Name, exit.Code, said.text)
 	}
 }
 

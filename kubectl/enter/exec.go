@@ -29,7 +29,7 @@ var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash;
 
 func execCommand(c *client.Client, around Around) *cobra.Command {
 	var (
-		ch                = choice{wakes: true}
+		ch                = choice{entryOptions: entryOptions{wakes: true}}
 		files             project.Files
 		settings          service.OneOff
 		stdin, tty, noTTY bool

@@ -4,12 +4,15 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/url"
 	"slices"
 	"strconv"
 	"sync"
 	"time"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/logstream"
 )
 
 const (
@@ -43,7 +46,7 @@ type followed struct {
 	ended chan struct{}
 	at    time.Time
 	over  bool
-	lines *stamped
+	lines *logstream.Resumer
 }
 
 func newFollower(out io.Writer, services []string) *follower {
@@ -57,10 +60,10 @@ func newFollower(out io.Writer, services []string) *follower {
 // FollowLogs prints the logs of all services until ctx ends, each line after its service's name. It goes on with each new container,
 // and after a lost connection with the first line that it has missed.
 func (s *Stack) FollowLogs(ctx context.Context, out io.Writer) {
-	f := newFollower(out, serviceNames(s.env))
+	f := newFollower(out, client.ServiceNames(s.Env))
 	f.limits = map[string]string{"tailLines": earlierLines}
 	defer f.streams.Wait()
-	for ; ctx.Err() == nil; pause(ctx, lookEvery) {
+	for ; ctx.Err() == nil; client.Sleep(ctx, lookEvery) {
 		if all, err := s.look(ctx, nil); err == nil { // The sync reports a lost connection.
 			f.update(ctx, s, all)
 		}
@@ -102,13 +105,13 @@ func (f *follower) update(ctx context.Context, s *Stack, all []container) {
 	f.known = next
 }
 
-func (f *follower) linesOf(c container) *stamped {
-	lines := &stamped{to: &prefixed{mu: &f.mu, to: f.out, verbatim: c.service == f.verbatim}, keepTimes: f.timestamps}
+func (f *follower) linesOf(c container) *logstream.Resumer {
+	lines := &logstream.Resumer{To: &logstream.LineWriter{Mu: &f.mu, To: f.out, Verbatim: c.service == f.verbatim}, KeepTimes: f.timestamps}
 	if !f.noPrefix {
-		lines.to.prefix = fmt.Sprintf("%-*s | ", f.width, c.service)
+		lines.To.Prefix = fmt.Sprintf("%-*s | ", f.width, c.service)
 	}
 	if f.known == nil {
-		lines.limits = f.limits
+		lines.Limits = f.limits
 	}
 	return lines
 }
@@ -156,28 +159,17 @@ func (f *followed) wasCut(c container) bool {
 }
 
 // stream follows the container's log, or prints that of its previous run. It reports no failure, since the next update tries again.
-func (c container) stream(ctx context.Context, lines *stamped, previous bool) {
-	api, err := c.pod.via.REST()
-	if err != nil {
-		return
-	}
-	request := api.Get().AbsPath(c.pod.path("log")).Param("container", c.Name).Param("follow", strconv.FormatBool(!previous))
+func (c container) stream(ctx context.Context, lines *logstream.Resumer, previous bool) {
+	query := url.Values{"follow": {strconv.FormatBool(!previous)}}
 	if previous {
-		request.Param("previous", "true")
+		query.Set("previous", "true")
 	}
-	for key, value := range lines.resume() {
-		request.Param(key, value)
+	for key, value := range lines.Resume() {
+		query.Set(key, value)
 	}
-	if log, err := request.Stream(ctx); err == nil {
+	if log, err := c.pod.via.OpenPodLog(ctx, &c.pod.Pod, c.Name, query); err == nil {
 		_, _ = io.Copy(lines, log)
-		_ = lines.to.flush()
+		_ = lines.To.Flush()
 		_ = log.Close()
-	}
-}
-
-func pause(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
 	}
 }

@@ -86,7 +86,7 @@ func (s *Stack) Monitor(services []string, known []Exit, out io.Writer, since ti
 }
 
 func (s *Stack) monitor(services []string) *Monitor {
-	return &Monitor{stack: s, env: s.env, services: services, reported: map[string]bool{}}
+	return &Monitor{stack: s, env: s.Env, services: services, reported: map[string]bool{}}
 }
 
 // Poll lists the pods once. The streams of logs that it opens last until ctx ends or the monitor is closed.
@@ -97,7 +97,7 @@ func (m *Monitor) Poll(ctx context.Context) (Observation, error) {
 	}
 	m.lastAnswer = time.Now()
 	if slices.ContainsFunc(all, func(c container) bool { return c.State.Running != nil && c.ContainerID == "" }) {
-		return Observation{}, errSimulated
+		return Observation{}, client.ErrSimulated
 	}
 	seen := Observation{started: slices.ContainsFunc(all, func(c container) bool { return c.ContainerID != "" })}
 	if m.logs != nil {
@@ -139,7 +139,7 @@ func (m *Monitor) isSettled(ctx context.Context, all []container) (bool, error) 
 	if slices.ContainsFunc(all, container.runsCommand) && !outdated {
 		return false, nil
 	}
-	env, err := client.Get[steading.Environment](ctx, m.stack.platform, client.RefOf(m.stack.env))
+	env, err := client.Get[steading.Environment](ctx, m.stack.Client, client.RefOf(m.stack.Env))
 	if kerrors.IsNotFound(err) {
 		return true, nil
 	}
@@ -176,7 +176,7 @@ func (c container) exits() (all []Exit) {
 func (c container) isDone() bool {
 	runsOnce := slices.ContainsFunc(c.pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == c.Name })
 	completed := c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
-	return runsOnce && completed || isLastRun(c.State.Terminated) || isLastRun(c.LastTerminationState.Terminated)
+	return runsOnce && completed || client.IsLastRun(c.State.Terminated) || client.IsLastRun(c.LastTerminationState.Terminated)
 }
 
 // isCurrent is false for a pod that a requested restart has yet to replace. After a rollback, no request is carried out.

@@ -14,53 +14,11 @@ import (
 	"k8s.io/client-go/tools/remotecommand"
 	"k8s.io/client-go/transport/spdy"
 
-	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
 // A namespace holds the pods of an environment on a cluster.
-type namespace struct {
-	*visit
-	login func(context.Context) (*client.Client, error)
-}
-
-func (n *namespace) logs(ctx context.Context, query url.Values, out io.Writer) error {
-	if n.hook {
-		return n.keptLog(ctx, names.HookLog, "a hook that has failed", query, out)
-	}
-	if n.rolledBack {
-		return n.rolledBackLog(ctx, query, out)
-	}
-	if n.service+n.component == "" && n.env.Spec.ServicesAlone() && len(n.env.Spec.Services) > 1 {
-		return n.allLogs(ctx, serviceNames(n.env), query, out)
-	}
-	p, err := n.chosenPod(ctx)
-	if err != nil {
-		return err
-	}
-	api, err := p.via.REST()
-	if err != nil {
-		return err
-	}
-	container := n.containerOf(p)
-	if first := p.holdingUp(container); n.container == "" && first != container {
-		n.say("Container %s has not started. This is the log of %s, which runs before it.", container, first)
-		container = first
-	}
-	request := api.Get().AbsPath(p.path("log")).Param("container", container)
-	if p.rests(container) && !query.Has("previous") { // The output is that of the run before.
-		request.Param("previous", "true")
-	}
-	for key := range query {
-		request.Param(key, query.Get(key))
-	}
-	log, err := request.Stream(ctx)
-	if err != nil {
-		return err
-	}
-	_, err = io.Copy(out, log)
-	return errors.Join(err, log.Close())
-}
+type namespace struct{ *visit }
 
 func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 	return n.whileAllowed(ctx, recheck, func(ctx context.Context) error { return n.execInPod(ctx, query, s) })
@@ -75,13 +33,13 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 		return err
 	}
 	if !p.runs(n.containerOf(p)) {
-		return n.lacks("running container " + cmp.Or(n.container, n.service, n.containerOf(p)))
+		return n.Missing("running container " + cmp.Or(n.Container, n.Service, n.containerOf(p)))
 	}
 	if n.needsAgent && !p.takesSettings(n.containerOf(p)) {
 		return errNoSettings
 	}
 	if p.hasAgent(n.containerOf(p)) {
-		p.session = n.platform.Session(ctx)
+		p.session = n.Client.Session(ctx)
 		if err := p.execByAgent(ctx, n.containerOf(p), n.user, query["command"], s); !errors.Is(err, errNoSession) {
 			return err
 		}
@@ -90,11 +48,11 @@ func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecom
 	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return p.exec(ctx, query, s) })
 }
 
-func (n *namespace) port(ctx context.Context, service, port string) (carrier, error) {
+func (n *namespace) port(ctx context.Context, service, port string) (localport.Carrier, error) {
 	_, _, err := n.backend(ctx, service, port)
 	through := *n.visit
-	through.service, _, _ = serviceTarget(n.env, service, port) // The backend reports a bad target.
-	tunnel := newTunnel(ctx, &namespace{visit: &through, login: n.login})
+	through.Service, _, _ = serviceTarget(n.Env, service, port) // The backend reports a bad target.
+	tunnel := newTunnel(ctx, &namespace{&through})
 	return func(ctx context.Context, conn io.ReadWriter) error {
 		p, number, err := n.backend(ctx, service, port)
 		if err != nil {
@@ -115,7 +73,7 @@ func (n *namespace) port(ctx context.Context, service, port string) (carrier, er
 }
 
 func (p pod) dial() (httpstream.Connection, error) {
-	cfg, at, err := locate(p.via, p.path("portforward"), nil)
+	cfg, at, err := p.via.Locate(p.path("portforward"), nil)
 	if err != nil {
 		return nil, err
 	}

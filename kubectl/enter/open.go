@@ -12,6 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
 // mcp is the port of the default image, and the default of spec.expose.services.
@@ -48,7 +49,7 @@ func openCommand(c *client.Client) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			target := cmp.Or(cmp.Or(s.Rest...), ch.component, firstService(v.env))
+			target := cmp.Or(cmp.Or(s.Rest...), ch.Component, firstService(v.Env))
 			if service, ok := v.behindLogin(target); ok && !forward && localPort == 0 && ch == (choice{}) {
 				return v.signIn(cmd, service)
 			}
@@ -64,7 +65,7 @@ func openCommand(c *client.Client) *cobra.Command {
 
 func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error {
 	if target == "" {
-		return fmt.Errorf("environment %s declares no port: name one, as in kubectl steading open %s 8080", v.env.Name, v.name())
+		return fmt.Errorf("environment %s declares no port: name one, as in kubectl steading open %s 8080", v.Env.Name, v.Name())
 	}
 	service, port, err := parseTarget(target)
 	if err != nil {
@@ -82,15 +83,15 @@ func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error 
 	if err != nil {
 		return err
 	}
-	l, err := listen(ctx, localPort)
+	l, err := localport.Listen(ctx, localPort)
 	if err != nil {
 		return err
 	}
-	v.say("Forwarding to %s of environment %s until Ctrl-C.", target, v.env.Name)
-	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "%s%s\n", schemeOf(v.env, service, port), l.Addr()); err != nil {
+	v.Sayf("Forwarding to %s of environment %s until Ctrl-C.", target, v.Env.Name)
+	if _, err := fmt.Fprintf(cmd.OutOrStdout(), "%s%s\n", schemeOf(v.Env, service, port), l.Addr()); err != nil {
 		return err
 	}
-	return v.forward(ctx, l, carry)
+	return localport.Forward(ctx, l, carry, v.Progress)
 }
 
 // schemeOf is empty for a service such as a database, whose clients take a bare address.

@@ -12,7 +12,7 @@ import (
 )
 
 func (p pod) executors(subresource string, query url.Values) (webSocket, bySPDY remotecommand.Executor, _ error) {
-	cfg, at, err := locate(p.via, p.path(subresource), query)
+	cfg, at, err := p.via.Locate(p.path(subresource), query)
 	if err != nil {
 		return nil, nil, err
 	}

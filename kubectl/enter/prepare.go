@@ -49,8 +49,8 @@ func (p preparation) run(ctx context.Context, w change.Writer, s project.Subject
 		}
 	}
 	e := s.Environment
-	service, err := Service(e, p.Service)
-	if err != nil || !s.InFolder && stopped(e) {
+	service, err := client.ServiceOf(e, p.Service)
+	if err != nil || !s.InFolder && power.Stopped(e) {
 		return e, nil, nil //nolint:nilerr // The visit reports what is wrong.
 	}
 	need := p.Need

@@ -49,7 +49,7 @@ func watchPods(ctx context.Context, c *client.Client, e *steading.Environment, s
 	if err != nil {
 		return nil, err
 	}
-	cluster, err := s.login(ctx)
+	cluster, err := s.Login(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -57,7 +57,7 @@ func watchPods(ctx context.Context, c *client.Client, e *steading.Environment, s
 	if err != nil {
 		return nil, err
 	}
-	pods := client.Ref{Resource: client.Pods, Namespace: s.visit.namespace()}
+	pods := client.Ref{Resource: client.Pods, Namespace: s.visit.Namespace()}
 	return api.Get().AbsPath(pods.Path()).Param("watch", "true").Stream(ctx)
 }
 

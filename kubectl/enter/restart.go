@@ -33,7 +33,7 @@ type RestartOptions struct {
 
 // Restart gives services new pods, and runs the one-off services among them again.
 func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o RestartOptions) error {
-	containers, err := ContainerNames(env, o.Services)
+	containers, err := client.ContainerNames(env, o.Services)
 	if err != nil {
 		return err
 	}
@@ -47,8 +47,8 @@ func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o
 	if err != nil {
 		return err
 	}
-	if stopped(env) || env.Spec.State == steading.StateStopped {
-		return v.lacks("pod")
+	if power.Stopped(env) || env.Spec.State == steading.StateStopped {
+		return v.Missing("pod")
 	}
 	if err := power.CheckRollback(env); err != nil {
 		return err
@@ -77,13 +77,13 @@ func (v *visit) awaitRestart(ctx context.Context, containers []string, asked str
 	if err != nil {
 		return err
 	}
-	for _, name := range dependenciesFirst(v.env.Spec, containers) {
-		n.say("Waiting for the new pod of %s", name)
+	for _, name := range dependenciesFirst(v.Env.Spec, containers) {
+		n.Sayf("Waiting for the new pod of %s", name)
 		if _, err := n.awaitPod(ctx, name, timeout, func(p pod) bool { return p.restartedAt(asked) }, pod.isReady); err != nil {
 			return err
 		}
 	}
-	for _, f := range power.Followers(v.env, containers) {
+	for _, f := range power.Followers(v.Env, containers) {
 		if _, err := n.awaitPod(ctx, f.Name, timeout, func(pod) bool { return true }, pod.isReady); err != nil {
 			return err
 		}
@@ -102,9 +102,9 @@ func dependenciesFirst(spec steading.EnvironmentSpec, containers []string) []str
 func (v *visit) annotate(ctx context.Context, annotations map[string]*string, dryRun bool) error {
 	var patch power.AnnotationPatch
 	patch.Metadata.Annotations = annotations
-	ref := client.RefOf(v.env)
+	ref := client.RefOf(v.Env)
 	ref.DryRun = dryRun
-	return v.platform.Patch(ctx, ref, patch)
+	return v.Client.Patch(ctx, ref, patch)
 }
 
 func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
@@ -112,22 +112,22 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 	if n, ok := p.(*namespace); ok || err != nil {
 		return n, err
 	}
-	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.env.Name)
+	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.Env.Name)
 }
 
 // awaitPod waits until a container has a pod that is the expected one, and is done. It fails if that pod does, or a service that
 // the pod waits for.
 func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
-	slow := time.AfterFunc(patience, func() {
-		n.say("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.name())
+	slow := time.AfterFunc(client.ProviderTimeout, func() {
+		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.Name())
 	})
 	defer slow.Stop()
 	err := client.Poll(ctx, timeout, func() (_ bool, err error) {
 		p, err = n.servicePod(ctx, container)
 		switch {
-		case errors.As(err, new(lackError)):
+		case errors.As(err, new(client.MissingError)):
 			return false, nil
-		case err != nil && !errors.Is(err, errSimulated):
+		case err != nil && !errors.Is(err, client.ErrSimulated):
 			return false, err
 		case p.DeletionTimestamp != nil || !expected(p):
 			return false, nil
@@ -135,11 +135,11 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		slow.Stop()
 		switch v := podstate.Judge(&p.Pod); {
 		case v.Exhausted():
-			return false, fmt.Errorf("service %s: %s: run kubectl steading logs %s %[1]s", container, v.Problem(), n.name())
+			return false, fmt.Errorf("service %s: %s: run kubectl steading logs %s %[1]s", container, v.Problem(), n.Name())
 		case done(p):
 			return true, nil
 		case v.Failing():
-			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.name())
+			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())
 		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // It waits for no service.
 			return false, nil
 		default:
@@ -147,7 +147,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 		}
 	})
 	if errors.Is(err, client.ErrTimeout) {
-		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.name())
+		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.Name())
 	}
 	return p, err
 }
@@ -156,7 +156,7 @@ func (n *namespace) awaitPod(ctx context.Context, container string, timeout time
 // show the failure of a pod that has been replaced.
 func (n *namespace) checkDependencies(ctx context.Context, container string) error {
 	var problem string
-	failed := power.FailedDependency(n.env.Spec, container, func(service string) steading.ServiceState {
+	failed := power.FailedDependency(n.Env.Spec, container, func(service string) steading.ServiceState {
 		p, err := n.servicePod(ctx, service)
 		if err != nil { // The service is about to get a pod, or the caller's next request reports the error.
 			return steading.ServicePending
@@ -175,7 +175,7 @@ func (n *namespace) checkDependencies(ctx context.Context, container string) err
 		return nil
 	}
 	return fmt.Errorf("%s waits for %s, which has failed (%s). Read kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
-		container, failed, problem, n.name())
+		container, failed, problem, n.Name())
 }
 
 func (p pod) restartedAt(asked string) bool {

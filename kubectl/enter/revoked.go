@@ -18,7 +18,7 @@ var errRevoked = errors.New("your access has ended")
 // whileAllowed runs a stream, and ends it once the caller could no longer open it. The platform does so when a Tenant or a claim
 // changes. This adds the member who has left a group at the identity provider, which only a new request shows.
 func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream func(context.Context) error) error {
-	if len(v.env.Spec.Invited()) == 0 {
+	if len(v.Env.Spec.Invited()) == 0 {
 		return stream(ctx)
 	}
 	ctx, end := context.WithCancelCause(ctx)
@@ -39,29 +39,29 @@ func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream fu
 	}()
 	err := stream(ctx)
 	if errors.Is(context.Cause(ctx), errRevoked) {
-		return fmt.Errorf("%w: ask an owner of tenant %s about environment %s", errRevoked, opened.tenant, opened.env.Name)
+		return fmt.Errorf("%w: ask an owner of tenant %s about environment %s", errRevoked, opened.Tenant, opened.Env.Name)
 	}
 	return err
 }
 
 // mayEnter foresees the platform's answer to a new connection, without the writes of an AccessRequest.
 func (v *visit) mayEnter(ctx context.Context) (bool, error) {
-	if v.onPlatform() {
-		if allowed, err := v.mayExec(ctx); allowed || err != nil {
+	if v.OnPlatform() {
+		if allowed, err := v.MayExec(ctx); allowed || err != nil {
 			return allowed, err
 		}
 	}
-	allowed, err := v.platform.May(ctx, "create", client.Ref{Resource: accessRequests, Namespace: v.env.Namespace})
-	if !allowed || !v.platform.InTeam(ctx, v.env.Namespace) {
+	allowed, err := v.Client.May(ctx, "create", client.Ref{Resource: client.AccessRequests, Namespace: v.Env.Namespace})
+	if !allowed || !v.Client.InTeam(ctx, v.Env.Namespace) {
 		return allowed, err
 	}
-	if member, err := v.platform.May(ctx, "patch", client.RefOf(v.env)); !member {
+	if member, err := v.Client.May(ctx, "patch", client.RefOf(v.Env)); !member {
 		return false, err
 	}
-	now, err := client.Get[steading.Environment](ctx, v.platform, client.RefOf(v.env))
+	now, err := client.Get[steading.Environment](ctx, v.Client, client.RefOf(v.Env))
 	if err != nil {
 		return false, err
 	}
-	who, err := v.platform.User(ctx)
+	who, err := v.Client.User(ctx)
 	return now.Spec.LetsWork(who.Username, who.Groups), err
 }

@@ -57,9 +57,9 @@ func TestAConnectionEndsWithItsUsersAccess(t *testing.T) {
 				}
 			}))
 			defer server.Close()
-			v := &visit{platform: client.For(&rest.Config{Host: server.URL}, ""), env: &steading.Environment{}}
-			v.env.Spec.Person = "ada"
-			v.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
+			v := &visit{Target: client.Target{Client: client.For(&rest.Config{Host: server.URL}, ""), Env: &steading.Environment{}}}
+			v.Env.Spec.Person = "ada"
+			v.Env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 			err := v.whileAllowed(ctx, time.Millisecond, func(ctx context.Context) error {
 				<-ctx.Done()
 				return ctx.Err()
@@ -77,8 +77,8 @@ func TestAConnectionToTheOwnersEnvironmentCostsNoRequest(t *testing.T) {
 			t.Error("it has sent a request")
 			return nil, net.ErrClosed
 		}
-		v := &visit{platform: client.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), env: &steading.Environment{}}
-		v.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
+		v := &visit{Target: client.Target{Client: client.For(&rest.Config{Host: "http://127.0.0.1", Dial: dial}, ""), Env: &steading.Environment{}}}
+		v.Env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 		_ = v.whileAllowed(t.Context(), recheck, func(context.Context) error {
 			time.Sleep(2 * recheck)
 			return nil

@@ -94,7 +94,7 @@ So this also works before the first up, and for a service behind a profile.`,
 			if err != nil {
 				return err
 			}
-			ch.service = cmp.Or(s.Rest...)
+			ch.Service = cmp.Or(s.Rest...)
 			w := change.Writer{Streams: o.Streams, Caller: c, Wait: true, Timeout: holdTimeout}
 			s.Environment, o.definition, err = prepare.run(cmd.Context(), w, s)
 			if err != nil {
@@ -135,18 +135,18 @@ func subjectOfRun(cmd *cobra.Command, c *client.Client, files *project.Files, ar
 }
 
 func (o *oneOff) run(ctx context.Context, v *visit) error {
-	chosen, err := v.chosenService()
+	chosen, err := v.SelectedService()
 	if err != nil {
 		return err
 	}
-	all := v.env.Spec.Containers()
+	all := v.Env.Spec.Containers()
 	spec := all[slices.IndexFunc(all, func(c steading.Container) bool { return c.Name == cmp.Or(chosen.Name, names.RuntimeContainer) })]
 	n, err := v.inNamespace(ctx)
 	if err != nil {
 		return err
 	}
 	p, err := n.servicePod(ctx, spec.Name)
-	hasNone := Lacks(err) && power.IsStopped(v.env, spec.Name)
+	hasNone := Lacks(err) && power.IsStopped(v.Env, spec.Name)
 	if err != nil && !hasNone {
 		return err
 	}
@@ -155,15 +155,15 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		container = n.containerOf(p)
 	}
 	if !hasNone && !p.takesSettings(container) {
-		return fmt.Errorf("environment %s runs without an agent that can do this: use exec, or if it has services, stop and start it once", v.env.Name)
+		return fmt.Errorf("environment %s runs without an agent that can do this: use exec, or if it has services, stop and start it once", v.Env.Name)
 	}
 	if err := o.takeSettings(ctx, n, spec); err != nil {
 		return err
 	}
 	switch status := p.status(container); {
-	case p.takesCommands(container, spec, v.env.Annotations[names.AnnotationHoldOf(spec.Name)]):
-		if v.env.Status.Rollback != nil {
-			v.say("The last change was rolled back, so this runs in the version before it.")
+	case p.takesCommands(container, spec, v.Env.Annotations[names.AnnotationHoldOf(spec.Name)]):
+		if v.Env.Status.Rollback != nil {
+			v.Sayf("The last change was rolled back, so this runs in the version before it.")
 		}
 	case spec.Once && status.State.Running != nil && status.RestartCount == 0 && p.Annotations[names.AnnotationHeld] == "":
 		return fmt.Errorf("the task %s is running, and would be interrupted: wait until it has ended", spec.Name)
@@ -182,7 +182,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 func (o *oneOff) takeSettings(ctx context.Context, n *namespace, stored steading.Container) error {
 	d := o.definition
 	if d == nil {
-		return o.complete(ctx, n, stored, slices.Contains(strings.Fields(n.env.Annotations[names.AnnotationEntrypoints]), stored.Name))
+		return o.complete(ctx, n, stored, slices.Contains(strings.Fields(n.Env.Annotations[names.AnnotationEntrypoints]), stored.Name))
 	}
 	if err := d.resolveAddresses(ctx, n); err != nil {
 		return err
@@ -257,20 +257,20 @@ type image struct {
 }
 
 func (n *namespace) imageOf(ctx context.Context, spec steading.Container) (i image, _ error) {
-	c, err := n.login(ctx)
+	c, err := n.Login(ctx)
 	if err != nil {
 		return i, err
 	}
-	ref := client.Ref{Resource: appsv1.SchemeGroupVersion.WithResource("deployments"), Namespace: n.namespace(), Name: names.ServiceWorkload(n.tenant, spec.Name)}
+	ref := client.Ref{Resource: appsv1.SchemeGroupVersion.WithResource("deployments"), Namespace: n.Namespace(), Name: names.ServiceWorkload(n.Tenant, spec.Name)}
 	if spec.IsRuntime() {
-		ref.Name = names.Release(n.tenant)
+		ref.Name = names.Release(n.Tenant)
 	}
 	d, err := client.Get[metav1.PartialObjectMetadata](ctx, c, ref)
 	if err != nil {
 		return i, err
 	}
 	if json.Unmarshal([]byte(d.Annotations[names.AnnotationImageFacts]), &i) != nil || i.Digest == "" {
-		n.say("The registry has not told the image's entrypoint, so the command runs without it: --entrypoint names one.")
+		n.Sayf("The registry has not told the image's entrypoint, so the command runs without it: --entrypoint names one.")
 	}
 	return i, nil
 }
@@ -281,8 +281,8 @@ func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): &since}, false); err != nil {
 		return pod{}, err
 	}
-	n.say("%s does not run, so it gets a new pod for this command.", name)
-	power.SayFollowers(n.stderr, n.env, []string{name})
+	n.Sayf("%s does not run, so it gets a new pod for this command.", name)
+	power.SayFollowers(n.Progress, n.Env, []string{name})
 	held := func(p pod) bool { return p.Annotations[names.AnnotationHeld] == since }
 	p, err := n.awaitPod(ctx, name, holdTimeout, held, func(p pod) bool {
 		status := p.status(n.containerOf(p))
@@ -296,10 +296,10 @@ func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 
 // release has the pod of a hold replaced, also after an interrupt.
 func (n *namespace) release(ctx context.Context, name string) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), patience)
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.ProviderTimeout)
 	defer cancel()
 	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): nil}, false); err != nil {
-		n.say("Warning: %s goes on only in a minute, since its annotation %s stays: %v", name, names.AnnotationHoldOf(name), err)
+		n.Sayf("Warning: %s goes on only in a minute, since its annotation %s stays: %v", name, names.AnnotationHoldOf(name), err)
 	}
 }
 

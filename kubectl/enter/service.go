@@ -13,11 +13,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // backend returns the pod and the port number that a connection goes to now.
 func (n *namespace) backend(ctx context.Context, service, port string) (pod, string, error) {
-	if name, number, err := serviceTarget(n.env, service, port); n.component == "" && (name != "" || err != nil) {
+	if name, number, err := serviceTarget(n.Env, service, port); n.Component == "" && (name != "" || err != nil) {
 		if err != nil {
 			return pod{}, "", err
 		}
@@ -42,29 +43,29 @@ func (n *namespace) backend(ctx context.Context, service, port string) (pod, str
 
 // findService finds a Service by its name in spec.expose.services, or by its own.
 func (n *namespace) findService(ctx context.Context, name string) (corev1.Service, error) {
-	c, err := n.login(ctx)
+	c, err := n.Login(ctx)
 	if err != nil {
 		return corev1.Service{}, err
 	}
-	all, err := client.List[corev1.Service](ctx, c, client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("services"), Namespace: n.namespace()})
+	all, err := client.List[corev1.Service](ctx, c, client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("services"), Namespace: n.Namespace()})
 	if err != nil {
 		return corev1.Service{}, err
 	}
-	known := serviceNames(n.env)
+	known := client.ServiceNames(n.Env)
 	for _, s := range all {
 		if len(s.Spec.Selector) == 0 || s.Labels[names.LabelService] != "" {
 			continue
 		}
-		if s.Name == names.ServiceOf(n.tenant, name) || s.Name == name {
+		if s.Name == names.ServiceOf(n.Tenant, name) || s.Name == name {
 			return s, nil
 		}
-		known = append(known, strings.TrimPrefix(s.Name, names.ServiceOf(n.tenant, "")))
+		known = append(known, strings.TrimPrefix(s.Name, names.ServiceOf(n.Tenant, "")))
 	}
 	return corev1.Service{}, noService(name, known)
 }
 
 func noService(name string, known []string) error {
-	return fmt.Errorf("the environment has no service %s; it has %s: name one, or a port by its number", name, listOf(known))
+	return fmt.Errorf("the environment has no service %s; it has %s: name one, or a port by its number", name, display.List(known))
 }
 
 // targetPort returns the pod's port behind a Service's. The default is the one that a route would use, or else the first.
@@ -79,7 +80,7 @@ func targetPort(s corev1.Service, wanted string, of corev1.PodSpec) (string, err
 		for _, p := range ports {
 			known = append(known, strconv.Itoa(int(p.Port)))
 		}
-		return "", fmt.Errorf("the Service %s has no such TCP port; it has %s", s.Name, listOf(known))
+		return "", fmt.Errorf("the Service %s has no such TCP port; it has %s", s.Name, display.List(known))
 	}
 	target := ports[i].TargetPort
 	if target.Type == intstr.Int {

@@ -71,9 +71,9 @@ func sshCommand(c *client.Client) *cobra.Command {
 func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string, proxy bool) (*visit, error) {
 	if proxy || len(args) > 0 && strings.Contains(args[0], ".") {
 		host := sshconfig.HostOf(args[0])
-		ch.service = cmp.Or(args[1:]...)
+		ch.Service = cmp.Or(args[1:]...)
 		if strings.Count(host, ".") == 3 { // SERVICE.TENANT.NAME.SUFFIX
-			ch.service, host, _ = strings.Cut(host, ".")
+			ch.Service, host, _ = strings.Cut(host, ".")
 		}
 		return ch.find(cmd.Context(), c, environmentOfHost(host), cmd.ErrOrStderr())
 	}
@@ -81,7 +81,7 @@ func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string,
 	if err := cmp.Or(err, oneService(cmd, s)); err != nil {
 		return nil, err
 	}
-	ch.service = cmp.Or(s.Rest...)
+	ch.Service = cmp.Or(s.Rest...)
 	return ch.visitOf(c, s.Environment, cmd.ErrOrStderr())
 }
 
@@ -95,16 +95,16 @@ func environmentOfHost(host string) string {
 }
 
 func (v *visit) host(suffix string) string {
-	return strings.TrimPrefix(v.service+"."+v.tenant+"."+v.env.Name+"."+suffix, ".")
+	return strings.TrimPrefix(v.Service+"."+v.Tenant+"."+v.Env.Name+"."+suffix, ".")
 }
 
 // proxy is ssh's ProxyCommand. Its standard error is a terminal when a person has run ssh.
 func (v *visit) proxy(cmd *cobra.Command) error {
-	last := contactWith(v.env)
-	if asleep(v.env) && !terminal.Is(v.stderr) && last.reconnects(v.env.Status.Schedule.Since.Time, time.Now()) {
+	last := contactWith(v.Env)
+	if asleep(v.Env) && !terminal.Is(v.Progress) && last.reconnects(v.Env.Status.Schedule.Since.Time, time.Now()) {
 		last.note(time.Now())
 		return fmt.Errorf("environment %s stopped while this computer was connected, and reconnecting does not start it: "+
-			"run kubectl steading start %s", v.env.Name, v.name())
+			"run kubectl steading start %s", v.Env.Name, v.Name())
 	}
 	d, err := v.arrive(cmd.Context(), true)
 	if err != nil {
@@ -117,9 +117,9 @@ func (v *visit) proxy(cmd *cobra.Command) error {
 func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	program, err := exec.LookPath("ssh")
 	if err != nil {
-		return fmt.Errorf("this computer has no ssh: install OpenSSH's client, or run kubectl steading exec %s", v.name())
+		return fmt.Errorf("this computer has no ssh: install OpenSSH's client, or run kubectl steading exec %s", v.Name())
 	}
-	hosts, err := v.hosts(cmd, v.platform, sshconfig.DefaultSuffix)
+	hosts, err := sshHosts(cmd, v.Client, sshconfig.DefaultSuffix, v.ForceRelay)
 	if err != nil {
 		return err
 	}
@@ -127,11 +127,11 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := v.chosenService(); err != nil {
+	if _, err := v.SelectedService(); err != nil {
 		return err
 	}
 	// Whoever runs this command is no editor that reconnects, also without a terminal.
-	if asleep(v.env) || v.env.Status.Power != steading.PowerRunning {
+	if asleep(v.Env) || v.Env.Status.Power != steading.PowerRunning {
 		if _, err := v.arrive(cmd.Context(), true); err != nil {
 			return err
 		}
@@ -140,8 +140,8 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	return runInFront(context.WithoutCancel(cmd.Context()), cmd, command)
 }
 
-// hosts returns the settings that make ssh run this program with the caller's login of now.
-func (ch *choice) hosts(cmd *cobra.Command, c *client.Client, suffix string) (sshconfig.Hosts, error) {
+// sshHosts returns the settings that make ssh run this program with the caller's login of now.
+func sshHosts(cmd *cobra.Command, c *client.Client, suffix string, forceRelay bool) (sshconfig.Hosts, error) {
 	h := sshconfig.Hosts{Suffix: suffix, System: runtime.GOOS}
 	if _, err := c.Config(); err != nil {
 		return h, err
@@ -162,7 +162,7 @@ func (ch *choice) hosts(cmd *cobra.Command, c *client.Client, suffix string) (ss
 	} else {
 		h.Proxy = []string{"env", "KUBECONFIG=" + strings.Join(files, string(os.PathListSeparator))}
 	}
-	if ch.relay {
+	if forceRelay {
 		flags = append(flags, "--relay")
 	}
 	h.Proxy = slices.Concat(h.Proxy, []string{login.program, "ssh"}, flags, []string{"--stdio"})

@@ -16,6 +16,7 @@ import (
 	"k8s.io/client-go/util/exec"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestHostsNameEnvironments(t *testing.T) {
@@ -30,7 +31,7 @@ func TestHostsNameEnvironments(t *testing.T) {
 }
 
 func TestAPodThatServesNoSSHSaysWhatToDo(t *testing.T) {
-	v, p := &visit{env: &steading.Environment{}}, pod{}
+	v, p := &visit{Target: client.Target{Env: &steading.Environment{}}}, pod{}
 	p.Spec.Containers = []corev1.Container{{Name: "a"}}
 	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "a", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
 	if _, err := (&namespace{visit: v}).doorOf(p); err == nil || !strings.Contains(err.Error(), "set its spec.stopAfterIdle") {

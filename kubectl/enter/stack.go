@@ -20,6 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
 // A Stack is one login to the services of an environment, for a command that does several things there.
@@ -49,15 +50,15 @@ func OpenStack(ctx context.Context, c *client.Client, e *steading.Environment, s
 }
 
 // Lacks reports whether an error says that something does not run yet, or not any more.
-func Lacks(err error) bool { return errors.As(err, new(lackError)) }
+func Lacks(err error) bool { return errors.As(err, new(client.MissingError)) }
 
 // Simulated reports whether an error says that the cluster only simulates pods.
-func Simulated(err error) bool { return errors.Is(err, errSimulated) }
+func Simulated(err error) bool { return errors.Is(err, client.ErrSimulated) }
 
 func (s *Stack) of(service string) *namespace {
 	one := *s.visit
-	one.service = service
-	return &namespace{visit: &one, login: s.login}
+	one.Service = service
+	return &namespace{&one}
 }
 
 // DropStreams ends the streams of the logs and the forwarded connections, for a caller who knows that the network has failed. The logs go
@@ -96,9 +97,9 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 		return nil, err
 	}
 	if !p.runs(names.SyncContainer) || p.DeletionTimestamp != nil {
-		return nil, s.lacks("running pod that receives files")
+		return nil, s.Missing("running pod that receives files")
 	}
-	p.session = s.platform.Session(ctx)
+	p.session = s.Client.Session(ctx)
 	return p.converse(ctx, names.SyncContainer, p.syncCommand(ctx)), nil
 }
 
@@ -137,26 +138,26 @@ func (s *Stack) Forward(ctx context.Context, service string, port, local uint16)
 	if err != nil && !Lacks(err) {
 		return nil, err
 	}
-	l, err := listen(ctx, local)
+	l, err := localport.Listen(ctx, local)
 	if err != nil {
-		if l, err = listen(ctx, 0); err != nil {
+		if l, err = localport.Listen(ctx, 0); err != nil {
 			return nil, err
 		}
 	}
 	go func() {
-		if err := s.forward(ctx, l, carry); err != nil {
-			s.say("Port %d of %s is no longer forwarded: %v", port, service, err)
+		if err := localport.Forward(ctx, l, carry, s.Progress); err != nil {
+			s.Sayf("Port %d of %s is no longer forwarded: %v", port, service, err)
 		}
 	}()
 	return l.Addr(), nil
 }
 
 // lastingPort is port with a new carrier after each call of DropStreams, since a carrier may keep one tunnel for all its connections.
-func (s *Stack) lastingPort(ctx context.Context, service, port string) (carrier, error) {
+func (s *Stack) lastingPort(ctx context.Context, service, port string) (localport.Carrier, error) {
 	var mu sync.Mutex
 	valid, release := s.untilDropped(ctx)
 	carry, err := s.port(valid, service, port)
-	current := func() carrier {
+	current := func() localport.Carrier {
 		mu.Lock()
 		defer mu.Unlock()
 		if valid.Err() != nil {
@@ -184,11 +185,11 @@ type container struct {
 func (c container) runsCommand() bool { return c.State.Running != nil && !c.pod.rests(c.Name) }
 
 func (s *Stack) containers(ctx context.Context) (all []container, _ error) {
-	c, err := s.login(ctx)
+	c, err := s.Login(ctx)
 	if err != nil {
 		return nil, err
 	}
-	pods, err := client.List[corev1.Pod](ctx, c, client.Ref{Resource: client.Pods, Namespace: s.visit.namespace(), Labels: names.LabelService + ",!" + names.LabelComponent})
+	pods, err := client.List[corev1.Pod](ctx, c, client.Ref{Resource: client.Pods, Namespace: s.visit.Namespace(), Labels: names.LabelService + ",!" + names.LabelComponent})
 	for _, p := range pods {
 		for _, status := range slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses) {
 			if status.Name == names.ServiceContainer && p.DeletionTimestamp == nil {

@@ -52,3 +52,13 @@ func (w checkedWriter) Write(p []byte) (int, error) {
 	}
 	return n, err
 }
+
+// unlessDone drops an error that comes from the end of ctx, as by Ctrl-C.
+func unlessDone(ctx context.Context, err error) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	default:
+		return err
+	}
+}

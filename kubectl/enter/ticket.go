@@ -9,9 +9,11 @@ import (
 
 	"github.com/spf13/cobra"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 const (
@@ -21,13 +23,6 @@ const (
 	// linkSession is how long a link keeps a browser signed in: a working day, since the next link takes a terminal.
 	linkSession = 8 * time.Hour
 )
-
-type ticketRequest struct {
-	User    string   `json:"user"`
-	Groups  []string `json:"groups,omitempty"`
-	Service string   `json:"service,omitempty"`
-	Seconds int64    `json:"seconds"`
-}
 
 func tokenCommand(c *client.Client) *cobra.Command {
 	var lasts string
@@ -40,7 +35,7 @@ func tokenCommand(c *client.Client) *cobra.Command {
   # Get one for a whole day
   kubectl steading token dev --duration 24h`,
 		Args:              cobra.MaximumNArgs(1),
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			life, err := time.ParseDuration(lasts)
 			if err != nil || life < time.Second || life > longestToken {
@@ -54,8 +49,8 @@ func tokenCommand(c *client.Client) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if !v.env.Status.Access.NeedsLogin() {
-				v.say("Environment %s is not behind a login, so its addresses need no token.", v.env.Name)
+			if !v.Env.Status.Access.NeedsLogin() {
+				v.Sayf("Environment %s is not behind a login, so its addresses need no token.", v.Env.Name)
 			}
 			_, err = fmt.Fprintln(cmd.OutOrStdout(), t)
 			return err
@@ -67,24 +62,24 @@ func tokenCommand(c *client.Client) *cobra.Command {
 
 // behindLogin returns the service that open's argument names, and whether that service is exposed behind a login.
 func (v *visit) behindLogin(target string) (service string, ok bool) {
-	if !v.env.Status.Access.NeedsLogin() || v.env.Status.URL == "" {
+	if !v.Env.Status.Access.NeedsLogin() || v.Env.Status.URL == "" {
 		return "", false
 	}
 	service, _, _ = strings.Cut(target, ":")
-	if slices.ContainsFunc(v.env.Status.Addresses, func(a steading.Address) bool { return a.Name == service && !a.Access.NeedsLogin() }) {
+	if slices.ContainsFunc(v.Env.Status.Addresses, func(a steading.Address) bool { return a.Name == service && !a.Access.NeedsLogin() }) {
 		return "", false
 	}
 	named := func(entry string) bool { return entry == target || strings.HasPrefix(entry, target+":") }
-	exposed := v.env.Spec.Expose.Services
-	if slices.Equal(exposed, []string{mcp.Name}) && len(runtimePorts(v.env)) > 0 {
-		exposed = []string{firstService(v.env)}
+	exposed := v.Env.Spec.Expose.Services
+	if slices.Equal(exposed, []string{mcp.Name}) && len(runtimePorts(v.Env)) > 0 {
+		exposed = []string{firstService(v.Env)}
 	}
 	return service, slices.ContainsFunc(exposed, named)
 }
 
 // signIn prints a link that signs a browser in at a service's address.
 func (v *visit) signIn(cmd *cobra.Command, service string) error {
-	if asleep(v.env) { // The gate's page waits for the start.
+	if asleep(v.Env) { // The gate's page waits for the start.
 		if err := v.wake(cmd.Context()); err != nil {
 			return err
 		}
@@ -93,26 +88,27 @@ func (v *visit) signIn(cmd *cobra.Command, service string) error {
 	if err != nil {
 		return err
 	}
-	v.say("This link signs you in to %s of environment %s. It works once, within two minutes.", service, v.env.Name)
+	v.Sayf("This link signs you in to %s of environment %s. It works once, within two minutes.", service, v.Env.Name)
 	_, err = fmt.Fprintln(cmd.OutOrStdout(), link)
 	return err
 }
 
 // ticket returns a link to a service, or without a service a token.
 func (v *visit) ticket(ctx context.Context, service string, life time.Duration) (string, error) {
-	who, err := v.platform.User(ctx)
+	who, err := v.Client.User(ctx)
 	if err != nil {
 		return "", err
 	}
-	t, err := v.secret(ctx, requestSpec{
-		Type: "Ticket", Ticket: &ticketRequest{User: who.Username, Groups: who.Groups, Service: service, Seconds: int64(life.Seconds())},
+	t, err := v.RequestToken(ctx, runtimev1.AccessRequestSpec{
+		Type:   runtimev1.AccessTicket,
+		Ticket: &runtimev1.TicketRequest{User: who.Username, Groups: who.Groups, Service: service, Seconds: int32(life.Seconds())},
 	})
 	if err != nil {
 		return "", err
 	}
 	// The minute allows for clocks that differ.
 	if left := time.Until(t.ExpiresAt.Time); left < life-time.Minute && left < guestLife+time.Minute {
-		v.say("You are not an owner of tenant %s, so this lasts ten minutes.", v.tenant)
+		v.Sayf("You are not an owner of tenant %s, so this lasts ten minutes.", v.Tenant)
 	}
-	return t.bearer, nil
+	return t.Bearer, nil
 }

@@ -57,7 +57,7 @@ stopped meanwhile with 143.`,
 
 func waitForServices(ctx context.Context, w change.Writer, s project.Subject, down bool) error {
 	env, stop := s.Environment, power.Change{State: steading.StateStopped}
-	services, err := ContainerNames(env, s.Rest)
+	services, err := client.ContainerNames(env, s.Rest)
 	if err != nil {
 		return err
 	}
@@ -69,8 +69,8 @@ func waitForServices(ctx context.Context, w change.Writer, s project.Subject, do
 		return err
 	}
 	for _, name := range services {
-		if stopped(env) || power.IsStopped(env, name) {
-			return stack.of(name).lacks("pod")
+		if power.Stopped(env) || power.IsStopped(env, name) {
+			return stack.of(name).Missing("pod")
 		}
 	}
 	code, err := stack.awaitExits(ctx, w, services)
@@ -115,7 +115,7 @@ func (s *Stack) awaitExits(ctx context.Context, w change.Writer, services []stri
 		return len(m.services) == 0, err
 	})
 	if errors.Is(err, client.ErrTimeout) {
-		return 0, fmt.Errorf("%s did not exit within %s: raise --timeout, or run kubectl steading ps %s", strings.Join(m.services, ", "), w.Timeout, s.name())
+		return 0, fmt.Errorf("%s did not exit within %s: raise --timeout, or run kubectl steading ps %s", strings.Join(m.services, ", "), w.Timeout, s.Name())
 	}
 	return code, err
 }

@@ -22,11 +22,6 @@ func asleep(e *steading.Environment) bool {
 	return e.Spec.State == steading.StateRunning && e.DeletionTimestamp == nil && power.Asleep(e)
 }
 
-// stopped is false once a start is asked for. The status says Stopped until that has succeeded.
-func stopped(e *steading.Environment) bool {
-	return e.Status.Power == steading.PowerStopped && (e.Spec.State != steading.StateRunning || power.Asleep(e))
-}
-
 // starting reports whether waiting may give an environment a running container.
 func starting(e *steading.Environment, woken bool) bool {
 	switch {
@@ -48,7 +43,7 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 	if !wake {
 		return p.door(ctx)
 	}
-	woken := asleep(v.env)
+	woken := asleep(v.Env)
 	if woken {
 		if err := v.wake(ctx); err != nil {
 			return door{}, err
@@ -59,24 +54,24 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 		said string
 	)
 	err = client.Poll(ctx, startTimeout, func() (bool, error) {
-		if !asleep(v.env) {
+		if !asleep(v.Env) {
 			var err error
-			if d, err = p.door(ctx); !errors.As(err, new(lackError)) || !starting(v.env, woken) {
+			if d, err = p.door(ctx); !errors.As(err, new(client.MissingError)) || !starting(v.Env, woken) {
 				return true, err
 			}
-			if s := chain.Summarize(v.env); s.Phase+s.Message != said {
+			if s := chain.Summarize(v.Env); s.Phase+s.Message != said {
 				said = s.Phase + s.Message
-				v.say("%s: %s", s.Phase, cmp.Or(s.Message, "waiting for its container"))
+				v.Sayf("%s: %s", s.Phase, cmp.Or(s.Message, "waiting for its container"))
 			}
 		}
-		now, err := client.Get[steading.Environment](ctx, v.platform, client.RefOf(v.env))
+		now, err := client.Get[steading.Environment](ctx, v.Client, client.RefOf(v.Env))
 		if err == nil {
-			v.env = now
+			v.Env = now
 		}
 		return false, err
 	})
 	if errors.Is(err, client.ErrTimeout) {
-		err = fmt.Errorf("environment %s did not start within %s: run kubectl steading why %s", v.env.Name, startTimeout, v.name())
+		err = fmt.Errorf("environment %s did not start within %s: run kubectl steading why %s", v.Env.Name, startTimeout, v.Name())
 	}
 	return d, err
 }
@@ -84,33 +79,33 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 // wake never writes spec.state, so what a person or git has stopped stays stopped.
 func (v *visit) wake(ctx context.Context) error {
 	why := "outside its hours"
-	if v.env.Status.Schedule.Is(steading.ScheduleIdle) {
+	if v.Env.Status.Schedule.Is(steading.ScheduleIdle) {
 		why = "idle"
 	}
-	patch := power.Waking(v.env).Edit(v.env.DeepCopy())
-	if err := v.platform.Patch(ctx, client.RefOf(v.env), patch); err != nil {
-		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.env.Name, why, err)
+	patch := power.Waking(v.Env).Edit(v.Env.DeepCopy())
+	if err := v.Client.Patch(ctx, client.RefOf(v.Env), patch); err != nil {
+		return fmt.Errorf("environment %s is %s, and cannot be started: %w", v.Env.Name, why, err)
 	}
 	until := patch.Metadata.Annotations.AwakeUntil
-	v.say("Starting environment %s, which is %s. Hours and idleness apply again from %s.", v.env.Name, why, until)
+	v.Sayf("Starting environment %s, which is %s. Hours and idleness apply again from %s.", v.Env.Name, why, until)
 	return nil
 }
 
 // rouse starts an environment that is idle or outside its hours, and waits until it runs or has failed to.
 func (v *visit) rouse(ctx context.Context) error {
-	if !asleep(v.env) {
+	if !asleep(v.Env) {
 		return nil
 	}
 	if err := v.wake(ctx); err != nil {
 		return err
 	}
 	running := power.Change{State: steading.StateRunning}
-	last, err := show.Await(ctx, v.platform, v.env, startTimeout, v.stderr, func(c *chain.Chain) bool { return running.Reached(c) || c.Failed() })
+	last, err := show.Await(ctx, v.Client, v.Env, startTimeout, v.Progress, func(c *chain.Chain) bool { return c.Reached(running) || c.Failed() })
 	if err != nil {
 		return err
 	}
 	if now, ok := last.Claim.(*steading.Environment); ok {
-		v.env = now
+		v.Env = now
 	}
 	return nil
 }

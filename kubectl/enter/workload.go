@@ -29,7 +29,7 @@ var workloads = schema.GroupVersionResource{Group: "engine.steading.dev", Versio
 var forEnvironments = []string{"component", "container", "service", "previous", "timestamps", "rolled-back", "hook", "user", "workdir", "env", "back"}
 
 // A workload is an operator's container on a machine.
-type workload struct{ *relay }
+type workload struct{ *client.Relay }
 
 // workloadNamed reads workload/NAME. A tenant may be called workload, and then its environments come first.
 func workloadNamed(ctx context.Context, c *client.Client, args []string) (name string, ok bool) {
@@ -61,19 +61,11 @@ func inWorkload(cmd *cobra.Command, c *client.Client, name string, use func(work
 	case err != nil:
 		return err
 	}
-	request := func(ctx context.Context, spec requestSpec) (*requestStatus, error) {
-		spec.Workload = name
-		return requestAccess(ctx, c, names.SystemNamespace, "Workload "+name, spec)
-	}
-	return use(workload{&relay{platform: c, group: names.MachineRelay, namespace: names.SystemNamespace, object: "workloads/" + name, request: request}})
-}
-
-func (w workload) logs(ctx context.Context, query url.Values, out io.Writer) error {
-	return w.stream(ctx, "log", query, remotecommand.StreamOptions{Stdout: out})
+	return use(workload{c.WorkloadRelay(name)})
 }
 
 func (w workload) exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return w.stream(ctx, "exec", query, s) })
+	return checked(ctx, s, func(ctx context.Context, s remotecommand.StreamOptions) error { return w.Stream(ctx, "exec", query, s) })
 }
 
 // ssh connects to the agent, which provider-engine puts into the container.

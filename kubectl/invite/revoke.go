@@ -9,6 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
+	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -73,7 +74,7 @@ func (o *Revoke) removeRoles(ctx context.Context, tenants []steading.Tenant, use
 		if err == nil {
 			terminal.Sayf(o.Out, "Removed %s from the Tenant %s.", user, tenants[i].Name)
 		}
-		final = final && err == nil && !client.TrackedByArgo(&tenants[i])
+		final = final && err == nil && !argocd.Tracks(&tenants[i])
 		failed = errors.Join(failed, err)
 	}
 	return final, failed

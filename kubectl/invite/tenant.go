@@ -13,6 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/login"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -89,7 +90,7 @@ func changePeople(ctx context.Context, c *client.Client, notes io.Writer, tenant
 	if err != nil {
 		return fmt.Errorf("cannot change the people of the Tenant %s: %w", tenant.Name, err)
 	}
-	if client.TrackedByArgo(tenant) {
+	if argocd.Tracks(tenant) {
 		terminal.Sayf(notes, "Warning: Argo CD applies the Tenant %s. Make this change in git too, or its next sync undoes it.", tenant.Name)
 	}
 	return nil

@@ -35,7 +35,7 @@ An environment that was deleted or has expired is copied from its newest backup,
 			}
 			return nil
 		},
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Source = args[0]

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
@@ -71,35 +71,11 @@ func (o *Delete) BacksUp(e *steading.Environment) bool {
 }
 
 func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
-	if o.DryRun == change.DryRunClient {
-		return nil
-	}
-	ref := o.Ref(e)
-	ref.UID = e.UID
-	if o.SkipBackup {
-		if err := o.skipBackup(ctx, e); err != nil {
-			return err
-		}
-	}
-	if err := o.Caller.Delete(ctx, ref); err != nil {
+	if err := o.Caller.DeleteEnvironment(ctx, e, client.DeleteOptions{SkipBackup: o.SkipBackup, DryRun: o.DryRun}); err != nil {
 		return err
 	}
 	if o.BacksUp(e) && !o.IsDryRun() {
 		terminal.Sayf(o.Err, "%s gets a last backup, which stays for %s.", client.NameOf(e), e.Status.KeepDeleted)
-	}
-	return nil
-}
-
-// skipBackup tries the deletion first, so that an environment which stays also keeps its last backup.
-func (o *Delete) skipBackup(ctx context.Context, e *steading.Environment) error {
-	trial := client.RefOf(e)
-	trial.DryRun = true
-	if err := o.Caller.Delete(ctx, trial); err != nil {
-		return err
-	}
-	skip := metav1.ObjectMeta{UID: e.UID, Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}}
-	if err := o.Caller.Patch(ctx, o.Ref(e), map[string]any{"metadata": skip}); !kerrors.IsNotFound(err) {
-		return err
 	}
 	return nil
 }
@@ -128,7 +104,7 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 		case e.DeletionTimestamp == nil && e.Annotations[names.AnnotationProtected] == "true":
 			return nil, fmt.Errorf("cannot delete %s: it is protected. To lift that: kubectl annotate environment %s -n %s %s-",
 				client.NameOf(e), e.Name, e.Namespace, names.AnnotationProtected)
-		case !o.Force && e.DeletionTimestamp == nil && client.TrackedByArgo(e):
+		case !o.Force && e.DeletionTimestamp == nil && argocd.Tracks(e):
 			return nil, fmt.Errorf("cannot delete %s: git has it, and Argo CD would create it again without its data. "+
 				"Remove it from git, or pass --force", client.NameOf(e))
 		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):

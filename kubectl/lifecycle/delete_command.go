@@ -24,7 +24,7 @@ If the Tenant has backup.keepDeleted, each gets a last backup first, from which 
   # In a script that may run twice
   kubectl steading delete globex/pr-7 globex/pr-8 --yes --ignore-not-found`,
 		ValidArgsFunction: func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-			return c.CompleteEnvironment(cmd, nil, typed)
+			return cmdline.CompleteEnvironment(c)(cmd, nil, typed)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)

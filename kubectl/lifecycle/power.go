@@ -43,7 +43,7 @@ func (o *Power) Run(ctx context.Context) error {
 	if s.InFolder && len(s.Rest) == 0 && len(o.Files.Compose.Files) > 0 {
 		s.Rest = servicesOfFiles(s)
 	}
-	services, err := enter.ContainerNames(e, s.Rest)
+	services, err := client.ContainerNames(e, s.Rest)
 	if err != nil {
 		return err
 	}
@@ -77,7 +77,7 @@ func (o *Power) Run(ctx context.Context) error {
 func servicesOfFiles(s project.Subject) []string {
 	e := s.Environment
 	written := slices.DeleteFunc(s.Project.Services(), func(name string) bool { return !project.HasService(e, name) })
-	own, _ := enter.ContainerNames(e, written) // The environment has each of them.
+	own, _ := client.ContainerNames(e, written) // The environment has each of them.
 	own = power.Needed(e.Spec, own)
 	if slices.ContainsFunc(e.Spec.Services, func(service steading.Service) bool { return !slices.Contains(own, service.Name) }) {
 		return written

@@ -69,7 +69,7 @@ The platform carries the restart out, so it completes even if you do not wait. A
 }
 
 func powerCommand(o *Power, cmd *cobra.Command) *cobra.Command {
-	cmd.ValidArgsFunction = o.Caller.CompleteEnvironment
+	cmd.ValidArgsFunction = cmdline.CompleteEnvironment(o.Caller)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		o.Streams = cmdline.Streams(cmd)
 		o.Args = args

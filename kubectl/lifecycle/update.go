@@ -13,6 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -35,7 +36,7 @@ func (o *Update) Run(ctx context.Context) error {
 	o.Caller.Announce(ctx, o.Err, e)
 	before, request := e.Status.Updates, time.Now().Format(time.RFC3339Nano)
 	metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationUpdate, request)
-	if o.DryRun != change.DryRunClient {
+	if o.DryRun != client.DryRunClient {
 		patch := map[string]any{"metadata": map[string]any{"annotations": map[string]string{names.AnnotationUpdate: request}}}
 		if err := o.Caller.Patch(ctx, o.Ref(e), patch); err != nil {
 			return err

@@ -25,7 +25,7 @@ completes even if you do not wait. The spec is not changed, so this also works f
   # Only see what is available
   kubectl steading status web`,
 		Args:              cmdline.OneName,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Name = args[0]

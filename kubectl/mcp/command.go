@@ -33,7 +33,7 @@ The flags are those of create, and describe the environments that it makes. Thes
 
   # Let it work in your environment dev, and make none
   kubectl steading mcp globex/dev --max-environments 0`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if o.MaxEnvironments < 0 {
 				return terminal.UsageError("--max-environments cannot be negative")

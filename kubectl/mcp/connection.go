@@ -33,7 +33,7 @@ type container struct {
 
 // containerOf finds the container of a service, by its name or an alias.
 func containerOf(e *steading.Environment, service string) (container, error) {
-	s, err := enter.Service(e, service)
+	s, err := client.ServiceOf(e, service)
 	if err == nil && s.Once {
 		err = fmt.Errorf("service %s runs once and ends, so it cannot be entered: read_logs has its output", s.Name)
 	}

@@ -113,13 +113,11 @@ func (s *server) change(ctx context.Context, e *steading.Environment, state stea
 	if err := to.Check(e); err != nil {
 		return nil, fmt.Errorf("environment %s cannot be made %s: %w", client.NameOf(e), state, err)
 	}
-	patch := to.Edit(e)
-	if patch != (power.Patch{}) {
-		if err := s.caller.Patch(ctx, client.RefOf(e), patch); err != nil {
-			return nil, err
-		}
+	patch, err := s.caller.SetPower(ctx, e, client.PowerOptions{To: to})
+	if err != nil {
+		return nil, err
 	}
-	return s.await(ctx, e, to.Reached, to.Failed(e, patch))
+	return s.await(ctx, e, func(c *chain.Chain) bool { return c.Reached(to) }, chain.StartFailed(to, e, patch))
 }
 
 // A failureError is the claim's own account of why it was refused or has failed.
@@ -175,9 +173,7 @@ func (s *server) delete(ctx context.Context, in target) (environment, error) {
 }
 
 func (s *server) remove(ctx context.Context, e *steading.Environment) (environment, error) {
-	ref := client.RefOf(e)
-	ref.UID = e.UID
-	if err := s.caller.Delete(ctx, ref); err != nil {
+	if err := s.caller.DeleteEnvironment(ctx, e, client.DeleteOptions{}); err != nil {
 		return environment{}, err
 	}
 	s.forwards.close(e.UID)

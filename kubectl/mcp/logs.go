@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
 )
 
 type logQuery struct {
@@ -24,7 +23,8 @@ func (s *server) readLogs(ctx context.Context, in logQuery) (log, error) {
 	if err != nil {
 		return log{}, err
 	}
-	out, o := &output{}, enter.LogOptions{Service: in.Service, Component: in.Component, Lines: int(cmp.Or(in.Lines, 200)), Previous: in.Previous}
-	err = enter.Logs(ctx, s.caller, client.ArgumentFor(e), o, out)
+	out, selector := &output{}, client.Selector{Service: in.Service, Component: in.Component}
+	o := client.LogOptions{TailLines: new(int64(cmp.Or(in.Lines, 200))), Previous: in.Previous}
+	err = s.caller.Logs(ctx, client.ArgumentFor(e), selector, o, out)
 	return log{Log: out.take(false)}, err
 }

@@ -26,7 +26,7 @@ It asks with a temporary claim, which it deletes again. The environment is not t
 
   # Check a manifest before you merge it
   kubectl steading plan -f shop.yaml`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Names, o.Settings.Command = cmdline.SplitAtDash(cmd, args)

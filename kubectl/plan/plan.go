@@ -37,7 +37,7 @@ func (o *Options) Run(ctx context.Context) error {
 	if err := o.Settings.Apply(e); err != nil {
 		return err
 	}
-	if o.DryRun == change.DryRunClient {
+	if o.DryRun == client.DryRunClient {
 		return o.Report(e, "not planned")
 	}
 	if err := o.validate(ctx, e); err != nil {

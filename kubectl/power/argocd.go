@@ -8,18 +8,18 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/argocd"
 )
 
 // argoSetsState reports whether the manifest that Argo CD applies has spec.state. Without it, Argo CD leaves the field alone.
 func argoSetsState(e *steading.Environment) bool {
 	for _, entry := range e.ManagedFields {
-		if entry.Manager == client.ArgoManager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
+		if entry.Manager == argocd.Manager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
 			return hasField(entry.FieldsV1.Raw, "f:spec", "f:state")
 		}
 	}
 	// A client-side apply owns the defaults too, so only its record tells what the manifest had.
-	return client.TrackedByArgo(e) && hasField([]byte(e.Annotations[corev1.LastAppliedConfigAnnotation]), "spec", "state")
+	return argocd.Tracks(e) && hasField([]byte(e.Annotations[corev1.LastAppliedConfigAnnotation]), "spec", "state")
 }
 
 func hasField(document []byte, path ...string) bool {

@@ -7,7 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/argocd"
 )
 
 func TestArgoSetsTheStateOnlyIfTheManifestHasIt(t *testing.T) {
@@ -15,8 +15,8 @@ func TestArgoSetsTheStateOnlyIfTheManifestHasIt(t *testing.T) {
 		manager, applied string
 		want             bool
 	}{
-		{client.ArgoManager, `{"spec": {"state": "Running"}}`, true},
-		{client.ArgoManager, `{"spec": {}}`, false},
+		{argocd.Manager, `{"spec": {"state": "Running"}}`, true},
+		{argocd.Manager, `{"spec": {}}`, false},
 		{"kubectl-client-side-apply", `{"spec": {"state": "Running"}}`, false},
 	} {
 		e := &steading.Environment{}

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // A Follower is a container that restarts because its leader gets a new pod.
@@ -29,6 +29,6 @@ func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 // SayFollowers tells people of the restarts that they have not asked for.
 func SayFollowers(to io.Writer, e *steading.Environment, restarted []string) {
 	for _, f := range Followers(e, restarted) {
-		terminal.Sayf(to, "%s restarts too, since %s gets a new address", f.Name, f.Leader)
+		display.Sayf(to, "%s restarts too, since %s gets a new address", f.Name, f.Leader)
 	}
 }

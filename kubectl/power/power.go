@@ -5,14 +5,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 )
 
 // defaultAwake is how long a start overrides hours and idleness.
@@ -43,7 +41,7 @@ func (o *Change) Check(e *steading.Environment) error {
 		return fmt.Errorf("it is Planned, and another state would carry the plan out; if you want that, set spec.state to %s with kubectl edit", o.State)
 	case e.Spec.Version == "" && (e.Spec.Runtime == nil || e.Spec.Runtime.Image == "") && len(e.Spec.Services) == 0 && e.Status.Context == nil:
 		return errors.New("it has nothing to run: set spec.runtime.image or spec.version")
-	case o.Restart && e.Status.Power != "" && !observes(e):
+	case o.Restart && e.Status.Power != "" && !Observes(e):
 		return errors.New("this platform is too old for a restart: stop and start the environment")
 	case e.Spec.State != o.State && argoSetsState(e):
 		return ErrGit
@@ -52,14 +50,19 @@ func (o *Change) Check(e *steading.Environment) error {
 	}
 }
 
-// observes reports whether the platform writes the condition Observed, which came with restarts.
-func observes(e *steading.Environment) bool {
+// Observes reports whether the platform writes the condition Observed, which came with restarts.
+func Observes(e *steading.Environment) bool {
 	return e.Status.GetCondition(steading.ConditionObserved).Reason != ""
 }
 
 // Asleep reports whether hours or idleness stop an environment.
 func Asleep(e *steading.Environment) bool {
 	return e.Status.Schedule.Is(steading.ScheduleOutsideHours) || e.Status.Schedule.Is(steading.ScheduleIdle)
+}
+
+// Stopped reports whether an environment is stopped and no start was requested. The status remains Stopped until a start has succeeded.
+func Stopped(e *steading.Environment) bool {
+	return e.Status.Power == steading.PowerStopped && (e.Spec.State != steading.StateRunning || Asleep(e))
 }
 
 // Waking returns the change that starts an environment which is asleep. An idle one gets ten minutes, after which use keeps it running.
@@ -102,38 +105,4 @@ func (o *Change) Edit(e *steading.Environment) Patch {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationRestart, set.Restart)
 	}
 	return p
-}
-
-// Failed returns the test for a start that has failed. After a patch, it ignores the failure that the status had before.
-func (o *Change) Failed(before *steading.Environment, p Patch) func(*chain.Chain) bool {
-	// The condition Observed tells that better, but an older platform lacks it.
-	current := p == Patch{} || observes(before) || before.Status.Phase == steading.EnvironmentPending
-	return func(c *chain.Chain) bool {
-		e, ok := c.Claim.(*steading.Environment)
-		current = current || c.Message != before.Status.Message
-		return ok && o.State == steading.StateRunning && current && c.Failed() && (!o.Restart || !e.AwaitsRestart())
-	}
-}
-
-// Reached reports whether the change is complete. It does not ask for Ready: an environment also stops and starts while
-// another change of it is refused.
-func (o *Change) Reached(c *chain.Chain) bool {
-	e, ok := c.Claim.(*steading.Environment)
-	if !ok || o.Restart && e.AwaitsRestart() {
-		return false
-	}
-	if e.Status.Phase == steading.EnvironmentPending {
-		return o.State == steading.StateStopped
-	}
-	behind := slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool {
-		switch c.State {
-		case steading.ComponentPending, steading.ComponentRolledBack:
-			return false
-		case steading.ComponentFailed:
-			return o.State == steading.StateRunning
-		default:
-			return string(c.State) != string(o.State)
-		}
-	})
-	return c.Phase == string(o.State) && c.State != chain.Waiting && !behind
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // IsStopped reports whether the claim keeps a service stopped while the others run.
@@ -165,5 +164,6 @@ func CheckRollback(e *steading.Environment) error {
 	if e.Status.GetCondition(steading.ConditionDeployed).Reason != steading.ReasonRolledBack {
 		return nil
 	}
-	return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: correct it first; see kubectl steading why %[1]s", client.NameOf(e))
+	tenant, _ := names.TenantOf(e.Namespace)
+	return fmt.Errorf("the last change of %s was rolled back, and a new pod would get that change again: correct it first; see kubectl steading why %[1]s", tenant+"/"+e.Name)
 }

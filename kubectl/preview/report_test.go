@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/kubectl/internal/display"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -36,7 +37,7 @@ func FuzzOutputStaysInItsBlock(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		for line := range strings.SplitSeq(asCode(text), "\n") {
-			if !strings.HasPrefix(line, "    ") || strings.ContainsFunc(line, terminal.IsControl) {
+			if !strings.HasPrefix(line, "    ") || strings.ContainsFunc(line, display.IsControl) {
 				t.Errorf("%q has the line %q", text, line)
 			}
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -102,7 +103,7 @@ func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Envir
 	}
 	project := e.Annotations[names.AnnotationProject]
 	switch full, named := client.NameOf(e), t.Name != ""; {
-	case client.TrackedByArgo(e):
+	case argocd.Tracks(e):
 		return nil, fmt.Errorf("git has %s, and Argo CD would undo a change: commit it, give another name, or pass --force", full)
 	case project == "", project != t.Project && !named:
 		return nil, fmt.Errorf("%s exists, and does not come from this project: give another name, or pass --force", full)

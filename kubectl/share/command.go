@@ -29,7 +29,7 @@ func Command(c *client.Client) *cobra.Command {
   # End that
   kubectl steading share shop --with ben@example.com --end`,
 		Args:              cmdline.OneName,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Name = args[0]
@@ -67,7 +67,7 @@ func HandOverCommand(c *client.Client) *cobra.Command {
 		Example: `  # As an owner of the tenant, make it Ben's
   kubectl steading hand-over shop --to ben@example.com`,
 		Args:              cmdline.OneName,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Name = args[0]

@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -31,7 +32,7 @@ func (o *HandOver) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if !o.Force && client.TrackedByArgo(e) {
+	if !o.Force && argocd.Tracks(e) {
 		return fmt.Errorf("git has %s, and Argo CD would undo a handover or fail on it: set spec.person in git, or pass --force", client.NameOf(e))
 	}
 	to := identify(ctx, &o.Writer, e, steading.MayWork, o.To)[0]

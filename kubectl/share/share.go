@@ -96,7 +96,7 @@ func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit 
 		if e, err = client.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
 			return err
 		}
-		if err := edit(&e.Spec.People); err != nil || w.DryRun == change.DryRunClient {
+		if err := edit(&e.Spec.People); err != nil || w.DryRun == client.DryRunClient {
 			return err
 		}
 		spec := map[string]any{"sharedWith": e.Spec.SharedWith}

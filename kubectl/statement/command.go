@@ -34,7 +34,7 @@ Deleted environments are included. A stopped one counts with what it still holds
 		Args: cobra.MaximumNArgs(1),
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 			if len(args) > 0 || strings.Contains(typed, "/") {
-				return c.CompleteEnvironment(cmd, args, typed)
+				return cmdline.CompleteEnvironment(c)(cmd, args, typed)
 			}
 			return c.Complete(cmd.Context(), "", typed, client.Tenants), cobra.ShellCompDirectiveNoFileComp
 		},

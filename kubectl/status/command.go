@@ -26,7 +26,7 @@ func Command(c *client.Client) *cobra.Command {
   # A tenant's quota, for a script
   kubectl steading status tenant/globex -o json`,
 		Args:              cobra.MaximumNArgs(2),
-		ValidArgsFunction: c.CompleteClaim,
+		ValidArgsFunction: cmdline.CompleteClaim(c),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
 			if len(args) > 0 { // A bare status lists everything, also in a project's folder.
@@ -57,7 +57,7 @@ func WhyCommand(c *client.Client) *cobra.Command {
   # Why does the pool start no runners?
   kubectl steading why pool/builders`,
 		Args:              cobra.MaximumNArgs(2),
-		ValidArgsFunction: c.CompleteClaim,
+		ValidArgsFunction: cmdline.CompleteClaim(c),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
 			o.Name, err = project.Around(cmd.Context(), c, args)
@@ -82,7 +82,7 @@ func PSCommand(c *client.Client) *cobra.Command {
 
   # One service of another environment, for a script
   kubectl steading ps globex/shop web -o json`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Args = args

@@ -7,6 +7,8 @@ import (
 	"unicode/utf8"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // Formats of output for scripts.
@@ -23,7 +25,7 @@ func Encode(w io.Writer, format string, value any) error {
 	}
 	var text []byte
 	for _, r := range string(raw) + "\n" {
-		if r != '\n' && IsControl(r) {
+		if r != '\n' && display.IsControl(r) {
 			text = fmt.Appendf(text, `\u%04x`, r)
 		} else {
 			text = utf8.AppendRune(text, r)

@@ -29,16 +29,6 @@ func Descriptor(stream any) int {
 // Is reports whether a stream is a terminal.
 func Is(stream any) bool { return term.IsTerminal(Descriptor(stream)) }
 
-// Say writes one line for people, unless w is nil. It returns no error, since there would be nowhere to report one.
-func Say(w io.Writer, line string) {
-	if w != nil {
-		_, _ = fmt.Fprintln(w, Plain(line))
-	}
-}
-
-// Sayf is [Say] with a format.
-func Sayf(w io.Writer, format string, args ...any) { Say(w, fmt.Sprintf(format, args...)) }
-
 // Confirm asks a question, and reports whether the answer is yes.
 func (s Streams) Confirm(ctx context.Context, question string) (bool, error) {
 	_, _ = fmt.Fprintf(s.Err, "%s [y/N] ", Plain(question))

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -15,10 +14,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
-	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 const (
@@ -62,8 +59,7 @@ func switchTo(to power.Change) func(context.Context, *client.Client, *steading.E
 		if to.State == steading.StateRunning && to.Awake == 0 {
 			services = power.StartingAll(e)
 		}
-		writer := change.Writer{Streams: terminal.Streams{Out: io.Discard, Err: io.Discard}, Caller: c}
-		_, err := writer.Switch(ctx, e, to, services)
+		_, err := c.SetPower(ctx, e, client.PowerOptions{To: to, Services: services})
 		return err
 	}
 }

@@ -13,7 +13,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -125,16 +124,17 @@ func (s *server) readLog(ctx context.Context, req request) *logView {
 	defer cancel()
 	tenant, _ := names.TenantOf(req.claim.Namespace)
 	// A tenant chooses the address of its Context. Only provider-runtime checks where that leads, so a hosted page never connects itself.
-	v, o := &logView{Service: "runtime"}, enter.LogOptions{Lines: logLines, Relay: s.frame.Hosted}
+	selector := client.Selector{ForceRelay: s.frame.Hosted}
+	v, o := &logView{Service: "runtime"}, client.LogOptions{TailLines: new(int64(logLines))}
 	switch {
 	case req.rolledBack:
 		v.Service = "the version that was rolled back"
 		o.RolledBack = true
 	case req.log != names.RuntimeContainer:
-		v.Service, o.Service = req.log, req.log
+		v.Service, selector.Service = req.log, req.log
 	}
 	text := &tail{}
-	v.Err = enter.Logs(ctx, s.caller, "environment/"+tenant+"/"+req.claim.Name, o, text)
+	v.Err = s.caller.Logs(ctx, "environment/"+tenant+"/"+req.claim.Name, selector, o, text)
 	var lines []string
 	for line := range strings.Lines(string(text.kept)) {
 		lines = append(lines, terminal.Plain(strings.TrimRight(line, "\r\n")))

@@ -31,7 +31,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	switches = maps.Clone(switches)
 	maps.DeleteFunc(switches, func(_ string, runs bool) bool { return !runs })
 	runs := func(c *chain.Chain) bool {
-		return (c.State == chain.Good && start.Reached(c) || o.othersFailed(stored, e) && o.selectedRun(e)) && switches.Reached(e)
+		return (c.State == chain.Good && c.Reached(start) || o.othersFailed(stored, e) && o.selectedRun(e)) && switches.Reached(e)
 	}
 	last, err := show.AwaitSince(ctx, began, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {

@@ -20,6 +20,7 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
@@ -193,7 +194,7 @@ func (c *cluster) pod(name, restart string) (p corev1.Pod) {
 	}}
 	status := corev1.ContainerStatus{Name: names.ServiceContainer, ContainerID: p.Name + restart, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}
 	if code, ends := c.exits[name]; ends {
-		message := map[bool]string{true: service.Finished, false: service.Exhausted}[code == 0]
+		message := map[bool]string{true: termination.Finished, false: termination.Exhausted}[code == 0]
 		status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ContainerID: "last-" + status.ContainerID, ExitCode: code, Message: message}
 	}
 	if name == c.oldCrash {

@@ -51,7 +51,7 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
   # The manifest for git, and the Secret that it needs
   kubectl steading up globex/shop --dry-run=client -o yaml > shop.yaml
   kubectl steading up globex/shop --secret-only`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			// Docker writes --pull always, and a flag whose value may be left out takes only --pull=always.
 			if i := slices.IndexFunc(args, func(word string) bool { return slices.Contains(pullPolicies, word) }); i >= 0 && o.Pull == PullAlways {
@@ -85,7 +85,7 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 	f.StringSliceVar(&o.Expose, "expose", nil, "`SERVICE[:PORT]` to expose at a URL, for HTTP (repeatable)")
 	f.StringVar(&o.DataFrom, "data-from", "", "`ENVIRONMENT` of the same tenant whose newest backup a new environment starts with")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("data-from", func(cmd *cobra.Command, _ []string, typed string) ([]string, cobra.ShellCompDirective) {
-		return c.CompleteEnvironment(cmd, nil, typed)
+		return cmdline.CompleteEnvironment(c)(cmd, nil, typed)
 	}))
 	f.BoolVar(&o.Build.Afresh, "build", false, "Build all images from their newest base images, even unchanged ones and in a dry run")
 	f.BoolVar(&o.Build.Never, "no-build", false, "Keep the images that the environment has, even if their files have changed")
@@ -120,7 +120,7 @@ func DownCommand(c *client.Client) *cobra.Command {
 
   # Delete it, with its volumes and its Secret
   kubectl steading down --volumes`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Arguments = args

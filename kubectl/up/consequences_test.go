@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 func TestUpNamesTheServicesThatComeGoAndRestart(t *testing.T) {
@@ -14,7 +14,7 @@ func TestUpNamesTheServicesThatComeGoAndRestart(t *testing.T) {
 	stored.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:1"}, {Name: "old"}}
 	e.Spec.Services = []steading.Service{{Name: "db"}, {Name: "web", Image: "web:2"}, {Name: "tools"}}
 	o, said := &Options{}, &strings.Builder{}
-	o.Err, o.DryRun = said, change.DryRunServer
+	o.Err, o.DryRun = said, client.DryRunServer
 	o.sayWhatChanges(stored, e)
 	for _, want := range []string{"removes old,", "adds tools.", "restarts web\n"} {
 		if !strings.Contains(said.String(), want) {

@@ -7,7 +7,6 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -28,7 +27,7 @@ func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 	case e.UID != "":
 		terminal.Say(o.Err, e.Name+" exists, and keeps its own data")
 		return nil
-	case o.DryRun == change.DryRunClient: // The platform then chooses the backup.
+	case o.DryRun == client.DryRunClient: // The platform then chooses the backup.
 		e.Spec.From = &steading.BackupSource{Environment: name.Name}
 		return nil
 	}

@@ -54,7 +54,7 @@ func writtenName(p *project.Project, e *steading.Environment, service string) st
 		return ""
 	}
 	for _, name := range p.Services() {
-		if found, err := enter.Service(e, name); err == nil && found.Name == service {
+		if found, err := client.ServiceOf(e, name); err == nil && found.Name == service {
 			return name
 		}
 	}
@@ -89,7 +89,7 @@ func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *
 	}
 	images, sources := map[string]string{}, sourcesOf(e)
 	for _, name := range p.Compose.ServiceNames() {
-		if stored, err := enter.Service(e, name); err == nil && keepsImage(p, name, stored.Image, sources[stored.Name]) {
+		if stored, err := client.ServiceOf(e, name); err == nil && keepsImage(p, name, stored.Image, sources[stored.Name]) {
 			images[name] = stored.Image
 		}
 	}

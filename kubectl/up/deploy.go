@@ -27,7 +27,7 @@ import (
 // deploy writes the Secrets and then the claim, and waits.
 func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steading.Environment, stack *compose.Stack) error {
 	secrets := composeSecrets{role: o.role, of: stored}
-	if o.DryRun != change.DryRunClient {
+	if o.DryRun != client.DryRunClient {
 		secrets = secretsOf(ctx, o.role, stored)
 	}
 	if o.SecretOnly {
@@ -61,7 +61,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	switches.Edit(e)
 	o.sayWhatChanges(stored, e)
 	sayLeavingVolumes(o.Streams, stored, e)
-	if o.DryRun == change.DryRunClient {
+	if o.DryRun == client.DryRunClient {
 		if len(stack.Secret)+len(stack.RuntimeSecret) > 0 {
 			terminal.Say(o.Err, "The claim needs a Secret, which is not printed: up --secret-only writes it")
 		}
@@ -75,7 +75,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err := o.validate(ctx, p, stored, e, stack); err != nil { // So that an invalid claim leaves no Secret behind.
 		return err
 	}
-	if o.DryRun == change.DryRunServer {
+	if o.DryRun == client.DryRunServer {
 		return o.showPlan(ctx, e)
 	}
 	var began time.Time
@@ -128,9 +128,9 @@ func (o *Options) guarded(ctx context.Context, write func() error) error {
 // write creates or changes the claim, and says which in kubectl's words.
 func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dryRun bool) (verb string, _ error) {
 	if stored.UID == "" {
-		creation := change.Writer{Caller: o.Caller, DryRun: change.DryRunServer}
+		creation := change.Writer{Caller: o.Caller, DryRun: client.DryRunServer}
 		if !dryRun {
-			creation.DryRun = change.DryRunNone
+			creation.DryRun = client.DryRunNone
 		}
 		return "created", explainOldPlatform(creation.Submit(ctx, e))
 	}

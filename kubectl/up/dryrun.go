@@ -6,14 +6,14 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // forGit reports whether the result is a manifest for git, or the images for one. Nobody sends files to such an environment.
 func (o *Options) forGit() bool {
-	return o.DryRun == change.DryRunClient && (o.Format != "" || o.Build.Afresh)
+	return o.DryRun == client.DryRunClient && (o.Format != "" || o.Build.Afresh)
 }
 
 // sayHowUpDiffers follows the report of a dry run with all that a real up would do otherwise.
@@ -28,14 +28,14 @@ func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) e
 			"Nobody sends files to a manifest in git: without -o and --build, a dry run describes the real up")
 	}
 	table.Add(label, "asks the registries for each image's command, HEALTHCHECK and labels, and for a digest if it pulls")
-	if o.DryRun == change.DryRunServer {
+	if o.DryRun == client.DryRunServer {
 		table.Add(label, "also writes the Secrets and sends this folder's edits, and may name the version otherwise")
 	}
-	if o.DryRun == change.DryRunClient {
+	if o.DryRun == client.DryRunClient {
 		table.Add(label, "asks the platform, which may refuse an image or the size, and changes an environment that exists: "+
 			"--dry-run=server shows both")
 	}
-	if o.DryRun == change.DryRunClient && o.Name == "" {
+	if o.DryRun == client.DryRunClient && o.Name == "" {
 		table.Add(label, "takes another name than "+e.Name+" if this folder's last up was given one, or if you are a member of a team")
 	}
 	s := terminal.NewScreen(o.Err)

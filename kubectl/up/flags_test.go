@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl"
-	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/argocd"
 	"github.com/steading-dev/steading/kubectl/habits"
 )
 
@@ -45,7 +45,7 @@ var ofAnotherProject = annotated(names.AnnotationProject, "other")
 // inGit gives the claim a state that Argo CD has applied.
 func inGit(state steading.EnvironmentState) func(*cluster) {
 	return func(c *cluster) {
-		annotated(client.ArgoTrackingID, "shop")(c)
+		annotated(argocd.TrackingID, "shop")(c)
 		annotated(corev1.LastAppliedConfigAnnotation, `{"spec": {"state": "`+string(state)+`"}}`)(c)
 		c.edit(func(e *steading.Environment) {
 			e.Spec.State = state

@@ -12,7 +12,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/folder"
@@ -57,7 +56,7 @@ func (o *Options) bind(ctx context.Context, p *project.Project, e *steading.Envi
 		return
 	}
 	volumes := volumesOf(e)
-	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != change.DryRunClient { // Its data will be in volumes of the same names.
+	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != client.DryRunClient { // Its data will be in volumes of the same names.
 		if source, err := client.Get[steading.Environment](ctx, o.Caller, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
 			volumes = volumesOf(source)
 		}
@@ -189,7 +188,7 @@ func (o *Options) checkRoom(ctx context.Context, e *steading.Environment, stack 
 		return tooLarge("raise x-steading.size there")
 	}
 	size := f.sizeIn(e)
-	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || o.DryRun == change.DryRunClient || had != nil && had.Size == size {
+	if had := steading.SyncedVolume(e.Spec.Volumes); size == "" || o.DryRun == client.DryRunClient || had != nil && had.Size == size {
 		return nil
 	}
 	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -31,7 +31,7 @@ func (o *Options) askAboutImages(ctx context.Context, e *steading.Environment, s
 			probe.Spec.Services = append(probe.Spec.Services, steading.Service{Name: s.Name, Image: s.Image})
 		}
 	}
-	if o.DryRun == change.DryRunClient || o.SecretOnly || len(probe.Spec.Services) == 0 {
+	if o.DryRun == client.DryRunClient || o.SecretOnly || len(probe.Spec.Services) == 0 {
 		return
 	}
 	slow := time.AfterFunc(imageSilence, func() { terminal.Say(o.Err, "asking the platform whether the images are allowed") })

@@ -9,7 +9,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -27,7 +26,7 @@ func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause 
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
 	log := &strings.Builder{}
-	err := enter.Logs(ctx, o.Caller, client.ArgumentFor(e), enter.LogOptions{Service: cause.Service(), Lines: maxLastLines}, log)
+	err := o.Caller.Logs(ctx, client.ArgumentFor(e), client.Selector{Service: cause.Service()}, client.LogOptions{TailLines: new(int64(maxLastLines))}, log)
 	if err != nil || log.Len() == 0 {
 		return nil
 	}

@@ -10,7 +10,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -52,7 +51,7 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 
 // meansService lets the project's own name mean its first environment, even if a service has that name too.
 func (o *Options) meansService(ctx context.Context, p *project.Project, word string) (bool, error) {
-	if o.DryRun == change.DryRunClient || o.SecretOnly {
+	if o.DryRun == client.DryRunClient || o.SecretOnly {
 		return p.Has(word) && word != p.Name, nil
 	}
 	service, err := p.MeansService(ctx, o.Caller, word, o.Err)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -17,7 +16,7 @@ func (o *Options) guessesSize(e *steading.Environment) bool {
 
 // askLargestSize returns the most that the tenant allows one environment, or nil. Admission judges the size either way.
 func (o *Options) askLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
-	if o.DryRun == change.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
+	if o.DryRun == client.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
 		return nil
 	}
 	tenant, err := client.Get[steading.Tenant](ctx, o.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})

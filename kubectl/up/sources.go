@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 )
@@ -37,7 +37,7 @@ func sourcesOf(e *steading.Environment) map[string]source {
 // recordSources notes the source of each service that this up writes. A manifest for git and a preview get no record, since no command
 // changes them from a checkout.
 func (o *Options) recordSources(e *steading.Environment, p *project.Project, stack *compose.Stack) {
-	if p.Compose == nil || o.DryRun == change.DryRunClient || o.Project != nil || o.watching {
+	if p.Compose == nil || o.DryRun == client.DryRunClient || o.Project != nil || o.watching {
 		return
 	}
 	before, all := sourcesOf(e), map[string]source{}

@@ -29,7 +29,7 @@ Only what was sent is ever replaced or deleted. Files that programs have made or
 
   # In a script: also fetch the executables and dotfiles below bin
   kubectl steading sync --back --yes -- bin`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			args, o.Paths = cmdline.SplitAtDash(cmd, args)
 			if err := atMostOneName(cmd, args); err != nil {

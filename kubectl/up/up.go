@@ -11,6 +11,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/settings"
@@ -187,7 +188,7 @@ func (o *Options) target(ctx context.Context, p *project.Project) (*steading.Env
 	o.role = &role{caller: o.Caller}
 	target := project.Target{Project: p.Name, Folder: p.Folder, Name: o.Name, Force: o.Force, GetsSecrets: true, IsMember: o.role.isMember}
 	switch {
-	case o.DryRun == change.DryRunClient, o.SecretOnly && (o.IsDryRun() || o.Format != ""):
+	case o.DryRun == client.DryRunClient, o.SecretOnly && (o.IsDryRun() || o.Format != ""):
 		return target.Empty(ctx, o.Caller)
 	case o.SecretOnly:
 		return target.ForSecrets(ctx, o.Caller, o.Err)

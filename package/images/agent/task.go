@@ -11,6 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 )
 
 // Files by which the agents of one pod tell each other that it is being stopped, and that its command has completed.
@@ -49,7 +50,7 @@ func exitFailed(code int) {
 	}
 	err := retries().RecordFailure()
 	if err == nil && retries().Exhausted() {
-		err = os.WriteFile(terminationLog, []byte(service.Exhausted), 0o600)
+		err = os.WriteFile(terminationLog, []byte(termination.Exhausted), 0o600)
 	}
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -73,7 +74,7 @@ func finish(ctx context.Context, seconds string, command []string) error {
 	if err := os.WriteFile(finishedFile, nil, 0o600); err != nil {
 		return err
 	}
-	return os.WriteFile(terminationLog, []byte(service.Finished), 0o600)
+	return os.WriteFile(terminationLog, []byte(termination.Finished), 0o600)
 }
 
 func runTask(ctx context.Context, task service.Task, seconds string, command []string) (int, error) {

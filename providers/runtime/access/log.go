@@ -16,7 +16,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 
-	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -133,7 +133,7 @@ func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogR
 	main := podlog.MainContainer(l.env, pod)
 	container := cmp.Or(q.Container, podlog.HoldingUp(pod, main))
 	// The command's output is then in the previous log.
-	completed := podlog.RestartedAfter(pod, container, service.Finished) || podlog.RestartedAfter(pod, container, service.Exhausted)
+	completed := podlog.RestartedAfter(pod, container, termination.Finished) || podlog.RestartedAfter(pod, container, termination.Exhausted)
 	options := &corev1.PodLogOptions{
 		Container: container, Previous: q.Previous || completed, Timestamps: q.Timestamps,
 		SinceSeconds: q.SinceSeconds, SinceTime: q.SinceTime,

@@ -11,11 +11,11 @@ import (
 	typed "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 )
 
 func TestTheLogOfAJobWithoutRetriesLeftIsThatOfItsFailedRun(t *testing.T) {
-	for message, want := range map[string]string{service.Exhausted: "true", "": ""} {
+	for message, want := range map[string]string{termination.Exhausted: "true", "": ""} {
 		asked := make(chan string, 1)
 		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "application/json")

@@ -8,6 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/podstate"
 )
@@ -19,7 +20,7 @@ func TestTheJudgeUnderstandsTheAgent(t *testing.T) {
 		t.Fatal(err)
 	}
 	for message, want := range map[string]podstate.State{
-		service.Finished: podstate.Completed, service.Unprepared: podstate.Unprepared, string(report): podstate.FindsVolumes,
+		termination.Finished: podstate.Completed, service.Unprepared: podstate.Unprepared, string(report): podstate.FindsVolumes,
 	} {
 		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{podstate.AnnotationReport: "{}"}}}
 		ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{Message: message}}

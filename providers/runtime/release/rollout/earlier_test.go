@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
@@ -51,7 +51,7 @@ conditions: [{type: Available, status: "True"}, {type: Progressing, status: "Tru
 			}
 		}
 		w.pods[0].CreationTimestamp = old
-		err := yaml.Unmarshal(fmt.Appendf(nil, idle, service.Exhausted), &w.pods[0].Status)
+		err := yaml.Unmarshal(fmt.Appendf(nil, idle, termination.Exhausted), &w.pods[0].Status)
 		tc.edit(&w)
 		r, failure := w.Judge(2, steading.PowerRunning, fixture.Now)
 		if err := errors.Join(err, failure); err != nil || r.Done != tc.done || r.Failing != tc.failing {

@@ -12,7 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/agent/termination"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -64,8 +64,8 @@ conditions: [{type: Available, status: "True"}, {type: Progressing, status: "Tru
 	const idle = `{conditions: [{type: Ready, status: "True"}],
 containerStatuses: [{name: service, state: {running: {}}, lastState: {terminated: {exitCode: 3, message: %q}}}]}`
 	for message, want := range map[string]string{
-		"":                "true false Running ",
-		service.Exhausted: "false true Failed it failed with exit code 3, and has no retries left: read its logs, and restart it",
+		"":                    "true false Running ",
+		termination.Exhausted: "false true Failed it failed with exit code 3, and has no retries left: read its logs, and restart it",
 	} {
 		w.pods[0].Status = corev1.PodStatus{}
 		if err := errors.Join(yaml.Unmarshal([]byte(available), &w.deployments[0].Status), yaml.Unmarshal(fmt.Appendf(nil, idle, message), &w.pods[0].Status)); err != nil {

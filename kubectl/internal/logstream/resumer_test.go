@@ -1,4 +1,4 @@
-package enter
+package logstream
 
 import (
 	"slices"
@@ -14,10 +14,10 @@ func TestAResumedLogLosesNoLineAndRepeatsNone(t *testing.T) {
 	)
 	for _, size := range []int{1, 7, len(second)} {
 		out := &strings.Builder{}
-		lines := &stamped{to: &prefixed{mu: &sync.Mutex{}, to: out, prefix: "web | "}, limits: map[string]string{"tailLines": earlierLines}}
+		lines := &Resumer{To: &LineWriter{Mu: &sync.Mutex{}, To: out, Prefix: "web | "}, Limits: map[string]string{"tailLines": "20"}}
 		var asked []string
 		for _, log := range []string{first, second} {
-			query := lines.resume()
+			query := lines.Resume()
 			asked = append(asked, query["tailLines"]+query["sinceTime"])
 			for chunk := range slices.Chunk([]byte(log), size) {
 				if _, err := lines.Write(chunk); err != nil {
@@ -28,7 +28,7 @@ func TestAResumedLogLosesNoLineAndRepeatsNone(t *testing.T) {
 		if want := "web | one\nweb | two words\nweb | at the same time\nweb | \nweb | no time\n"; out.String() != want {
 			t.Errorf("in chunks of %d:\n%s", size, out)
 		}
-		if !slices.Equal(asked, []string{earlierLines, "2026-01-02T03:04:05Z"}) {
+		if !slices.Equal(asked, []string{"20", "2026-01-02T03:04:05Z"}) {
 			t.Errorf("asked for %q", asked)
 		}
 	}

@@ -1,4 +1,5 @@
-package enter
+// Package localport forwards the connections of a port on 127.0.0.1 to a remote port.
+package localport
 
 import (
 	"context"
@@ -7,13 +8,15 @@ import (
 	"net"
 	"regexp"
 	"strconv"
+
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A carrier connects a local connection to a remote port, and returns when that side has ended.
-type carrier func(ctx context.Context, conn io.ReadWriter) error
+// A Carrier connects a local connection to a remote port, and returns when that side has ended.
+type Carrier func(ctx context.Context, conn io.ReadWriter) error
 
-// listen opens a port of this computer only, until ctx is done. Zero takes a free one.
-func listen(ctx context.Context, port uint16) (net.Listener, error) {
+// Listen opens a port of this computer only, until ctx is done. Zero takes a free one.
+func Listen(ctx context.Context, port uint16) (net.Listener, error) {
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
 	if err != nil {
 		return nil, fmt.Errorf("cannot open a local port: %w", err)
@@ -22,19 +25,23 @@ func listen(ctx context.Context, port uint16) (net.Listener, error) {
 	return l, nil
 }
 
-// forward carries each connection by itself. Unlike client-go's forwarder it thus outlives a refused connection or a replaced pod.
-func (v *visit) forward(ctx context.Context, l net.Listener, carry carrier) error {
+// Forward carries each connection separately until ctx ends, and reports failed connections to progress. Unlike client-go's forwarder,
+// it outlives a refused connection or a replaced pod.
+func Forward(ctx context.Context, l net.Listener, carry Carrier, progress io.Writer) error {
 	for {
 		conn, err := l.Accept()
+		if err != nil && ctx.Err() != nil {
+			return nil //nolint:nilerr // Listen has closed the listener.
+		}
 		if err != nil {
-			return unlessDone(ctx, err)
+			return err
 		}
 		go func() {
 			defer conn.Close() //nolint:errcheck // Its client sees what it got.
 			ctx, cancel := context.WithCancel(ctx)
 			defer cancel()
-			if err := unlessDone(ctx, carry(ctx, local{conn: conn, broken: cancel})); err != nil {
-				v.say("A connection failed: %s", briefly(err))
+			if err := carry(ctx, local{conn: conn, broken: cancel}); err != nil && ctx.Err() == nil {
+				display.Sayf(progress, "A connection failed: %s", briefly(err))
 			}
 		}()
 	}
@@ -48,16 +55,6 @@ func briefly(err error) string {
 		return "nothing listens on port " + m[1] + "; see kubectl steading logs"
 	}
 	return err.Error()
-}
-
-// unlessDone drops an error that comes from the end of ctx, as by Ctrl-C.
-func unlessDone(ctx context.Context, err error) error {
-	select {
-	case <-ctx.Done():
-		return nil
-	default:
-		return err
-	}
 }
 
 // A local connection ends its carrier when the client has left. Client-go would log that, and go on reading the remote side.

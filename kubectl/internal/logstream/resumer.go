@@ -1,4 +1,4 @@
-package enter
+package logstream
 
 import (
 	"bytes"
@@ -6,14 +6,14 @@ import (
 	"time"
 )
 
-// stamped takes a log whose lines begin with the kubelet's times, and passes the lines on without them. It knows where the log has
+// A Resumer takes a log whose lines begin with the kubelet's times, and passes the lines on without them. It records where the log has
 // ended, so a further stream loses no line and repeats none.
-type stamped struct {
-	to *prefixed
-	// limits are the parameters that shorten the log until it has a first line, such as tailLines.
-	limits map[string]string
-	// keepTimes passes the times on too.
-	keepTimes bool
+type Resumer struct {
+	To *LineWriter
+	// Limits are the parameters that shorten the log until it has a first line, such as tailLines.
+	Limits map[string]string
+	// KeepTimes passes the times on too.
+	KeepTimes bool
 
 	// last is the time of the newest line, and count is how many lines had it. Repeats are those of them that this stream has yet to bring.
 	last           time.Time
@@ -25,19 +25,19 @@ type stamped struct {
 	inText, skip bool
 }
 
-// resume returns the parameters for the next stream. The API takes only whole seconds, so that stream begins with known lines.
-func (s *stamped) resume() map[string]string {
-	*s = stamped{to: s.to, limits: s.limits, keepTimes: s.keepTimes, last: s.last, count: s.count, repeats: s.count, resuming: true}
+// Resume returns the parameters for the next stream. The API takes only whole seconds, so that stream begins with known lines.
+func (s *Resumer) Resume() map[string]string {
+	*s = Resumer{To: s.To, Limits: s.Limits, KeepTimes: s.KeepTimes, last: s.last, count: s.count, repeats: s.count, resuming: true}
 	query := map[string]string{"timestamps": "true"}
 	if !s.last.IsZero() {
 		query["sinceTime"] = s.last.UTC().Format(time.RFC3339)
 	} else {
-		maps.Copy(query, s.limits)
+		maps.Copy(query, s.Limits)
 	}
 	return query
 }
 
-func (s *stamped) Write(text []byte) (int, error) {
+func (s *Resumer) Write(text []byte) (int, error) {
 	for part := range bytes.Lines(text) {
 		ends := part[len(part)-1] == '\n'
 		if !s.inText {
@@ -52,7 +52,7 @@ func (s *stamped) Write(text []byte) (int, error) {
 		if s.skip {
 			continue
 		}
-		if _, err := s.to.Write(part); err != nil {
+		if _, err := s.To.Write(part); err != nil {
 			return 0, err
 		}
 	}
@@ -60,7 +60,7 @@ func (s *stamped) Write(text []byte) (int, error) {
 }
 
 // begin notes a line's time, and returns its text. A line without a time is the kubelet's own.
-func (s *stamped) begin(line []byte) []byte {
+func (s *Resumer) begin(line []byte) []byte {
 	word, text, _ := bytes.Cut(line, []byte(" "))
 	at, err := time.Parse(time.RFC3339Nano, string(word))
 	s.skip = err == nil && s.resuming && (at.Before(s.last) || at.Equal(s.last) && s.repeats > 0)
@@ -77,7 +77,7 @@ func (s *stamped) begin(line []byte) []byte {
 		s.count = 1
 	}
 	s.resuming = s.skip
-	if s.keepTimes {
+	if s.KeepTimes {
 		return line
 	}
 	return text

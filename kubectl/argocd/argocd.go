@@ -1,0 +1,20 @@
+// Package argocd detects whether Argo CD manages a claim, and would therefore undo a change to it.
+package argocd
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// Argo CD marks what it applies with this annotation, or as this field manager.
+const (
+	TrackingID = "argocd.argoproj.io/tracking-id"
+	Manager    = "argocd-controller"
+)
+
+// Tracks reports whether Argo CD applies a claim's manifest.
+func Tracks(claim metav1.Object) bool {
+	_, tracked := claim.GetAnnotations()[TrackingID]
+	return tracked || slices.ContainsFunc(claim.GetManagedFields(), func(entry metav1.ManagedFieldsEntry) bool { return entry.Manager == Manager })
+}

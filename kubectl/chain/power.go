@@ -1,0 +1,42 @@
+package chain
+
+import (
+	"slices"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/power"
+)
+
+// StartFailed returns the test for a start that has failed. After a patch, it ignores the failure that the status had before.
+func StartFailed(to power.Change, before *steading.Environment, p power.Patch) func(*Chain) bool {
+	// The condition Observed tells that better, but an older platform lacks it.
+	current := p == power.Patch{} || power.Observes(before) || before.Status.Phase == steading.EnvironmentPending
+	return func(c *Chain) bool {
+		e, ok := c.Claim.(*steading.Environment)
+		current = current || c.Message != before.Status.Message
+		return ok && to.State == steading.StateRunning && current && c.Failed() && (!to.Restart || !e.AwaitsRestart())
+	}
+}
+
+// Reached reports whether a power change is complete. It does not ask for Ready: an environment also stops and starts while
+// another change of it is refused.
+func (c *Chain) Reached(to power.Change) bool {
+	e, ok := c.Claim.(*steading.Environment)
+	if !ok || to.Restart && e.AwaitsRestart() {
+		return false
+	}
+	if e.Status.Phase == steading.EnvironmentPending {
+		return to.State == steading.StateStopped
+	}
+	behind := slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool {
+		switch c.State {
+		case steading.ComponentPending, steading.ComponentRolledBack:
+			return false
+		case steading.ComponentFailed:
+			return to.State == steading.StateRunning
+		default:
+			return string(c.State) != string(to.State)
+		}
+	})
+	return c.Phase == string(to.State) && c.State != Waiting && !behind
+}

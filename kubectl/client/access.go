@@ -1,0 +1,131 @@
+package client
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"filippo.io/age"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	// ProviderTimeout is how long a provider may take to answer. It outlasts a change of leader.
+	ProviderTimeout = time.Minute
+	// pushTimeout is when the provider gives a push up.
+	pushTimeout = 30 * time.Minute
+)
+
+// A Token is the decrypted answer to an AccessRequest of type Token or Ticket.
+type Token struct {
+	runtimev1.IssuedToken
+	Bearer string
+}
+
+// RequestToken requests a token or a ticket.
+func (t *Target) RequestToken(ctx context.Context, spec runtimev1.AccessRequestSpec) (Token, error) {
+	answer, decrypt, err := t.requestEncrypted(ctx, spec)
+	if err != nil {
+		return Token{}, err
+	}
+	if answer.Token == nil {
+		return Token{}, errors.New("the platform's answer has no token")
+	}
+	bearer, err := decrypt(answer.Token.Ciphertext)
+	return Token{IssuedToken: *answer.Token, Bearer: string(bearer)}, err
+}
+
+// requestEncrypted requests an encrypted answer. Its key exists only in this process, so others who read the request learn nothing.
+func (t *Target) requestEncrypted(ctx context.Context, spec runtimev1.AccessRequestSpec) (_ *runtimev1.AccessRequestStatus, decrypt func([]byte) ([]byte, error), _ error) {
+	key, err := age.GenerateX25519Identity()
+	if err != nil {
+		return nil, nil, err
+	}
+	spec.Recipient = key.Recipient().String()
+	answer, err := t.request(ctx, spec)
+	return answer, func(ciphertext []byte) ([]byte, error) {
+		plain, err := age.Decrypt(bytes.NewReader(ciphertext), key)
+		if err != nil {
+			return nil, fmt.Errorf("cannot decrypt the platform's answer: %w", err)
+		}
+		return io.ReadAll(plain)
+	}, err
+}
+
+func (t *Target) request(ctx context.Context, spec runtimev1.AccessRequestSpec) (*runtimev1.AccessRequestStatus, error) {
+	spec.Environment = t.Env.Name
+	return requestAccess(ctx, t.Client, t.Env.Namespace, "environment "+t.Env.Name, spec)
+}
+
+// requestAccess creates an AccessRequest and waits for its answer. It leaves only one that keeps a relay registered.
+func requestAccess(ctx context.Context, c *Client, namespace, subject string, spec runtimev1.AccessRequestSpec) (*runtimev1.AccessRequestStatus, error) {
+	spec.Session = c.Session(ctx)
+	q := &runtimev1.AccessRequest{
+		TypeMeta:   metav1.TypeMeta{APIVersion: runtimev1.GroupVersion.String(), Kind: "AccessRequest"},
+		ObjectMeta: metav1.ObjectMeta{GenerateName: cmp.Or(spec.Environment, "workload") + "-"},
+		Spec:       spec,
+	}
+	ref := Ref{Resource: AccessRequests, Namespace: namespace}
+	var err error
+	_ = Poll(ctx, ProviderTimeout, func() (bool, error) { // The last answer says more than a timeout.
+		err = c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
+			q.Spec.Requester = who
+			return c.Create(ctx, ref, q)
+		})
+		return !QuotaIsBusy(err), nil
+	})
+	if err != nil {
+		return nil, fmt.Errorf("cannot ask for access to %s: %w", subject, err)
+	}
+	ref.Name = q.Name
+	timeout := ProviderTimeout
+	if spec.Image != nil && spec.Image.Digest != "" {
+		timeout += pushTimeout
+	}
+	err = Poll(ctx, timeout, func() (_ bool, err error) {
+		q, err = Get[runtimev1.AccessRequest](ctx, c, ref)
+		return err == nil && q.Status.Answered(), err
+	})
+	if err != nil || q.Status.Relay == "" {
+		withdraw(ctx, c, ref)
+	}
+	switch {
+	case errors.Is(err, ErrTimeout):
+		return nil, fmt.Errorf("provider-runtime did not answer within %s: ask the platform's operator whether it runs", timeout)
+	case err != nil:
+		return nil, err
+	case q.Status.Refusal != "" && spec.Image != nil:
+		return nil, fmt.Errorf("builder %s: %s", spec.Environment, q.Status.Refusal)
+	case q.Status.Refusal != "" && spec.Log != nil:
+		return nil, fmt.Errorf("cannot read the log of %s: %s", subject, q.Status.Refusal)
+	case q.Status.Refusal != "":
+		return nil, fmt.Errorf("no access to %s: %s", subject, q.Status.Refusal)
+	}
+	return &q.Status, nil
+}
+
+// withdraw deletes a request, also after an interrupt, since that ends a push.
+func withdraw(ctx context.Context, c *Client, ref Ref) {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+	defer cancel()
+	_ = c.Delete(ctx, ref) // The provider deletes it otherwise.
+}
+
+// RequestImage has provider-runtime look an image of a builder up, or push it. Only a push needs a builder that runs.
+func RequestImage(ctx context.Context, c *Client, builder *steading.Environment, image runtimev1.ImageRequest) (runtimev1.BuiltImage, error) {
+	answer, err := requestAccess(ctx, c, builder.Namespace, "builder "+builder.Name, runtimev1.AccessRequestSpec{Environment: builder.Name, Type: runtimev1.AccessImage, Image: &image})
+	if err != nil {
+		return runtimev1.BuiltImage{}, err
+	}
+	if answer.Image == nil {
+		return runtimev1.BuiltImage{}, errors.New("the platform's answer has no image")
+	}
+	return *answer.Image, nil
+}

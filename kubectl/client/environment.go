@@ -1,0 +1,100 @@
+package client
+
+import (
+	"context"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/power"
+)
+
+// Modes of a write, which are also the values of --dry-run. Any other value is equivalent to DryRunNone.
+const (
+	DryRunNone = "none"
+	// DryRunClient sends no request.
+	DryRunClient = "client"
+	// DryRunServer has the API server validate the request without storing it.
+	DryRunServer = "server"
+)
+
+// PowerOptions configure [Client.SetPower].
+type PowerOptions struct {
+	To power.Change
+	// Services are started or stopped individually. It may be empty.
+	Services power.Switches
+	DryRun   string
+}
+
+// SetPower starts, stops or restarts an environment without waiting, and applies the same change to e. It returns the patch for
+// o.To, which is zero if there was nothing to change. Callers validate the change with [power.Change.Check] first.
+func (c *Client) SetPower(ctx context.Context, e *steading.Environment, o PowerOptions) (power.Patch, error) {
+	if err := c.SwitchServices(ctx, e, o.Services, o.DryRun); err != nil { // First, so that a service which is to stay stopped never starts.
+		return power.Patch{}, err
+	}
+	patch := o.To.Edit(e)
+	if patch == (power.Patch{}) {
+		return patch, nil
+	}
+	return patch, c.patchEnvironment(ctx, e, patch, o.DryRun)
+}
+
+// SwitchServices starts or stops individual services without waiting, and applies the same change to e. It fails after a rollback,
+// because any new request deploys the failed change again.
+func (c *Client) SwitchServices(ctx context.Context, e *steading.Environment, s power.Switches, dryRun string) error {
+	if len(s) == 0 {
+		return nil
+	}
+	if err := power.CheckRollback(e); err != nil && e.Spec.State == steading.StateRunning {
+		return err
+	}
+	return c.patchEnvironment(ctx, e, s.Edit(e), dryRun)
+}
+
+func (c *Client) patchEnvironment(ctx context.Context, e *steading.Environment, patch any, dryRun string) error {
+	if dryRun == DryRunClient {
+		return nil
+	}
+	ref := RefOf(e)
+	ref.DryRun = dryRun == DryRunServer
+	return c.Patch(ctx, ref, patch)
+}
+
+// DeleteOptions configure [Client.DeleteEnvironment].
+type DeleteOptions struct {
+	// SkipBackup cancels the final backup, even if the deletion has already begun.
+	SkipBackup bool
+	DryRun     string
+}
+
+// DeleteEnvironment deletes an environment without waiting. It never deletes a later environment of the same name.
+func (c *Client) DeleteEnvironment(ctx context.Context, e *steading.Environment, o DeleteOptions) error {
+	if o.DryRun == DryRunClient {
+		return nil
+	}
+	if o.SkipBackup {
+		if err := c.skipFinalBackup(ctx, e, o.DryRun); err != nil {
+			return err
+		}
+	}
+	ref := RefOf(e)
+	ref.UID = e.UID
+	ref.DryRun = o.DryRun == DryRunServer
+	return c.Delete(ctx, ref)
+}
+
+// skipFinalBackup tries the deletion first, so that an environment which stays also keeps its last backup.
+func (c *Client) skipFinalBackup(ctx context.Context, e *steading.Environment, dryRun string) error {
+	trial := RefOf(e)
+	trial.DryRun = true
+	if err := c.Delete(ctx, trial); err != nil {
+		return err
+	}
+	skip := metav1.ObjectMeta{UID: e.UID, Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}}
+	if err := c.patchEnvironment(ctx, e, map[string]any{"metadata": skip}, dryRun); !kerrors.IsNotFound(err) {
+		return err
+	}
+	return nil
+}

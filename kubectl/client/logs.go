@@ -1,0 +1,161 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"strconv"
+	"sync"
+
+	"github.com/steading-dev/steading/kubectl/internal/logstream"
+)
+
+// LogOptions select a log, and the part of it to read. The zero value reads the whole log of the current run.
+type LogOptions struct {
+	Follow, Timestamps bool
+	// Previous selects the container's run before the current one.
+	Previous bool
+	// RolledBack selects the stored log of the last version that was rolled back, and Hook that of the last failed backup or restore hook.
+	RolledBack, Hook bool
+	// NoPrefix omits the service names from the lines of several logs.
+	NoPrefix bool
+	// TailLines and SinceSeconds limit the log unless they are nil.
+	TailLines, SinceSeconds *int64
+}
+
+// Limits returns TailLines and SinceSeconds as parameters of a pod's log subresource.
+func (o LogOptions) Limits() map[string]string {
+	limits := map[string]string{}
+	for key, value := range map[string]*int64{"tailLines": o.TailLines, "sinceSeconds": o.SinceSeconds} {
+		if value != nil {
+			limits[key] = strconv.FormatInt(*value, 10)
+		}
+	}
+	return limits
+}
+
+func (o LogOptions) query() url.Values {
+	query := url.Values{"follow": {strconv.FormatBool(o.Follow)}}
+	if o.Previous {
+		query.Set("previous", "true")
+	}
+	if o.Timestamps {
+		query.Set("timestamps", "true")
+	}
+	for key, value := range o.Limits() {
+		query.Set(key, value)
+	}
+	return query
+}
+
+// Logs writes the log of an environment, by NAME or TENANT/NAME, together with any messages for the user.
+func (c *Client) Logs(ctx context.Context, name string, s Selector, o LogOptions, out io.Writer) error {
+	env, err := c.Environment(ctx, name)
+	if err != nil {
+		return err
+	}
+	t, err := c.Target(env, s, out)
+	if err != nil {
+		return err
+	}
+	r, err := t.LogReader(ctx)
+	if err != nil {
+		return err
+	}
+	return r.Copy(ctx, nil, o, out)
+}
+
+// A LogReader reads a target's logs: from its pods, from its machine, or through provider-runtime if only the logs are shared.
+type LogReader struct {
+	target *Target
+	// machine is nil for an environment on a cluster. Otherwise read, which writes the log of one container, is not used.
+	machine *Relay
+	read    func(context.Context, *Target, LogOptions, io.Writer) error
+}
+
+// LogReader connects to the target's logs. It sets t.Login if the caller has access to the pods. A relay lasts until ctx ends.
+func (t *Target) LogReader(ctx context.Context) (*LogReader, error) {
+	if t.mayOnlyReadLogs(ctx) {
+		machine, err := t.machineRelay(ctx) // The relay checks the permission itself.
+		shared := &sharedLogs{fetch: t.requestLog, interval: sharedLogInterval}
+		return &LogReader{target: t, machine: machine, read: shared.read}, err
+	}
+	machine, err := t.Connect(ctx)
+	return &LogReader{target: t, machine: machine, read: readPodLog}, err
+}
+
+// Copy writes the logs of several services, by their names or aliases. With fewer than two it writes the target's log, or the logs of
+// all services if the target selects nothing and the environment has no runtime.
+func (r *LogReader) Copy(ctx context.Context, services []string, o LogOptions, out io.Writer) error {
+	t := r.target
+	if r.machine != nil {
+		return r.copyFromMachine(ctx, o, out)
+	}
+	services, err := ContainerNames(t.Env, services)
+	if err != nil {
+		return err
+	}
+	if len(services) < 2 && !o.Hook && !o.RolledBack && t.Service+t.Component == "" && t.Env.Spec.ServicesAlone() {
+		services = ServiceNames(t.Env)
+	}
+	if len(services) < 2 {
+		return r.read(ctx, t, o, out)
+	}
+	return r.copyEach(ctx, services, o, out)
+}
+
+func (r *LogReader) copyFromMachine(ctx context.Context, o LogOptions, out io.Writer) error {
+	switch name := r.target.Env.Name; {
+	case o.Hook:
+		return fmt.Errorf("environment %s is on a machine, where no hooks run: leave out --hook", name)
+	case o.RolledBack:
+		return fmt.Errorf("environment %s is on a machine, which keeps no log of a replaced container: leave out --rolled-back", name)
+	case o.Timestamps:
+		return fmt.Errorf("environment %s is on a machine, whose log has no times: leave out --timestamps", name)
+	case o.Previous:
+		return fmt.Errorf("environment %s is on a machine, where the log includes earlier runs: leave out --previous", name)
+	default:
+		return r.machine.Logs(ctx, o, out)
+	}
+}
+
+// copyEach writes the logs of several services, each line after its service's name. It follows them together, or else prints one after
+// another. It fails only if no service has a log.
+func (r *LogReader) copyEach(ctx context.Context, services []string, o LogOptions, out io.Writer) error {
+	var (
+		mu       sync.Mutex
+		all      sync.WaitGroup
+		width    int
+		failures = make([]error, len(services))
+	)
+	for _, name := range services {
+		width = max(width, len(name))
+	}
+	for i, name := range services {
+		one := *r.target
+		one.Service = name
+		all.Go(func() {
+			lines := &logstream.LineWriter{Mu: &mu, To: out, Prefix: fmt.Sprintf("%-*s | ", width, name)}
+			if o.NoPrefix {
+				lines.Prefix = ""
+			}
+			one.Progress = lines
+			err := r.read(ctx, &one, o, lines)
+			if failures[i] = errors.Join(err, lines.Flush()); err != nil && ctx.Err() == nil && !errors.As(err, new(MissingError)) && !errors.Is(err, ErrSimulated) {
+				one.Sayf("%v", err)
+			}
+		})
+		if !o.Follow {
+			all.Wait()
+		}
+	}
+	all.Wait()
+	for _, err := range failures {
+		if err == nil {
+			return nil
+		}
+	}
+	return failures[0]
+}

@@ -1,0 +1,67 @@
+package client
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/internal/podlog"
+)
+
+// readPodLog writes the log of one container, for a caller who has access to the environment's namespace.
+func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) error {
+	if o.Hook {
+		return t.readStoredLog(ctx, names.HookLog, "a hook that has failed", o, out)
+	}
+	if o.RolledBack {
+		release := names.Release(t.Tenant)
+		if t.Component != "" {
+			release = names.ComponentRelease(t.Tenant, t.Component)
+		}
+		return t.readStoredLog(ctx, names.FailedLog(release), "a version that was rolled back", o, out)
+	}
+	p, via, err := t.SelectedPod(ctx)
+	if err != nil {
+		return err
+	}
+	container := t.ContainerIn(&p)
+	if first := podlog.HoldingUp(&p, container); t.Container == "" && first != container {
+		t.Sayf("Container %s has not started. This is the log of %s, which runs before it.", container, first)
+		container = first
+	}
+	o.Previous = o.Previous || IsIdle(&p, container) // The command's output is in the previous log.
+	log, err := via.OpenPodLog(ctx, &p, container, o.query())
+	if err != nil {
+		return err
+	}
+	_, err = io.Copy(out, log)
+	return errors.Join(err, log.Close())
+}
+
+// readStoredLog writes a log that the platform has stored in a ConfigMap, because its pod is gone.
+func (t *Target) readStoredLog(ctx context.Context, configMap, of string, o LogOptions, out io.Writer) error {
+	c, err := t.Login(ctx)
+	if err != nil {
+		return err
+	}
+	stored, err := Get[corev1.ConfigMap](ctx, c, Ref{Resource: corev1.SchemeGroupVersion.WithResource("configmaps"), Namespace: t.Namespace(), Name: configMap})
+	if kerrors.IsNotFound(err) {
+		return fmt.Errorf("environment %s has no log of %s: run kubectl steading why %s", t.Env.Name, of, t.Name())
+	}
+	if err != nil {
+		return err
+	}
+	lines := slices.Collect(bytes.Lines(stored.BinaryData[names.FailedLogKey]))
+	if o.TailLines != nil {
+		lines = lines[max(0, int64(len(lines))-*o.TailLines):]
+	}
+	_, err = out.Write(bytes.Join(lines, nil))
+	return err
+}

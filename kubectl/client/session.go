@@ -1,0 +1,166 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+
+	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/internal/localport"
+)
+
+const (
+	// directTimeout is how long a Context's cluster may take to answer before the relay is used.
+	directTimeout = 5 * time.Second
+	// TokenRenewal is when a token of ten minutes is replaced. It goes by this computer's clock, which may differ from the cluster's.
+	TokenRenewal = 5 * time.Minute
+)
+
+// A TokenSession is a login to an environment's namespace, by tokens that it renews.
+type TokenSession struct {
+	target *Target
+	// Server is the cluster of the environment. It has no credential.
+	Server *rest.Config
+	// Relayed is true if Server is a local port that leads to the cluster through the platform.
+	Relayed bool
+
+	mu      sync.Mutex
+	bearer  string
+	renewAt time.Time
+	// refused is set once the cluster has refused the token. The platform revokes all tokens when somebody loses access.
+	refused atomic.Bool
+}
+
+// NewTokenSession gets a token, and finds a way to its cluster. A relayed session ends with ctx.
+func (t *Target) NewTokenSession(ctx context.Context) (*TokenSession, error) {
+	token, err := t.RequestToken(ctx, runtimev1.AccessRequestSpec{Type: runtimev1.AccessToken})
+	if err != nil {
+		return nil, err
+	}
+	s := &TokenSession{target: t}
+	s.use(token)
+	if token.Server == "" {
+		own, err := t.Client.Config()
+		if err != nil {
+			return nil, err
+		}
+		s.Server = rest.AnonymousClientConfig(own)
+		if err = s.check(ctx, ProviderTimeout); kerrors.IsUnauthorized(err) {
+			err = fmt.Errorf("%s refuses the tokens of service accounts, as proxies like Rancher's do: ask the platform's operator to turn on "+
+				"JWT Authentication for the cluster, or use a kubeconfig with the API server's own address: %w", own.Host, err)
+		}
+		return s, err
+	}
+	s.Server = &rest.Config{Host: token.Server, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(token.CABundle)}}
+	if !t.ForceRelay {
+		err := s.check(ctx, directTimeout)
+		if answered := errors.As(err, new(*kerrors.StatusError)); err == nil || answered || ctx.Err() != nil {
+			return s, err
+		}
+		t.Sayf("%s cannot be reached from here, so the platform relays.", token.Server)
+	}
+	if err := s.useRelay(ctx); err != nil {
+		return nil, err
+	}
+	return s, s.check(ctx, ProviderTimeout)
+}
+
+func (s *TokenSession) use(token Token) {
+	s.refused.Store(false)
+	s.bearer, s.renewAt = token.Bearer, time.Now().Add(TokenRenewal).Round(0) // The wall clock also counts a laptop's sleep.
+}
+
+// client returns a client with a token that is good for some minutes.
+func (s *TokenSession) client(ctx context.Context) (*Client, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.refused.Load() || time.Now().After(s.renewAt) {
+		token, err := s.target.RenewToken(ctx, string(s.target.Env.UID))
+		if err != nil {
+			return nil, err
+		}
+		s.use(token)
+	}
+	cfg := rest.CopyConfig(s.Server)
+	cfg.BearerToken = s.bearer
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return notingRefusals{next, &s.refused} })
+	return For(cfg, s.target.Namespace()), nil
+}
+
+type notingRefusals struct {
+	next    http.RoundTripper
+	refused *atomic.Bool
+}
+
+func (n notingRefusals) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := n.next.RoundTrip(r)
+	if err == nil && response.StatusCode == http.StatusUnauthorized {
+		n.refused.Store(true)
+	}
+	return response, err
+}
+
+// RenewToken requests a token. It refuses a later environment of the same name, whose token would be sent to the cluster of the first.
+func (t *Target) RenewToken(ctx context.Context, uid string) (Token, error) {
+	now, err := Get[metav1.PartialObjectMetadata](ctx, t.Client, Ref{Resource: Environments, Namespace: t.Env.Namespace, Name: t.Env.Name})
+	if err != nil {
+		return Token{}, err
+	}
+	if string(now.UID) != uid {
+		return Token{}, fmt.Errorf("environment %s was deleted and created again: connect to the new one", t.Env.Name)
+	}
+	return t.RequestToken(ctx, runtimev1.AccessRequestSpec{Type: runtimev1.AccessToken})
+}
+
+// check waits until the cluster accepts the token. It learns of a new account and its binding a moment late.
+func (s *TokenSession) check(ctx context.Context, timeout time.Duration) error {
+	c, err := s.client(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.refused.Store(false)
+	_ = Poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
+		ctx, cancel := context.WithTimeout(ctx, timeout)
+		defer cancel()
+		_, err = Get[corev1.ServiceAccount](ctx, c, Ref{
+			Resource: corev1.SchemeGroupVersion.WithResource("serviceaccounts"), Namespace: s.target.Namespace(), Name: names.Visitor,
+		})
+		return !kerrors.IsForbidden(err) && !kerrors.IsUnauthorized(err), nil
+	})
+	return err
+}
+
+// useRelay points the session at a local port that leads to the cluster. TLS still ends at the cluster.
+func (s *TokenSession) useRelay(ctx context.Context) error {
+	t := s.target
+	server, err := url.Parse(s.Server.Host)
+	if err != nil {
+		return err
+	}
+	r := t.relayTo(names.ClusterRelay, "contexts/"+t.Env.Status.Context.Name)
+	if err := r.Await(ctx); err != nil {
+		return err
+	}
+	l, err := localport.Listen(ctx, 0)
+	if err != nil {
+		return err
+	}
+	go func() {
+		if err := localport.Forward(ctx, l, r.Carrier(nil), t.Progress); err != nil {
+			t.Sayf("The relay has ended: %v", err)
+		}
+	}()
+	s.Server.Host, s.Server.ServerName, s.Relayed = "https://"+l.Addr().String(), server.Hostname(), true
+	return nil
+}
