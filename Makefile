@@ -73,7 +73,7 @@ build: ## Compile everything.
 	$(GO) build ./...
 
 # The GetItems methods in these files import all types of Kubernetes, so package/build leaves them out of the plugin.
-NOT_IN_PLUGIN := $(addprefix apis/runtime/v1alpha1/zz_generated.,managedlist.go pculist.go)
+NOT_IN_PLUGIN := $(foreach p,runtime backup,$(addprefix apis/$(p)/v1alpha1/zz_generated.,managedlist.go pculist.go))
 
 .PHONY: generate
 generate: ## Generate deep copies, CRDs, XRDs, the chart's floor, contexts' admission policies and the documents' tables from their sources.

@@ -5,17 +5,26 @@
 // its own streams, so one operation can call another. Only flags.go and the files named *command.go import cobra, which test/imports
 // enforces with a short list of exceptions.
 //
-// The commands share these packages:
+// The commands, the web UI (ui) and the MCP server (mcp) share a client library, which imports neither cobra nor terminal:
+//
+//   - client loads the kubeconfig, finds claims by name, and implements power changes, deletion, backups and logs. It waits with Await
+//     for objects that can be watched, and with Poll otherwise.
+//   - chain reads a claim's status with its managed resources, and finds the cause of a failure.
+//   - power has the rules for stopping and starting, and argocd detects claims that Argo CD manages.
+//   - credential supplies the tokens of a kubeconfig context that login has created.
+//
+// The gate's binary hosts the web UI, so ui and the packages that it imports must not import a command package. For that reason the
+// commands ui and usage are in ui/uicmd and statement/usagecmd.
+//
+// The commands also share these packages:
 //
 //   - terminal has streams, tables, JSON output, exit codes and the progress meter. It escapes control characters.
-//   - cmdline has common flags, and settings has the flags that describe an environment.
-//   - client loads the kubeconfig, finds claims by name, and waits: with Await for objects that can be watched, and with Poll otherwise.
-//   - credential supplies the tokens of a kubeconfig context that login has created.
+//   - cmdline has common flags and shell completion, and settings has the flags that describe an environment.
 //   - project finds a directory's compose file or dev container, and decides which environment a command refers to.
 //   - habits answers the commands and flags of docker compose that the plugin does not have, from the table in
 //     docs/reference/compose.md.
 //   - change implements dry runs, the report and the wait for commands that write a claim.
-//   - chain reads a claim with its managed resources and finds the cause of a failure, and show prints the result.
+//   - show prints the status that chain has read.
 //
 // The plugin makes decisions from fields, and only displays messages. The exception is chain/earlier.go, which parses the messages of
 // older platforms that do not have those fields.

@@ -23,10 +23,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/preview"
 	"github.com/steading-dev/steading/kubectl/sealing"
 	"github.com/steading-dev/steading/kubectl/share"
-	"github.com/steading-dev/steading/kubectl/statement"
+	"github.com/steading-dev/steading/kubectl/statement/usagecmd"
 	"github.com/steading-dev/steading/kubectl/status"
 	"github.com/steading-dev/steading/kubectl/terminal"
-	"github.com/steading-dev/steading/kubectl/ui"
+	"github.com/steading-dev/steading/kubectl/ui/uicmd"
 	"github.com/steading-dev/steading/kubectl/up"
 	"github.com/steading-dev/steading/kubectl/version"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
@@ -57,8 +57,8 @@ func Command(pluginVersion string) *cobra.Command {
 	}
 	c := client.New(root.PersistentFlags())
 	add(root, groupSignIn, login.Commands(c)...)
-	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), ui.Command(c))
-	add(root, groupLook, statement.Command(c), dailyreport.Command(c), version.Command(c))
+	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), uicmd.Command(c))
+	add(root, groupLook, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(enter.Commands(c, up.Provide, up.Define, up.BringBack), mcp.Command(c))...)
 	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))

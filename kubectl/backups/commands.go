@@ -1,7 +1,7 @@
-// Package backups is a user's side of backups: it makes, lists, restores and downloads them, and prepares clones.
+// Package backups has the commands backup, backups, restore, download and purge, and the flags for the keys of backups.
 //
-// It writes TenantExports, TenantRestores and BundleRequests in the tenant's namespace, and follows their status. provider-backup
-// does the work, so a backup or a restore goes on when the command is interrupted.
+// Package client creates the TenantExports, TenantRestores and BundleRequests. provider-backup does the work, so a backup or a restore
+// continues when the command is interrupted.
 package backups
 
 import (
@@ -10,7 +10,9 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // Commands returns the commands.
@@ -25,13 +27,16 @@ func FromFlag(cmd *cobra.Command, c *client.Client, export *string, otherwise st
 		var offers []string
 		all, _ := listFor(cmd.Context(), c, args) // A shell cannot show errors.
 		for _, b := range all {
-			if b.complete() {
-				offers = append(offers, b.Export+"\t"+date(b.AsOf))
+			if b.Complete() {
+				offers = append(offers, b.Export+"\t"+display.Date(b.AsOf))
 			}
 		}
 		return offers, cobra.ShellCompDirectiveNoFileComp | cobra.ShellCompDirectiveKeepOrder
 	}))
 }
+
+// A selection has the flags that select a part of a backup.
+type selection struct{ backupv1.Selection }
 
 func (s *selection) flags(cmd *cobra.Command, component, path string) {
 	cmd.Flags().StringVar(&s.Component, "component", "", component)

@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/apis/backup/answer"
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -57,19 +58,19 @@ It comes straight from the platform's bucket, which this machine has to reach.`,
 }
 
 func (o *download) run(cmd *cobra.Command, args []string) error {
-	e, err := Source(cmd.Context(), o.caller, args[0])
+	e, err := o.caller.BackupSource(cmd.Context(), args[0])
 	if err != nil {
 		return err
 	}
-	b, err := choose(cmd.Context(), o.caller, e, o.from, cmd.ErrOrStderr())
+	b, err := o.caller.ChooseBackup(cmd.Context(), e, o.from, cmd.ErrOrStderr())
 	if err != nil {
 		return err
 	}
-	spec := requestSpec{Type: "File"}
+	spec := backupv1.BundleRequestSpec{Type: backupv1.RequestFile}
 	if spec.Encryption, err = o.lock.encryption(cmd); err != nil {
 		return err
 	}
-	if spec.Encryption = cmp.Or(spec.Encryption, b.status.Encryption); spec.Encryption == nil {
+	if spec.Encryption = cmp.Or(spec.Encryption, b.Status.Encryption); spec.Encryption == nil {
 		return usageError(cmd, "say who can open the file, with --passphrase, --new-passphrase-file or --recipient")
 	}
 	name := cmp.Or(o.file, b.Export+".tar")
@@ -87,7 +88,7 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 	if err := cmp.Or(err, file.Close()); err != nil {
 		return errors.Join(err, os.Remove(name))
 	}
-	terminal.Sayf(cmd.OutOrStdout(), "%s has %s: %s", name, moment(saved.Export, saved.AsOf), terminal.Bytes(saved.Download.Size))
+	terminal.Sayf(cmd.OutOrStdout(), "%s has %s: %s", name, client.DescribeBackup(saved.Export, saved.AsOf), terminal.Bytes(saved.Download.Size))
 	if saved.Download.SecretsWithheld {
 		terminal.Say(cmd.ErrOrStderr(), "The file does not have the Secrets that the claim names, because the environment is shared with you only for copies.")
 	}
@@ -102,14 +103,14 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 
 // fetch tries each URL, and goes on where a broken connection has left off for as long as more arrives.
 func fetch(ctx context.Context, d answer.Download, file io.Writer, out io.Writer) error {
-	client := &http.Client{Transport: transportFor(d)}
-	defer client.CloseIdleConnections()
-	digest, got := sha256.New(), &meter{of: d.Size, lines: steps{out: out, began: time.Now()}}
+	bucket := &http.Client{Transport: transportFor(d)}
+	defer bucket.CloseIdleConnections()
+	digest, got := sha256.New(), &meter{of: d.Size, lines: client.NewSteps(out)}
 	var err error
 	for _, address := range d.URLs {
 		for before := int64(-1); before < got.n && got.n < d.Size && ctx.Err() == nil; {
 			before = got.n
-			err = get(ctx, client, address, before, io.MultiWriter(file, digest, got))
+			err = get(ctx, bucket, address, before, io.MultiWriter(file, digest, got))
 			if _, local := errors.AsType[*os.PathError](err); local {
 				return err
 			}
@@ -130,7 +131,7 @@ func fetch(ctx context.Context, d answer.Download, file io.Writer, out io.Writer
 func transportFor(d answer.Download) *http.Transport {
 	t := &http.Transport{
 		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext,
-		TLSHandshakeTimeout: 10 * time.Second, ResponseHeaderTimeout: timeout, DisableCompression: true,
+		TLSHandshakeTimeout: 10 * time.Second, ResponseHeaderTimeout: time.Minute, DisableCompression: true,
 	}
 	if d.CABundle != "" {
 		t.TLSClientConfig = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
@@ -139,13 +140,13 @@ func transportFor(d answer.Download) *http.Transport {
 	return t
 }
 
-func get(ctx context.Context, client *http.Client, address string, offset int64, to io.Writer) error {
+func get(ctx context.Context, bucket *http.Client, address string, offset int64, to io.Writer) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
 		return errors.New("the platform's answer has no valid URL")
 	}
 	request.Header.Set("Range", fmt.Sprintf("bytes=%d-", offset))
-	response, err := client.Do(request)
+	response, err := bucket.Do(request)
 	if failed, ok := errors.AsType[*url.Error](err); ok {
 		return fmt.Errorf("%s: %w", request.URL.Host, failed.Err) // The whole URL is a credential.
 	}
@@ -163,12 +164,12 @@ func get(ctx context.Context, client *http.Client, address string, offset int64,
 // A meter counts bytes, and shows how many have arrived.
 type meter struct {
 	n, of int64
-	lines steps
+	lines client.Steps
 }
 
 func (m *meter) Write(b []byte) (int, error) {
-	if m.n += int64(len(b)); time.Since(m.lines.said) > repeatAfter {
-		m.lines.show("downloading: " + terminal.Bytes(m.n) + " of " + terminal.Bytes(m.of))
+	if m.n += int64(len(b)); m.lines.Due() {
+		m.lines.Show("downloading: " + terminal.Bytes(m.n) + " of " + terminal.Bytes(m.of))
 	}
 	return len(b), nil
 }

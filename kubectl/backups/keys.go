@@ -17,6 +17,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/rand"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -43,7 +44,7 @@ func (l *lock) flags(cmd *cobra.Command, fileFlag string) {
 }
 
 // encryption returns nil if no flag asks for one.
-func (l *lock) encryption(cmd *cobra.Command) (*encryption, error) {
+func (l *lock) encryption(cmd *cobra.Command) (*backupv1.Encryption, error) {
 	for i, text := range l.recipients {
 		// The error quotes nothing, since people paste private keys by mistake.
 		if parsed, err := age.ParseRecipients(strings.NewReader(text)); err != nil || len(parsed) != 1 {
@@ -54,7 +55,7 @@ func (l *lock) encryption(cmd *cobra.Command) (*encryption, error) {
 		if len(l.recipients) == 0 {
 			return nil, nil //nolint:nilnil // Nil leaves it to the Tenant.
 		}
-		return &encryption{Recipients: l.recipients}, nil
+		return &backupv1.Encryption{Recipients: l.recipients}, nil
 	}
 	secret, err := passphrase(cmdline.Streams(cmd), l.passphraseFile, "New passphrase: ", "Once more: ")
 	if err != nil {
@@ -68,7 +69,7 @@ func (l *lock) encryption(cmd *cobra.Command) (*encryption, error) {
 	return e, nil
 }
 
-func newLockedKey(passphrase string) (*encryption, error) {
+func newLockedKey(passphrase string) (*backupv1.Encryption, error) {
 	identity, err := age.GenerateX25519Identity()
 	if err != nil {
 		return nil, err
@@ -85,7 +86,7 @@ func newLockedKey(passphrase string) (*encryption, error) {
 	}
 	_, err = fmt.Fprintln(w, identity)
 	err = errors.Join(err, w.Close(), armored.Close())
-	return &encryption{Recipients: []string{identity.Recipient().String()}, LockedIdentity: locked.String()}, err
+	return &backupv1.Encryption{Recipients: []string{identity.Recipient().String()}, LockedIdentity: locked.String()}, err
 }
 
 func unlock(locked, passphrase string) ([]byte, error) {
@@ -155,7 +156,7 @@ func (k *Key) Flags(cmd *cobra.Command) {
 }
 
 // identity returns the private key that a backup needs, or nil.
-func (k *Key) identity(streams terminal.Streams, b Backup) ([]byte, error) {
+func (k *Key) identity(streams terminal.Streams, b client.Backup) ([]byte, error) {
 	switch unlisted := b.Export != "" && b.AsOf.IsZero(); {
 	case k.identityFile != "" && (b.NeedsKey || unlisted):
 		text, err := readKeyFile(streams, k.identityFile)
@@ -165,15 +166,15 @@ func (k *Key) identity(streams terminal.Streams, b Backup) ([]byte, error) {
 		return text, err
 	case !b.NeedsKey:
 		return nil, nil
-	case b.status.Encryption.LockedIdentity == "":
+	case b.Status.Encryption.LockedIdentity == "":
 		return nil, fmt.Errorf("the platform cannot open backup %s: pass --identity with the private key of %s",
-			b.Export, strings.Join(b.status.Encryption.Recipients, " or "))
+			b.Export, strings.Join(b.Status.Encryption.Recipients, " or "))
 	}
 	secret, err := passphrase(streams, k.passphraseFile, "Passphrase of backup "+b.Export+": ")
 	if err != nil {
 		return nil, err
 	}
-	return unlock(b.status.Encryption.LockedIdentity, secret)
+	return unlock(b.Status.Encryption.LockedIdentity, secret)
 }
 
 // A Loan is a private key that the platform has for one piece of work.
@@ -186,7 +187,7 @@ type Loan struct {
 }
 
 // Lend puts the key of a backup into a Secret of the tenant's namespace, if the backup needs one.
-func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, b Backup) (Loan, error) {
+func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, b client.Backup) (Loan, error) {
 	identity, err := k.identity(streams, b)
 	if err != nil || identity == nil {
 		return Loan{}, err
@@ -211,7 +212,7 @@ func (l Loan) TakeBack(ctx context.Context) { l.TakeBackIf(ctx, true) }
 
 // TakeBackIf deletes the Secret if the work has ended. Otherwise it says how to delete it later.
 func (l Loan) TakeBackIf(ctx context.Context, ended bool) {
-	if l.Secret != nil && (!ended || discard(ctx, l.caller, l.ref) != nil) {
+	if l.Secret != nil && (!ended || l.caller.Discard(ctx, l.ref) != nil) {
 		terminal.Sayf(l.notes, "The platform still has your key. When the work has ended: kubectl delete secret %s -n %s", l.ref.Name, l.ref.Namespace)
 	}
 }

@@ -14,8 +14,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/steading-dev/steading/apis/backup/answer"
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -71,7 +73,7 @@ func (o *listing) run(cmd *cobra.Command, args []string) error {
 		return err
 	case o.format != "":
 		return terminal.Encode(cmd.OutOrStdout(), o.format, struct {
-			Items []Backup `json:"items"`
+			Items []client.Backup `json:"items"`
 		}{all})
 	case len(all) == 0:
 		terminal.Sayf(cmd.ErrOrStderr(), "No backups yet: kubectl steading backup %s", append(args, "NAME")[0])
@@ -82,51 +84,32 @@ func (o *listing) run(cmd *cobra.Command, args []string) error {
 }
 
 // listFor lists the backups of the environment that args name, or else all that the caller may see.
-func listFor(ctx context.Context, c *client.Client, args []string) ([]Backup, error) {
+func listFor(ctx context.Context, c *client.Client, args []string) ([]client.Backup, error) {
 	if len(args) == 0 {
 		scope, err := c.Scope(ctx)
 		if err != nil {
 			return nil, err
 		}
-		return list(ctx, c, scope, "")
+		return c.ListBackups(ctx, scope, "")
 	}
-	e, err := Source(ctx, c, args[0])
+	e, err := c.BackupSource(ctx, args[0])
 	if err != nil {
 		return nil, err
 	}
-	return list(ctx, c, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
+	return c.ListBackups(ctx, client.Scope{Namespaces: []string{e.Namespace}}, e.Name)
 }
 
-func backupRows(all []Backup) [][]string {
+func backupRows(all []client.Backup) [][]string {
 	rows := [][]string{{"BACKUP", "ENVIRONMENT", "AS OF", "SIZE", "TRIGGER", "PHASE", "NOTES"}}
 	for _, b := range all {
 		s := b.Summary()
-		rows = append(rows, []string{b.Export, b.Tenant + "/" + b.Environment, date(b.AsOf), cmp.Or(s.Size, "-"), b.Trigger, s.Result, strings.Join(s.Notes, "; ")})
+		rows = append(rows, []string{b.Export, b.Tenant + "/" + b.Environment, display.Date(b.AsOf), cmp.Or(s.Size, "-"), string(b.Trigger), s.Result, strings.Join(s.Notes, "; ")})
 	}
 	return rows
 }
 
-func (b Backup) notes() (all []string) {
-	if !b.complete() {
-		return []string{b.Message}
-	}
-	if person := b.person(); person != "" {
-		all = append(all, "belongs to "+person)
-	}
-	if b.NeedsKey {
-		all = append(all, "needs your key")
-	}
-	if !b.ExpiresAt.IsZero() {
-		all = append(all, "expires "+date(b.ExpiresAt))
-	}
-	for _, o := range b.NotIncluded {
-		all = append(all, fmt.Sprintf("without %s (%s)", o.Name, o.Reason))
-	}
-	return all
-}
-
 func (o *listing) files(cmd *cobra.Command, args []string) error {
-	e, err := Source(cmd.Context(), o.caller, args[0])
+	e, err := o.caller.BackupSource(cmd.Context(), args[0])
 	if err != nil {
 		return err
 	}
@@ -134,7 +117,7 @@ func (o *listing) files(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	spec := requestSpec{Type: "List", selection: o.selection, Recursive: o.recursive}
+	spec := backupv1.BundleRequestSpec{Type: backupv1.RequestList, Selection: o.Selection, Recursive: o.recursive}
 	return ask(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error { return o.show(cmd, a) })
 }
 
@@ -142,7 +125,7 @@ func (o *listing) show(cmd *cobra.Command, a answer.Answer) error {
 	if o.format != "" {
 		return terminal.Encode(cmd.OutOrStdout(), o.format, a)
 	}
-	terminal.Sayf(cmd.ErrOrStderr(), "In %s:", moment(a.Export, a.AsOf))
+	terminal.Sayf(cmd.ErrOrStderr(), "In %s:", client.DescribeBackup(a.Export, a.AsOf))
 	err := table(cmd.OutOrStdout(), fileRows(a.Files))
 	if a.More > 0 {
 		terminal.Sayf(cmd.ErrOrStderr(), "%d more are not shown: give a longer --path", a.More)
@@ -159,7 +142,7 @@ func fileRows(files []answer.File) (rows [][]string) {
 		case f.Mode&fs.ModeSymlink != 0:
 			amount, name = "-", name+" -> "+f.Target
 		}
-		rows = append(rows, []string{f.Mode.String(), amount, date(f.Modified), name})
+		rows = append(rows, []string{f.Mode.String(), amount, display.Date(f.Modified), name})
 	}
 	return rows
 }

@@ -1,17 +1,14 @@
 package backups
 
 import (
-	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/steading-dev/steading/apis/names"
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
@@ -94,7 +91,7 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	e, err := Source(cmd.Context(), o.caller, name)
+	e, err := o.caller.BackupSource(cmd.Context(), name)
 	if err != nil {
 		return err
 	}
@@ -121,70 +118,31 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 	return o.report(cmd, e, *status)
 }
 
-// sayBackup names the backup that the platform has taken.
-func (o *restore) sayBackup(cmd *cobra.Command, namespace, bundle string) {
-	_, environment, _ := names.BundleOf(bundle)
-	all, _ := list(cmd.Context(), o.caller, client.Scope{Namespaces: []string{namespace}}, environment) // The result names the backup too.
-	if i := slices.IndexFunc(all, func(b Backup) bool { return b.status.Bundle == bundle }); i >= 0 {
-		terminal.Sayf(cmd.ErrOrStderr(), "Restoring from %s", all[i])
-		sayOmissions(cmd.ErrOrStderr(), all[i].NotIncluded)
-	}
-}
-
 // carryOut returns no status while the restore may still run.
-func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from steading.BackupSource) (*restoreStatus, error) {
-	spec := restoreSpec{selection: o.selection, Environment: e.Name, EnvironmentUID: e.UID, From: from, Service: o.service, Overwrite: o.overwrite}
-	lines := startSteps(cmd.ErrOrStderr())
-	r, err := o.submit(cmd, e.Namespace, e.Name, spec)
+func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from steading.BackupSource) (*backupv1.TenantRestoreStatus, error) {
+	spec := backupv1.TenantRestoreSpec{Selection: o.Selection, Environment: e.Name, EnvironmentUID: e.UID, From: from, Service: o.service, Overwrite: o.overwrite}
+	lines := client.NewSteps(cmd.ErrOrStderr())
+	r, err := o.caller.Restore(cmd.Context(), e.Namespace, e.Name, spec, client.RestoreOptions{Timeout: o.timeout, Progress: cmd.ErrOrStderr()})
 	if r == nil {
 		return nil, err
 	}
-	if r.Status.Phase == phaseComplete {
+	if r.Status.Phase == backupv1.Complete {
 		ctx, cancel := client.WithTimeout(cmd.Context(), o.timeout)
 		defer cancel()
-		awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
+		o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the data is back", lines)
 	}
 	return &r.Status, err
 }
 
-// submit creates a TenantRestore and follows it. It returns none while the restore may still run.
-func (o *restore) submit(cmd *cobra.Command, namespace, name string, spec restoreSpec) (*tenantRestore, error) {
-	ctx, ref := cmd.Context(), client.Ref{Resource: restores, Namespace: namespace}
-	r := &tenantRestore{TypeMeta: typeMeta("TenantRestore"), ObjectMeta: metav1.ObjectMeta{GenerateName: name + "-"}, Spec: spec}
-	if err := create(ctx, o.caller, ref, r); err != nil {
-		return &tenantRestore{}, err
-	}
-	ref.Name = r.Name
-	ctx, cancel := client.WithTimeout(ctx, o.timeout)
-	defer cancel()
-	said := spec.Path != "" // The result of a path names its backup soon enough.
-	r, err := follow(ctx, o.caller, ref, startSteps(cmd.ErrOrStderr()), func(r *tenantRestore) progress {
-		if r.Status.Bundle != "" && !said {
-			said = true
-			o.sayBackup(cmd, namespace, r.Status.Bundle)
-		}
-		return r.Status.progress
-	})
-	switch {
-	case errors.Is(err, errNotBegun): // It would otherwise replace the data when nobody expects it.
-		return &tenantRestore{}, errors.Join(fmt.Errorf("restore of %s: %w", name, err), discard(ctx, o.caller, ref))
-	case err != nil:
-		terminal.Sayf(cmd.ErrOrStderr(), "The restore may go on. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)
-		return nil, err
-	default:
-		return r, nil
-	}
-}
-
-func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status restoreStatus) error {
+func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status backupv1.TenantRestoreStatus) error {
 	if status.Reason == reasonNoPath && o.Component == "" {
 		return fmt.Errorf("cannot restore %s: %s; to see the files: kubectl steading backups %s --path FOLDER", e.Name, status.Message, client.NameOf(e))
 	}
-	if status.Phase != phaseComplete {
+	if status.Phase != backupv1.Complete {
 		return fmt.Errorf("cannot restore %s: %s", e.Name, status.Message)
 	}
 	terminal.Sayf(cmd.OutOrStdout(), "%s: %s", client.NameOf(e), strings.TrimSuffix(status.Message, "; "+strings.Join(status.Notes, "; ")))
-	sayNotes(cmd.ErrOrStderr(), status.progress)
+	client.PrintNotes(cmd.ErrOrStderr(), status.Progress)
 	if steading.SyncedVolume(e.Spec.Volumes) != nil && o.service+o.Component+o.Path == "" {
 		terminal.Sayf(cmd.ErrOrStderr(), "It has the backup's copy of the project's folder too. A running watch sends yours again, and so does kubectl steading sync %s", client.NameOf(e))
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -35,12 +36,12 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if err != nil {
 		return err
 	}
-	known, err := list(ctx, o.caller, scope, "")
+	known, err := o.caller.ListBackups(ctx, scope, "")
 	if err != nil {
 		return err
 	}
-	var private Backup
-	if i := slices.IndexFunc(known, func(b Backup) bool { return b.Export == o.from && b.status.Encryption != nil }); i >= 0 {
+	var private client.Backup
+	if i := slices.IndexFunc(known, func(b client.Backup) bool { return b.Export == o.from && b.Status.Encryption != nil }); i >= 0 {
 		private = known[i]
 	}
 	loan, err := o.key.Lend(ctx, cmdline.Streams(cmd), o.caller, namespace, private)
@@ -48,8 +49,9 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 		return err
 	}
 	from := o.consent.Apply(steading.BackupSource{Export: o.from, KeySecretRef: loan.Secret})
-	lines := startSteps(cmd.ErrOrStderr())
-	r, err := o.submit(cmd, namespace, "all", restoreSpec{All: &allEnvironments{CreatedBy: newest}, From: from})
+	lines := client.NewSteps(cmd.ErrOrStderr())
+	spec := backupv1.TenantRestoreSpec{All: &backupv1.AllEnvironments{CreatedBy: newest}, From: from}
+	r, err := o.caller.Restore(ctx, namespace, "all", spec, client.RestoreOptions{Timeout: o.timeout, Progress: cmd.ErrOrStderr()})
 	loan.TakeBackIf(ctx, r != nil)
 	if err != nil {
 		return err
@@ -59,7 +61,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	for _, restored := range r.Status.Environments {
 		if restored.Attempts > 0 {
 			e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: restored.Name}}
-			awaitResumed(ctx, o.caller, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the restore of "+e.Name+" has ended", lines)
+			o.caller.AwaitResumed(ctx, e, steading.Holder{Kind: "TenantRestore", Name: r.Name}, "the restore of "+e.Name+" has ended", lines)
 		}
 	}
 	return o.reportAll(cmd.OutOrStdout(), cmd.ErrOrStderr(), tenant, r.Status)
@@ -79,13 +81,13 @@ func newestCreation(ctx context.Context, c *client.Client, namespace string) (ne
 	return newest, err
 }
 
-func (o *restore) reportAll(out, notes io.Writer, tenant string, status restoreStatus) error {
-	sayOmissions(notes, status.NotIncluded)
-	sayNotes(notes, status.progress)
+func (o *restore) reportAll(out, notes io.Writer, tenant string, status backupv1.TenantRestoreStatus) error {
+	client.PrintOmissions(notes, status.NotIncluded)
+	client.PrintNotes(notes, status.Progress)
 	if status.SafetyExport != "" {
 		o.sayUndo(notes, "--all "+tenant, status.SafetyExport)
 	}
-	if status.Phase != phaseComplete {
+	if status.Phase != backupv1.Complete {
 		return fmt.Errorf("cannot restore all of %s: %s", tenant, status.Message)
 	}
 	terminal.Sayf(out, "%s: %s", tenant, status.Message)

@@ -4,18 +4,18 @@ import (
 	"context"
 	"fmt"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // data adds an environment's last backup and its kept volumes. A platform without backups, or a caller who may not see them, gets no note.
 func (r *reading) data(ctx context.Context, e *steading.Environment) {
-	ref := client.Ref{Resource: backups.Exports, Namespace: e.Namespace}
-	if exports, err := client.List[backups.Export](ctx, r.caller, ref); err == nil {
+	ref := client.Ref{Resource: client.TenantExports, Namespace: e.Namespace}
+	if exports, err := client.List[backupv1.TenantExport](ctx, r.caller, ref); err == nil {
 		r.sources = append(r.sources, ref)
-		r.Backups = backups.Of(exports, e.Name)
-		r.fact("Last backup", backups.Last(r.Backups))
+		r.Backups = client.BackupsOf(exports, e.Name)
+		r.fact("Last backup", client.LastBackup(r.Backups))
 	}
 	for _, v := range e.Status.KeptVolumes {
 		from := "of the removed component " + v.Component

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -27,7 +26,7 @@ type Chain struct {
 	// Services are those of an environment. They may be ahead of its claim, which lacks the progress of a quick deployment.
 	Services []steading.ServiceStatus `json:"-"`
 	// Backups of an environment, the newest first. Nil if the platform has no backups or the caller may not list them.
-	Backups []backups.Backup `json:"-"`
+	Backups []client.Backup `json:"-"`
 	// Behind is whether all this is still about the claim before its last change. Only [Follow] sets it.
 	Behind bool `json:"-"`
 }

@@ -1,5 +1,3 @@
-// Package client gives the commands of kubectl steading the kubeconfig and the rights of the person who runs them, and finds
-// claims by name. It uses neither discovery nor generated clients, which keeps the program small and its requests few.
 package client
 
 import (

@@ -12,13 +12,14 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
 var deploymentsRef = ref("apps", "v1", "deployments")
 
-func (c cluster) checkRegistries(_ context.Context, s *runtimeSettings) finding {
+func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	if chart := s.Spec.RuntimeChart.Repository; compose.InCloudRegistry(chart) && s.Spec.PullSecretRef == nil {
 		return doubtful("provider-runtime cannot read %s with the nodes' identity: unless it is public, set pullSecretRef to a Secret that is kept fresh", chart)
 	}
@@ -31,7 +32,7 @@ func (c cluster) checkRegistries(_ context.Context, s *runtimeSettings) finding 
 // refusesGroups matches the issuers that refuse the scope groups.
 var refusesGroups = regexp.MustCompile(`^--issuer=https://(accounts\.google\.com|login\.microsoftonline\.com)`)
 
-func (c cluster) checkLogin(ctx context.Context, _ *runtimeSettings) finding {
+func (c cluster) checkLogin(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
 	login, err := client.Get[workload](ctx, c.Caller, named(deploymentsRef, names.SystemNamespace, "steading-login"))
 	switch {
 	case kerrors.IsNotFound(err):
@@ -52,7 +53,7 @@ func (w workload) has(match func(corev1.Container) bool) bool {
 	return slices.ContainsFunc(w.Spec.Template.Spec.Containers, match)
 }
 
-func (c cluster) checkOutbound(ctx context.Context, s *runtimeSettings) finding {
+func (c cluster) checkOutbound(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	o := s.Spec.Outbound
 	if damaged(o.CABundle) {
 		return doubtful("a part of outbound.caBundle is no certificate, and is left out: give it whole certificates as PEM")

@@ -1,20 +1,16 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"strings"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 )
-
-type exposure struct {
-	Zone    string                  `json:"zone"`
-	Ingress steading.ContextIngress `json:"ingress"`
-}
 
 var (
 	ingressClasses = ref("networking.k8s.io", "v1", "ingressclasses")
@@ -22,14 +18,14 @@ var (
 )
 
 func (c cluster) checkIngress(ctx context.Context) finding {
-	s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+	s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 	if err != nil && !kerrors.IsNotFound(err) {
 		return unread("ClusterProviderConfigs", err)
 	}
-	if err != nil || s.Spec.PlatformCluster.Exposure == nil {
+	if err != nil || exposureOf(s) == nil {
 		return c.offerIngress(ctx)
 	}
-	e := s.Spec.PlatformCluster.Exposure
+	e := exposureOf(s)
 	what, wanted := "IngressClass "+e.Ingress.ClassName, named(ingressClasses, "", e.Ingress.ClassName)
 	if g := e.Ingress.GatewayRef; g != nil {
 		what, wanted = "Gateway "+g.Namespace+"/"+g.Name, named(gateways, g.Namespace, g.Name)
@@ -62,4 +58,9 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 		return absent("there is no IngressClass and no Gateway: environments here can have no host names")
 	}
 	return absent("environments here have no host names yet: set platformCluster.exposure, with %s", strings.Join(offers, " or "))
+}
+
+// exposureOf returns nil if the environments on the platform's cluster have no hostnames.
+func exposureOf(s *runtimev1.ClusterProviderConfig) *runtimev1.Exposure {
+	return cmp.Or(s.Spec.PlatformCluster, &runtimev1.PlatformCluster{}).Exposure
 }

@@ -1,13 +1,14 @@
 package doctor
 
 import (
+	"cmp"
 	"context"
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/client"
 )
@@ -15,25 +16,8 @@ import (
 // kitGrace is how late a kit may be, as for the alert SteadingRecoveryKitLate.
 const kitGrace = time.Hour
 
-// backupSettings repeats a part of provider-backup's ClusterProviderConfig.
-type backupSettings struct {
-	Spec struct {
-		RecoveryKit *struct{} `json:"recoveryKit"`
-	} `json:"spec"`
-	Status struct {
-		RecoveryKit kitStatus `json:"recoveryKit"`
-	} `json:"status"`
-}
-
-type kitStatus struct {
-	Newest      string       `json:"newest"`
-	LastSuccess *metav1.Time `json:"lastSuccess"`
-	Next        *metav1.Time `json:"next"`
-	Failure     string       `json:"failure"`
-}
-
 func (c cluster) checkKit(ctx context.Context) finding {
-	s, err := client.Get[backupSettings](ctx, c.Caller, named(ref("backup.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig))
+	s, err := client.Get[backupv1.ClusterProviderConfig](ctx, c.Caller, named(ref("backup.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig))
 	switch {
 	case kerrors.IsNotFound(err):
 		return absent("it needs a bucket")
@@ -42,10 +26,10 @@ func (c cluster) checkKit(ctx context.Context) finding {
 	case s.Spec.RecoveryKit == nil:
 		return doubtful("the platform does not save its keys and claims: set spec.recoveryKit, as docs/operate/recovery.md says")
 	}
-	return s.Status.RecoveryKit.judge(time.Now())
+	return evaluateKit(cmp.Or(s.Status.RecoveryKit, &backupv1.RecoveryKitStatus{}), time.Now())
 }
 
-func (k kitStatus) judge(now time.Time) finding {
+func evaluateKit(k *backupv1.RecoveryKitStatus, now time.Time) finding {
 	newest := "there is none yet"
 	if k.LastSuccess != nil {
 		newest = "the newest is " + k.Newest + ", written " + duration.HumanDuration(now.Sub(k.LastSuccess.Time)) + " ago"

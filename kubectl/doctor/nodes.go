@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -33,7 +34,7 @@ func (all nodes) values(label string) (found []string) {
 	return found
 }
 
-func (c cluster) checkNodes(ctx context.Context, s *runtimeSettings) finding {
+func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	all, err := c.nodes(ctx)
 	if err != nil {
 		return unread("Nodes", err)
@@ -43,14 +44,14 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimeSettings) finding {
 	if (len(all) > 1 || karpenter) && s.Spec.Requests.MemoryPercent == 0 {
 		doubts = append(doubts, "environments request little memory, so a node runs out of it before another is used or added: set requests.memoryPercent to 50")
 	}
-	if karpenter && !slices.ContainsFunc(s.Spec.Classes, func(c class) bool { return c.PodAnnotations[doNotDisrupt] != "" }) {
+	if karpenter && !slices.ContainsFunc(s.Spec.Classes, func(c runtimev1.Class) bool { return c.PodAnnotations[doNotDisrupt] != "" }) {
 		doubts = append(doubts, "Karpenter evicts environments to save nodes: give them a class with "+doNotDisrupt+" in podAnnotations")
 	}
 	return doubtfulOr(doubts, good("the settings suit this cluster's nodes"))
 }
 
 // checkGate looks for what would let one drain close the addresses that have a login.
-func (c cluster) checkGate(ctx context.Context, _ *runtimeSettings) finding {
+func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
 	pods, err := client.List[corev1.Pod](ctx, c.Caller, named(ref("", "v1", "pods"), names.GateNamespace, ""))
 	if err != nil {
 		return unread("the gate's pods", err)

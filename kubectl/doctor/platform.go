@@ -8,7 +8,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/version"
@@ -43,40 +43,10 @@ func (c cluster) checkPackages(ctx context.Context) finding {
 	return finding{check.State, check.Message}
 }
 
-// runtimeSettings repeats a part of provider-runtime's ClusterProviderConfig.
-type runtimeSettings struct {
-	Spec struct {
-		RuntimeChart struct {
-			Repository string `json:"repository"`
-			Version    string `json:"version"`
-		} `json:"runtimeChart"`
-		PlatformCluster struct {
-			Exposure *exposure `json:"exposure"`
-		} `json:"platformCluster"`
-		Requests struct {
-			MemoryPercent int `json:"memoryPercent"`
-		} `json:"requests"`
-		Classes       []class           `json:"classes"`
-		Certificates  *certificates     `json:"certificates"`
-		PullSecretRef *struct{}         `json:"pullSecretRef"`
-		AllowedImages []string          `json:"allowedImages"`
-		Outbound      steading.Outbound `json:"outbound"`
-	} `json:"spec"`
-}
-
-type certificates struct {
-	Challenge string `json:"challenge"`
-}
-
-type class struct {
-	PodAnnotations map[string]string `json:"podAnnotations"`
-	MinVolumeSize  string            `json:"minVolumeSize"`
-}
-
 // withSettings is for a check that judges provider-runtime's settings, and has nothing to say without them.
-func (c cluster) withSettings(check func(context.Context, *runtimeSettings) finding) func(context.Context) finding {
+func (c cluster) withSettings(check func(context.Context, *runtimev1.ClusterProviderConfig) finding) func(context.Context) finding {
 	return func(ctx context.Context) finding {
-		s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+		s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 		switch {
 		case kerrors.IsNotFound(err):
 			return absent("it shows once provider-runtime has its settings")
@@ -88,7 +58,7 @@ func (c cluster) withSettings(check func(context.Context, *runtimeSettings) find
 }
 
 func (c cluster) checkSettings(ctx context.Context) finding {
-	s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
+	s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 	switch {
 	case kerrors.IsNotFound(err):
 		if _, err := c.about(ctx); kerrors.IsNotFound(err) {

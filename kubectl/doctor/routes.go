@@ -4,15 +4,16 @@ import (
 	"context"
 	"strings"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
 var noHosts = absent("environments here have no host names")
 
-func (c cluster) checkCertificates(_ context.Context, s *runtimeSettings) finding {
+func (c cluster) checkCertificates(_ context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	const remedy = "give the controller a certificate for *.%s, and set ingress.wildcardCertificate"
-	switch e := s.Spec.PlatformCluster.Exposure; {
+	switch e := exposureOf(s); {
 	case e == nil:
 		return noHosts
 	case e.Ingress.WildcardCertificate:
@@ -49,12 +50,12 @@ func (c cluster) classOf(ctx context.Context, ingress steading.ContextIngress) (
 }
 
 // checkRoutes knows the controllers whose defaults get in the way.
-func (c cluster) checkRoutes(ctx context.Context, s *runtimeSettings) finding {
+func (c cluster) checkRoutes(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	const bodySize, group = "nginx.ingress.kubernetes.io/proxy-body-size", "alb.ingress.kubernetes.io/group.name"
-	if s.Spec.PlatformCluster.Exposure == nil {
+	if exposureOf(s) == nil {
 		return noHosts
 	}
-	ingress := s.Spec.PlatformCluster.Exposure.Ingress
+	ingress := exposureOf(s).Ingress
 	class, err := c.classOf(ctx, ingress)
 	if err != nil {
 		return unread("the class of the ingress controller or Gateway", err)

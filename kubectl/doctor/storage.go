@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
@@ -71,6 +72,6 @@ func (c cluster) hasZones(ctx context.Context) bool {
 
 // raisesVolumes is false before Steading is installed.
 func (c cluster) raisesVolumes(ctx context.Context) bool {
-	s, err := client.Get[runtimeSettings](ctx, c.Caller, settingsRef())
-	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c class) bool { return c.MinVolumeSize != "" })
+	s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
+	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c runtimev1.Class) bool { return c.MinVolumeSize != "" })
 }

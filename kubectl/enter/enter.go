@@ -1,7 +1,6 @@
 // Package enter has the commands that reach into an environment: logs, exec, run, wait, attach, open and connect, and ssh, config-ssh, code and cp.
 //
-// On the platform's cluster they use an owner's own login. For members, and on a Context, they use a token from an AccessRequest, through
-// provider-runtime's relay if the cluster is out of reach. On a machine they use provider-engine's relay.
+// [client.Target] selects the credential and the route to the environment's containers.
 package enter
 
 import (

@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -60,7 +61,7 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	if s.PlatformCluster.Exposure == nil && !a.given() {
 		return nil
 	}
-	x := cmp.Or(s.PlatformCluster.Exposure, &exposure{})
+	x := cmp.Or(s.PlatformCluster.Exposure, &runtimev1.Exposure{})
 	s.PlatformCluster.Exposure = x
 	x.Zone = cmp.Or(strings.ToLower(strings.TrimSuffix(strings.TrimPrefix(a.Zone, "*."), ".")), x.Zone)
 	if len(validation.IsDNS1123Subdomain(x.Zone)) > 0 {
@@ -182,7 +183,7 @@ func through(in steading.ContextIngress) string {
 	return ""
 }
 
-func describeAddresses(x *exposure, needsPublic bool) string {
+func describeAddresses(x *runtimev1.Exposure, needsPublic bool) string {
 	switch {
 	case x == nil:
 		return "off: --zone dev.example.com turns them on"

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
 )
 
@@ -73,7 +74,7 @@ func (c Checks) resolveWildcard(ctx context.Context, zone string) ([]netip.Addr,
 	return resolved, err
 }
 
-func missingRecord(x *exposure, needsPublic bool) string {
+func missingRecord(x *runtimev1.Exposure, needsPublic bool) string {
 	target, example := strings.Join(x.Ingress.Addresses, " and "), "203.0.113.10"
 	own := ipAddresses(x)
 	if needsPublic && onlyPrivate(x) {
@@ -87,7 +88,7 @@ func missingRecord(x *exposure, needsPublic bool) string {
 }
 
 // ipAddresses returns those of the ingress controller. A load balancer may have only a hostname.
-func ipAddresses(x *exposure) (all []netip.Addr) {
+func ipAddresses(x *runtimev1.Exposure) (all []netip.Addr) {
 	for _, text := range x.Ingress.Addresses {
 		if a, err := netip.ParseAddr(text); err == nil {
 			all = append(all, a)
@@ -96,12 +97,14 @@ func ipAddresses(x *exposure) (all []netip.Addr) {
 	return all
 }
 
-func publicAddresses(x *exposure) []netip.Addr {
+func publicAddresses(x *runtimev1.Exposure) []netip.Addr {
 	return slices.DeleteFunc(ipAddresses(x), func(a netip.Addr) bool { return !isPublic(a) })
 }
 
 // onlyPrivate reports whether the ingress controller has IP addresses, but no public one. k3s reports that on most cloud servers.
-func onlyPrivate(x *exposure) bool { return len(ipAddresses(x)) > 0 && len(publicAddresses(x)) == 0 }
+func onlyPrivate(x *runtimev1.Exposure) bool {
+	return len(ipAddresses(x)) > 0 && len(publicAddresses(x)) == 0
+}
 
 // usesLetsEncrypt reports whether new hostnames get their certificates from Let's Encrypt by an HTTP-01 challenge.
 func (at *cluster) usesLetsEncrypt(v *values) bool {

@@ -7,6 +7,7 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -32,14 +33,6 @@ type HTTPS struct {
 	// ClusterIssuer names one of cert-manager's that exists.
 	ClusterIssuer     string
 	ACMEServer, Email string
-}
-
-type certificates struct {
-	IssuerRef struct {
-		Kind string `json:"kind,omitempty"`
-		Name string `json:"name"`
-	} `json:"issuerRef"`
-	Challenge string `json:"challenge,omitempty"`
 }
 
 type acmeIssuer struct {
@@ -100,7 +93,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 }
 
 // usualHTTPS takes what the cluster has, and otherwise Let's Encrypt.
-func (at *cluster) usualHTTPS(x *exposure) HTTPS {
+func (at *cluster) usualHTTPS(x *runtimev1.Exposure) HTTPS {
 	if site.Local(x.Zone) {
 		return HTTPS{}
 	}
@@ -115,7 +108,7 @@ func (at *cluster) usualHTTPS(x *exposure) HTTPS {
 }
 
 func (h HTTPS) useIssuer(v *values, at *cluster) error {
-	s, c := &v.Settings.Runtime, &certificates{Challenge: http01}
+	s, c := &v.Settings.Runtime, &runtimev1.Certificates{Challenge: http01}
 	ingress := &s.PlatformCluster.Exposure.Ingress
 	c.IssuerRef.Name = cmp.Or(h.ClusterIssuer, ownIssuer)
 	s.Certificates, ingress.WildcardCertificate = c, false

@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -138,7 +139,7 @@ func guessedScopes(scopes []string) bool {
 
 // apiServer fills in how others reach the cluster. The kubeconfig on a server says 127.0.0.1, but there the zone's wildcard record
 // leads to the API server too. Every API server has a certificate for the name kubernetes.
-func (at *cluster) apiServer(x *exposure, a apiServer) apiServer {
+func (at *cluster) apiServer(x *runtimev1.Exposure, a apiServer) apiServer {
 	a.URL = at.config.Host
 	a.ServerName = cmp.Or(a.ServerName, at.config.ServerName)
 	if at.config.CAFile == "" && len(at.config.CAData) == 0 && !at.config.Insecure {

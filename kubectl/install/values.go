@@ -9,7 +9,7 @@ import (
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
 	"sigs.k8s.io/yaml"
 
-	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
 // values are those of the chart that install chooses or reads. All others pass through as they are.
@@ -19,10 +19,11 @@ type values struct {
 		Install     bool     `json:"install,omitempty"`
 		PullSecrets []string `json:"pullSecrets,omitempty"`
 	} `json:"packages,omitzero"`
+	// Settings and Runtime are never omitted. Otherwise edit would add the empty required fields of Runtime to the values.
 	Settings struct {
-		Runtime runtimeSettings `json:"runtime,omitzero"`
+		Runtime runtimeSettings `json:"runtime"`
 		Backup  backupSettings  `json:"backup,omitzero"`
-	} `json:"settings,omitzero"`
+	} `json:"settings"`
 	Runtimes       map[string]process `json:"runtimes,omitempty"`
 	Operators      operators          `json:"operators,omitzero"`
 	APIServerPorts []int32            `json:"apiServerPorts,omitempty"`
@@ -37,30 +38,15 @@ type process struct {
 	Replicas int `json:"replicas,omitempty"`
 }
 
-// runtimeSettings repeats a part of provider-runtime's ClusterProviderConfig, whose package would make the plugin larger.
+// runtimeSettings is the spec of provider-runtime's ClusterProviderConfig, with two fields overridden.
 type runtimeSettings struct {
-	RuntimeChart struct {
-		Version string `json:"version,omitempty"`
-	} `json:"runtimeChart,omitzero"`
-	AgentImage         string                         `json:"agentImage,omitempty"`
-	AllowedImages      []string                       `json:"allowedImages,omitzero"`
-	InsecureRegistries []string                       `json:"insecureRegistries,omitempty"`
-	PullSecretRef      *steading.LocalSecretReference `json:"pullSecretRef,omitempty"`
-	Requests           struct {
+	runtimev1.ProviderConfigSpec
+	// PlatformCluster is not a pointer, so that its fields can be read without a check.
+	PlatformCluster runtimev1.PlatformCluster `json:"platformCluster,omitzero"`
+	// Requests distinguishes an explicit zero, which install keeps, from no value.
+	Requests struct {
 		MemoryPercent *int `json:"memoryPercent,omitempty"`
 	} `json:"requests,omitzero"`
-	PlatformCluster struct {
-		Exposure *exposure `json:"exposure,omitempty"`
-	} `json:"platformCluster,omitzero"`
-	Certificates *certificates `json:"certificates,omitempty"`
-	Gate         *struct {
-		LoginURL string `json:"loginURL,omitempty"`
-	} `json:"gate,omitempty"`
-}
-
-type exposure struct {
-	Zone    string                  `json:"zone"`
-	Ingress steading.ContextIngress `json:"ingress"`
 }
 
 // mergeFiles lays files of values over a JSON object, as Helm does.

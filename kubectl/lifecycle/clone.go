@@ -42,7 +42,7 @@ func (o *Clone) Run(ctx context.Context) error {
 	case o.Format != "" && len(o.Copies) > 1:
 		return terminal.UsageError("-o prints one manifest: name one copy")
 	}
-	source, err := backups.Source(ctx, o.Caller, o.Source)
+	source, err := o.Caller.BackupSource(ctx, o.Source)
 	if err != nil {
 		return err
 	}
@@ -50,7 +50,7 @@ func (o *Clone) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	first, err := backups.Clone(ctx, o.Caller, source, free[0], backups.CloneOptions{Export: o.From, Progress: o.Err})
+	first, err := o.Caller.Clone(ctx, source, free[0], client.CloneOptions{Export: o.From, Progress: o.Err})
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/argocd"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -88,7 +87,7 @@ func (o *Delete) sayWayBack(ctx context.Context, e *steading.Environment) {
 	case !o.Wait && o.BacksUp(e):
 		terminal.Say(o.Err, "To get it back once it is gone: "+clone)
 	default:
-		if b, err := backups.Newest(ctx, o.Caller, e.Namespace, e.Name); err == nil {
+		if b, err := o.Caller.NewestBackup(ctx, e.Namespace, e.Name); err == nil {
 			terminal.Sayf(o.Err, "To get it back from %s: %s --from %s", b, clone, b.Export)
 		}
 	}

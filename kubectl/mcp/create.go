@@ -15,7 +15,6 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 )
@@ -119,7 +118,7 @@ func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
 	if err := s.checkRoom(ctx); err != nil { // Before the backup, which takes long.
 		return environment{}, err
 	}
-	made, err := backups.Clone(ctx, s.caller, source, name.Name, backups.CloneOptions{Progress: io.Discard})
+	made, err := s.caller.Clone(ctx, source, name.Name, client.CloneOptions{Progress: io.Discard})
 	if err != nil {
 		return environment{}, err
 	}

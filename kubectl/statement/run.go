@@ -12,9 +12,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
+// Output formats, besides JSON and YAML.
 const (
-	formatTable = "table"
-	formatCSV   = "csv"
+	FormatTable = "table"
+	FormatCSV   = "csv"
 )
 
 // Options are those of the command usage.
@@ -74,11 +75,11 @@ func (o *Options) showRunners(ctx context.Context, tenant string, p Period) erro
 
 func (o *Options) write(s Statement) error {
 	switch {
-	case o.Format == formatTable:
+	case o.Format == FormatTable:
 		return showUsage(o.Out, s)
-	case o.Format == formatCSV && o.Runners:
+	case o.Format == FormatCSV && o.Runners:
 		return s.WriteRunnersCSV(o.Out)
-	case o.Format == formatCSV:
+	case o.Format == FormatCSV:
 		return s.WriteCSV(o.Out)
 	default:
 		return terminal.Encode(o.Out, o.Format, s)

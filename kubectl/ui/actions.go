@@ -12,7 +12,6 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -46,9 +45,13 @@ var (
 	awake = &action{
 		Name: "awake", Label: "Keep awake for 8 hours", verb: "keep", after: " awake", do: switchTo(power.Change{State: steading.StateRunning, Awake: keepAwake}),
 	}
-	backUp  = &action{Name: "backup", Label: "Back up", verb: "back up", do: backups.Begin}
+	backUp  = &action{Name: "backup", Label: "Back up", verb: "back up", do: requestBackup}
 	actions = []*action{start, stop, restart, awake, backUp}
 )
+
+func requestBackup(ctx context.Context, c *client.Client, e *steading.Environment) error {
+	return c.RequestBackup(ctx, e)
+}
 
 func switchTo(to power.Change) func(context.Context, *client.Client, *steading.Environment) error {
 	return func(ctx context.Context, c *client.Client, e *steading.Environment) error {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // maxBackups is how many backups an environment's page lists.
@@ -101,7 +101,7 @@ type backupRow struct {
 	AsOf                      time.Time
 }
 
-func newBackupList(all []backups.Backup) *backupList {
+func newBackupList(all []client.Backup) *backupList {
 	l := &backupList{More: max(0, len(all)-maxBackups)}
 	for _, b := range all[:len(all)-l.More] {
 		s := b.Summary()

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 )
@@ -67,7 +66,7 @@ func teamChain(t *testing.T, name string) *chain.Chain {
 		Summary: s, Claim: e, Facts: []chain.Fact{{Name: "Person", Value: s.Person}, {Name: "Context", Value: "platform"}},
 		Root:   chain.Part{Kind: s.Kind, Name: name, State: s.State, Parts: []chain.Part{{Kind: chain.KindCondition, Name: "Deployed", State: s.State}}},
 		Events: []chain.Event{{Time: time.Now(), Object: "Environment/" + name, Reason: "Deployed", Message: "The services are deployed."}},
-		Backups: []backups.Backup{
+		Backups: []client.Backup{
 			{Export: "before-upgrade", Phase: "Failed", Message: "the bucket is full", AsOf: time.Now()},
 			{Export: "nightly", Phase: "Complete", Size: 3 << 20, AsOf: time.Now().Add(-9 * time.Hour)},
 		},

@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -31,7 +30,7 @@ func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 		e.Spec.From = &steading.BackupSource{Environment: name.Name}
 		return nil
 	}
-	b, err := backups.Newest(ctx, o.Caller, e.Namespace, name.Name)
+	b, err := o.Caller.NewestBackup(ctx, e.Namespace, name.Name)
 	if err != nil {
 		return fmt.Errorf("cannot copy data: %w", err)
 	}

@@ -8,8 +8,8 @@ import (
 	"testing"
 )
 
-// withCobraThroughout are the plugin's packages whose files have both commands and operations, or complete arguments.
-var withCobraThroughout = []string{"backups", "client", "enter", "ui"}
+// withCobraThroughout are the plugin's packages whose files have both commands and operations.
+var withCobraThroughout = []string{"backups", "enter"}
 
 func TestThePluginsOperationsKnowNoCobra(t *testing.T) {
 	files, err := filepath.Glob(top + "/kubectl/*/*.go")

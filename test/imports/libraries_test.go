@@ -6,6 +6,8 @@ import (
 	"testing"
 )
 
+const cobra = "github.com/spf13/cobra"
+
 // unknownTo lists, by folder, the beginnings of import paths that its packages must not reach, not even through other packages of ours.
 var unknownTo = map[string][]string{
 	"providers/runtime/admission": {
@@ -17,6 +19,12 @@ var unknownTo = map[string][]string{
 		module + "providers/runtime", module + "providers/engine", module + "providers/forgejo", module + "providers/internal/kit",
 		module + "providers/backup/mover",                  // It builds for Linux alone.
 		"github.com/moby/moby", "github.com/docker/docker", // Builds run the caller's docker.
+	},
+	"kubectl/client": {cobra, module + "kubectl/terminal", "golang.org/x/term"},
+	"kubectl/chain":  {cobra, module + "kubectl/terminal", "golang.org/x/term"},
+	// It is exposed to the internet. Every command package imports cobra.
+	"package/images/gate": {
+		cobra, "github.com/compose-spec/", module + "kubectl/compose", module + "agent/filesync", module + "kubectl/folder",
 	},
 }
 
@@ -38,7 +46,7 @@ func reach(imports map[string][]string, from string, forbidden []string, seen ma
 	return nil
 }
 
-func TestAdmissionAndThePluginStaySmall(t *testing.T) {
+func TestPackagesReachNoForbiddenImports(t *testing.T) {
 	imports := map[string][]string{}
 	for _, p := range packages(t) {
 		imports[p.ImportPath] = p.Imports

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 )
 
 // Say writes one escaped line, unless w is nil. It returns no error, since there would be nowhere to report one.
@@ -20,3 +21,6 @@ func Sayf(w io.Writer, format string, args ...any) { Say(w, fmt.Sprintf(format, 
 
 // List joins items with commas. It returns "none" for an empty list.
 func List(items []string) string { return cmp.Or(strings.Join(items, ", "), "none") }
+
+// Date formats a time in the local zone, to the minute.
+func Date(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST") }

@@ -1,4 +1,4 @@
-package backups
+package client
 
 import (
 	"context"
@@ -14,7 +14,6 @@ import (
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
 )
 
 // An interrupter presses Ctrl-C at the first line.
@@ -42,7 +41,7 @@ func TestABackupWaitsForTheEndOfItsOwnPause(t *testing.T) {
 		}))
 		ctx, cancel := context.WithCancel(t.Context())
 		out := &interrupter{cancel: cancel}
-		awaitResumed(ctx, client.For(&rest.Config{Host: server.URL}, dev.Namespace), dev, steading.Holder{Kind: "TenantExport", Name: "good"}, "saved", startSteps(out))
+		For(&rest.Config{Host: server.URL}, dev.Namespace).AwaitResumed(ctx, dev, steading.Holder{Kind: "TenantExport", Name: "good"}, "saved", NewSteps(out))
 		cancel()
 		server.Close()
 		if got := out.String(); strings.Contains(got, "saved; waiting") != waits || strings.Contains(got, "why acme/dev") != waits {
@@ -56,11 +55,11 @@ func TestABackupOutlastsItsTimeout(t *testing.T) {
 		_, _ = fmt.Fprint(w, `{"status": {"environments": [{"phase": "Running"}]}}`)
 	}))
 	defer server.Close()
-	ctx, cancel := client.WithTimeout(t.Context(), time.Millisecond)
+	ctx, cancel := WithTimeout(t.Context(), time.Millisecond)
 	defer cancel()
 	out := &strings.Builder{}
-	_, err := finish(ctx, client.For(&rest.Config{Host: server.URL}, dev.Namespace), client.Ref{Resource: Exports, Namespace: dev.Namespace, Name: "slow"}, out)
-	if !errors.Is(err, client.ErrTimeout) || !strings.Contains(out.String(), "The backup goes on") {
+	_, err := For(&rest.Config{Host: server.URL}, dev.Namespace).AwaitBackup(ctx, Ref{Resource: TenantExports, Namespace: dev.Namespace, Name: "slow"}, out)
+	if !errors.Is(err, ErrTimeout) || !strings.Contains(out.String(), "The backup goes on") {
 		t.Errorf("got %v, and %q", err, out)
 	}
 }
@@ -78,7 +77,7 @@ func TestTheRestoreOfALostVolumeWaitsForTheStart(t *testing.T) {
 		}))
 		ctx, cancel := context.WithCancel(t.Context())
 		out := &interrupter{cancel: cancel}
-		awaitResumed(ctx, client.For(&rest.Config{Host: server.URL}, dev.Namespace), lost, steading.Holder{Kind: "TenantRestore"}, "back", startSteps(out))
+		For(&rest.Config{Host: server.URL}, dev.Namespace).AwaitResumed(ctx, lost, steading.Holder{Kind: "TenantRestore"}, "back", NewSteps(out))
 		cancel()
 		server.Close()
 		if got := out.String(); !strings.Contains(got, want) || want == "" && got != "" {

@@ -1,4 +1,5 @@
-package statement
+// Package usagecmd is the command usage. It is separate from package statement, which the web UI imports.
+package usagecmd
 
 import (
 	"strings"
@@ -7,12 +8,13 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/statement"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the command usage.
 func Command(c *client.Client) *cobra.Command {
-	o := &Options{Caller: c, Format: formatTable}
+	o := &statement.Options{Caller: c, Format: statement.FormatTable}
 	cmd := &cobra.Command{
 		Use:   "usage [TENANT | [TENANT/]ENVIRONMENT]",
 		Short: "Report reserved and used CPU, memory and storage hours, for billing and chargeback",
@@ -44,7 +46,7 @@ Deleted environments are included. A stopped one counts with what it still holds
 			return o.Run(cmd.Context())
 		},
 	}
-	cmdline.ChoiceFlag(cmd, &o.Format, "output", "o", "Output format", formatTable, formatCSV, terminal.JSON, terminal.YAML)
+	cmdline.ChoiceFlag(cmd, &o.Format, "output", "o", "Output format", statement.FormatTable, statement.FormatCSV, terminal.JSON, terminal.YAML)
 	cmd.Flags().StringVar(&o.Request.From, "from", "", "First day, or a time (default: the start of this month)")
 	cmd.Flags().StringVar(&o.Request.To, "to", "", "Last day, which is included, or a time (default: now)")
 	cmd.Flags().StringVar(&o.Request.Month, "month", "", "A whole month, such as 2026-12")

@@ -1,4 +1,4 @@
-package backups
+package client
 
 import (
 	"context"
@@ -8,34 +8,34 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // resumeWithin ends the wait for pods that neither start nor fail, such as those that no node takes.
 const resumeWithin = 10 * time.Minute
 
-// awaitResumed waits until the pause for holder has ended, so that the next command finds the environment running.
+// AwaitResumed waits until the pause for holder has ended, so that the next command finds the environment running.
 // What is done holds whatever becomes of this wait.
-func awaitResumed(ctx context.Context, c *client.Client, e *steading.Environment, holder steading.Holder, done string, lines steps) {
+func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, holder steading.Holder, done string, lines Steps) {
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()
-	ref := client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: e.Name}
+	ref := Ref{Resource: Environments, Namespace: e.Namespace, Name: e.Name}
 	// An environment with a lost volume is stopped, so it starts only after the pause of its restore.
 	restored, stopped := holder.Kind == "TenantRestore", hasLostVolume(e)
-	last, err := follow(ctx, c, ref, lines, func(e *steading.Environment) progress {
+	last, err := follow(ctx, c, ref, lines, func(e *steading.Environment) backupv1.Progress {
 		stopped = stopped || hasLostVolume(e)
 		if pausedBy(e, holder) || restored && stopped && starts(e) {
-			return progress{Phase: phasePending, Message: done + "; waiting for the environment to resume"}
+			return backupv1.Progress{Phase: backupv1.Pending, Message: done + "; waiting for the environment to resume"}
 		}
-		return progress{Phase: phaseComplete}
+		return backupv1.Progress{Phase: backupv1.Complete}
 	})
 	switch {
 	case err != nil:
-		terminal.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", client.NameOf(e))
+		display.Sayf(lines.out, "The environment may still be paused: kubectl steading why %s", NameOf(e))
 	case restored && stopped && !isReady(last):
-		terminal.Sayf(lines.out, "The environment does not run yet: kubectl steading why %s", client.NameOf(e))
+		display.Sayf(lines.out, "The environment does not run yet: kubectl steading why %s", NameOf(e))
 	}
 }
 

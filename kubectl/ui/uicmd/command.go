@@ -1,4 +1,5 @@
-package ui
+// Package uicmd is the command ui. It is separate from package ui, so that the gate does not link a command line parser.
+package uicmd
 
 import (
 	"context"
@@ -14,6 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/ui"
 )
 
 type options struct {
@@ -60,7 +62,7 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 		return fmt.Errorf("cannot serve the page: %w: choose another --port", err)
 	}
 	secret := rand.Text()
-	page := newSite("/"+secret, frame{Cluster: config.Host, Changes: o.allowChanges}).open(ctx, c)
+	page := ui.Local{Cluster: config.Host, Secret: secret, AllowChanges: o.allowChanges}.Handler(ctx, c)
 
 	address := "http://" + listener.Addr().String() + "/" + secret + "/"
 	_, _ = fmt.Fprintln(cmd.OutOrStdout(), address)
@@ -84,7 +86,7 @@ func (o options) run(cmd *cobra.Command, c *client.Client) error {
 		}()
 	}
 
-	web := &http.Server{Handler: guard(secret, page.routes()), ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
+	web := &http.Server{Handler: page, ReadHeaderTimeout: 10 * time.Second, IdleTimeout: time.Minute}
 	context.AfterFunc(ctx, func() { _ = web.Close() })
 	if err := web.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return fmt.Errorf("cannot serve the page: %w", err)

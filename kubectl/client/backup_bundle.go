@@ -1,0 +1,52 @@
+package client
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"filippo.io/age"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/apis/backup/answer"
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// RequestBundle creates a BundleRequest, and keeps it while use runs. The key of the answer exists only in this process, so other
+// readers of the request see neither file names nor URLs.
+func (c *Client) RequestBundle(ctx context.Context, e *steading.Environment, spec backupv1.BundleRequestSpec, progress io.Writer, use func(answer.Answer) error) error {
+	identity, err := age.GenerateX25519Identity()
+	if err != nil {
+		return err
+	}
+	spec.Recipient = identity.Recipient().String()
+	q := &backupv1.BundleRequest{TypeMeta: backupTypeMeta(backupv1.BundleRequestKind), ObjectMeta: metav1.ObjectMeta{GenerateName: e.Name + "-"}, Spec: spec}
+	ref := Ref{Resource: bundleRequests, Namespace: e.Namespace}
+	if err := c.createBackupObject(ctx, ref, q, &q.Spec.From.Requester); err != nil {
+		return err
+	}
+	ref.Name = q.Name
+	defer c.Discard(ctx, ref) //nolint:errcheck // The provider deletes it otherwise.
+	q, err = follow(ctx, c, ref, NewSteps(progress), func(q *backupv1.BundleRequest) backupv1.Progress {
+		return backupv1.Progress{Phase: q.Status.Phase, Message: q.Status.Message}
+	})
+	if err != nil {
+		return err
+	}
+	if q.Status.Phase != backupv1.Complete {
+		return errors.New(q.Status.Message)
+	}
+	var a answer.Answer
+	plain, err := age.Decrypt(bytes.NewReader(q.Status.Answer), identity)
+	if err == nil {
+		err = json.NewDecoder(plain).Decode(&a)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot read the platform's answer: %w", err)
+	}
+	return use(a)
+}

@@ -1,0 +1,64 @@
+package client
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/internal/display"
+)
+
+// RestoreOptions configure [Client.Restore].
+type RestoreOptions struct {
+	// Timeout ends the wait, but not the restore. Zero is no limit.
+	Timeout time.Duration
+	// Progress receives a line for each step.
+	Progress io.Writer
+}
+
+// Restore creates a TenantRestore whose name begins with name, and waits until it has ended. It returns nil if the restore may still
+// be running, and an empty TenantRestore if it has never begun.
+func (c *Client) Restore(ctx context.Context, namespace, name string, spec backupv1.TenantRestoreSpec, o RestoreOptions) (*backupv1.TenantRestore, error) {
+	ref := Ref{Resource: tenantRestores, Namespace: namespace}
+	r := &backupv1.TenantRestore{TypeMeta: backupTypeMeta(backupv1.TenantRestoreKind), ObjectMeta: metav1.ObjectMeta{GenerateName: name + "-"}, Spec: spec}
+	if err := c.createBackupObject(ctx, ref, r, &r.Spec.From.Requester); err != nil {
+		return &backupv1.TenantRestore{}, err
+	}
+	ref.Name = r.Name
+	ctx, cancel := WithTimeout(ctx, o.Timeout)
+	defer cancel()
+	said := spec.Path != "" // The result of a path names its backup soon enough.
+	r, err := follow(ctx, c, ref, NewSteps(o.Progress), func(r *backupv1.TenantRestore) backupv1.Progress {
+		if r.Status.Bundle != "" && !said {
+			said = true
+			c.printSource(ctx, namespace, r.Status.Bundle, o.Progress)
+		}
+		return r.Status.Progress
+	})
+	switch {
+	case errors.Is(err, errNotBegun): // It would otherwise replace the data when nobody expects it.
+		return &backupv1.TenantRestore{}, errors.Join(fmt.Errorf("restore of %s: %w", name, err), c.Discard(ctx, ref))
+	case err != nil:
+		display.Sayf(o.Progress, "The restore may go on. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)
+		return nil, err
+	default:
+		return r, nil
+	}
+}
+
+// printSource prints the backup that the platform has chosen.
+func (c *Client) printSource(ctx context.Context, namespace, bundle string, progress io.Writer) {
+	_, environment, _ := names.BundleOf(bundle)
+	all, _ := c.ListBackups(ctx, Scope{Namespaces: []string{namespace}}, environment) // The result names the backup too.
+	if i := slices.IndexFunc(all, func(b Backup) bool { return b.Status.Bundle == bundle }); i >= 0 {
+		display.Sayf(progress, "Restoring from %s", all[i])
+		PrintOmissions(progress, all[i].NotIncluded)
+	}
+}

@@ -1,0 +1,68 @@
+package client
+
+import (
+	"fmt"
+	"slices"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/internal/display"
+)
+
+// A BackupSummary describes a backup for users, as a row of the command backups does.
+type BackupSummary struct {
+	// Result is the phase, or a word for the defect. Size is empty unless the backup has files.
+	Result, Size string
+	Notes        []string
+	// Good is true if the backup can be restored, Running until it has ended, and Skipped if there was nothing to back up.
+	Good, Running, Skipped bool
+}
+
+// Summary returns the description of the backup.
+func (b Backup) Summary() BackupSummary {
+	s := BackupSummary{Result: b.state(), Notes: b.notes(), Good: b.Good(), Running: !b.Phase.Final(), Skipped: b.Phase == backupv1.Skipped}
+	if b.Status.Sealed() && b.state() != stateLost {
+		s.Size = display.Bytes(b.Size)
+	}
+	return s
+}
+
+func (b Backup) notes() (all []string) {
+	if !b.Complete() {
+		return []string{b.Message}
+	}
+	if person := b.person(); person != "" {
+		all = append(all, "belongs to "+person)
+	}
+	if b.NeedsKey {
+		all = append(all, "needs your key")
+	}
+	if !b.ExpiresAt.IsZero() {
+		all = append(all, "expires "+display.Date(b.ExpiresAt))
+	}
+	for _, o := range b.NotIncluded {
+		all = append(all, fmt.Sprintf("without %s (%s)", o.Name, o.Reason))
+	}
+	return all
+}
+
+// LastBackup sums an environment's backups up in a line: the last good one, and a later one that runs or is not good. It may be empty.
+func LastBackup(all []Backup) string {
+	all = slices.DeleteFunc(slices.Clone(all), func(b Backup) bool { return b.Trigger == triggerRestore || b.Phase == backupv1.Skipped })
+	if len(all) == 0 {
+		return ""
+	}
+	line := "none"
+	if i := slices.IndexFunc(all, Backup.Good); i >= 0 {
+		line = fmt.Sprintf("%s, %s, %s", display.Date(all[i].AsOf), all[i].Export, display.Bytes(all[i].Size))
+	}
+	switch newest := all[0]; {
+	case newest.Good():
+		return line
+	case newest.Defect != nil:
+		return line + "; " + newest.DescribeDefect()
+	case newest.Phase == backupv1.Failed:
+		return line + "; " + newest.Export + " has failed: " + newest.Message
+	default:
+		return line + "; " + newest.Export + " is under way"
+	}
+}

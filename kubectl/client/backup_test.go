@@ -1,0 +1,130 @@
+package client
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
+
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+var dev = &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev", UID: "1"}}
+
+// export is a complete TenantExport of dev, in the provider's own types.
+func export(name string, hoursAgo int, edit func(*backupv1.EnvironmentExport)) backupv1.TenantExport {
+	e := backupv1.EnvironmentExport{Name: "dev", Size: 2048, Progress: backupv1.Progress{
+		Phase: backupv1.Complete, Bundle: "acme/" + strings.Split(name, ".")[0] + "/dev.1",
+		StartedAt: new(metav1.NewTime(time.Now().Add(-time.Duration(hoursAgo) * time.Hour))),
+	}}
+	if edit != nil {
+		edit(&e)
+	}
+	x := backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: dev.Namespace, Name: name}}
+	if x.Status.Environments = []backupv1.EnvironmentExport{e}; strings.Contains(name, ".") {
+		x.Spec.Trigger = backupv1.TriggerFound
+	}
+	return x
+}
+
+func platformWith(t *testing.T, exports ...backupv1.TenantExport) *Client {
+	t.Helper()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		if err := json.NewEncoder(w).Encode(backupv1.TenantExportList{Items: exports}); err != nil {
+			t.Error(err)
+		}
+	}))
+	t.Cleanup(server.Close)
+	return For(&rest.Config{Host: server.URL}, dev.Namespace)
+}
+
+func lost(e *backupv1.EnvironmentExport) {
+	e.Defect = &backupv1.Defect{Reason: "BundleNotFound", Message: "its files have left the bucket"}
+	e.Phase, e.Message = backupv1.Failed, e.Defect.Message
+}
+
+func TestALostBackupIsNotOffered(t *testing.T) {
+	c := platformWith(t, export("first", 1, lost))
+	all, err := c.ListBackups(t.Context(), Scope{Namespaces: []string{dev.Namespace}}, "dev")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if have := LastBackup(all); have != "none; first is lost: its files have left the bucket" {
+		t.Errorf("the last backup is %q", have)
+	}
+	if b, err := c.NewestBackup(t.Context(), dev.Namespace, "dev"); err == nil {
+		t.Errorf("the newest is %s", b)
+	}
+	if _, err := c.Clone(t.Context(), dev, "twin", CloneOptions{Export: "first"}); !strings.Contains(fmt.Sprint(err), "first is lost") {
+		t.Errorf("a clone gives %v", err)
+	}
+}
+
+func TestTheNewestGoodBackupIsChosen(t *testing.T) {
+	c := platformWith(t,
+		export("good", 9, nil), export("older", 10, nil),
+		export("broken", 4, func(e *backupv1.EnvironmentExport) {
+			e.Defect = &backupv1.Defect{Reason: steading.ReasonServerBroken, Message: "it has no dump"}
+		}),
+		export("lost", 5, lost),
+		export("before-undo-0a1b2.0123abcd", 3, nil), // As an earlier version lists a safety copy.
+		export("safety.89abcdef", 2, func(e *backupv1.EnvironmentExport) { e.SafetyOf = "undo" }),
+		export("failed", 1, func(e *backupv1.EnvironmentExport) { e.Phase, e.Message = backupv1.Failed, "no room" }),
+		export("other", 0, func(e *backupv1.EnvironmentExport) { e.Name = "other" }),
+	)
+	for from, want := range map[string]string{
+		"": "good", "broken": "broken", "lost": "lost", "safety": "safety.89abcdef", "unlisted": "unlisted", "failed": "backup failed is Failed: no room",
+	} {
+		var said strings.Builder
+		b, err := c.ChooseBackup(t.Context(), dev, from, &said)
+		if err != nil {
+			b.Export = err.Error()
+		}
+		if b.Export != want || strings.Contains(said.String(), "since broken is incomplete") != (from == "") {
+			t.Errorf("--from %q: have %q and %q, want %q", from, b.Export, &said, want)
+		}
+	}
+	all, err := c.ListBackups(t.Context(), Scope{Namespaces: []string{dev.Namespace}}, "dev")
+	if line := LastBackup(all); err != nil || !strings.HasSuffix(line, "good, 2.0Ki; failed has failed: no room") {
+		t.Errorf("the last backup is %q (%v)", line, err)
+	}
+}
+
+func TestACopyRunsAndBelongsToNobody(t *testing.T) {
+	c := platformWith(t, export("first", 1, func(e *backupv1.EnvironmentExport) {
+		e.Claim = fmt.Sprintf(`{apiVersion: steading.dev/v1alpha1, kind: Environment, spec: {type: runtime, version: "1", state: Stopped},
+metadata: {name: dev, labels: {team: shop, %s: a, app.kubernetes.io/instance: b}, annotations: {%s: c}}}`, names.LabelAgent, names.AnnotationAdoptFrom)
+	}))
+	have, err := c.Clone(t.Context(), dev, "twin", CloneOptions{Export: "first"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := &steading.Environment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: dev.Namespace, Name: "twin", Labels: map[string]string{"team": "shop"}, Annotations: map[string]string{}},
+		Spec:       steading.EnvironmentSpec{Type: steading.TypeRuntime, Version: "1", From: &steading.BackupSource{Export: "first", Environment: "dev"}},
+	}
+	if diff := cmp.Diff(want, have.Environment); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestACopyStaysInItsProject(t *testing.T) {
+	source := &steading.Environment{}
+	source.UID, source.Annotations = "1", map[string]string{names.AnnotationProject: "shop", names.AnnotationSendIgnored: "true", names.AnnotationUpBy: "ada"}
+	e, err := claimOfCopy(source, Backup{}, "copy")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(e.Annotations) != 2 || e.Annotations[names.AnnotationProject] != "shop" || e.Annotations[names.AnnotationSendIgnored] != "true" {
+		t.Errorf("got the annotations %v, want only those of the project", e.Annotations)
+	}
+}

@@ -1,0 +1,14 @@
+// Package client implements the operations on claims that the commands, the web UI and the MCP server share. A [Client] sends each
+// request with its user's own credential and permissions.
+//
+//   - Claims: [Client.Find], [Client.Claims], and the generic [Get] and [List]. Package chain computes a claim's status from these.
+//   - Power and deletion: [Client.SetPower] and [Client.DeleteEnvironment]. Package power has the rules.
+//   - Backups: [Client.ListBackups], [Client.StartBackup], [Client.Restore] and [Client.Clone].
+//   - Logs and pods: [Client.Logs] and [Target].
+//
+// A Target uses an owner's own credential on the platform's cluster. For members, and on a Context, it uses a token from an
+// AccessRequest, through provider-runtime's relay if the cluster is unreachable. On a machine it uses provider-engine's relay.
+//
+// Operations take options and return values. They write progress to an [io.Writer], and import neither cobra nor package terminal.
+// The package uses the types of apis, but neither discovery nor generated clients, which keeps the binary small and the requests few.
+package client
