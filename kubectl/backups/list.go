@@ -1,15 +1,10 @@
 package backups
 
 import (
-	"bytes"
 	"cmp"
 	"context"
-	"fmt"
-	"io"
 	"io/fs"
-	"slices"
 	"strings"
-	"text/tabwriter"
 
 	"github.com/spf13/cobra"
 
@@ -79,7 +74,7 @@ func (o *listing) run(cmd *cobra.Command, args []string) error {
 		terminal.Sayf(cmd.ErrOrStderr(), "No backups yet: kubectl steading backup %s", append(args, "NAME")[0])
 		return nil
 	default:
-		return table(cmd.OutOrStdout(), backupRows(all))
+		return terminal.WriteTable(cmd.OutOrStdout(), backupRows(all))
 	}
 }
 
@@ -126,7 +121,7 @@ func (o *listing) show(cmd *cobra.Command, a answer.Answer) error {
 		return terminal.Encode(cmd.OutOrStdout(), o.format, a)
 	}
 	terminal.Sayf(cmd.ErrOrStderr(), "In %s:", client.DescribeBackup(a.Export, a.AsOf))
-	err := table(cmd.OutOrStdout(), fileRows(a.Files))
+	err := terminal.WriteTable(cmd.OutOrStdout(), fileRows(a.Files))
 	if a.More > 0 {
 		terminal.Sayf(cmd.ErrOrStderr(), "%d more are not shown: give a longer --path", a.More)
 	}
@@ -145,23 +140,4 @@ func fileRows(files []answer.File) (rows [][]string) {
 		rows = append(rows, []string{f.Mode.String(), amount, display.Date(f.Modified), name})
 	}
 	return rows
-}
-
-func table(out io.Writer, rows [][]string) error {
-	var text bytes.Buffer
-	w := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
-	for _, row := range rows {
-		row = slices.Clone(row)
-		for i := range row {
-			row[i] = terminal.Plain(row[i])
-		}
-		_, _ = fmt.Fprintln(w, strings.Join(row, "\t")) // A buffer does not fail.
-	}
-	_ = w.Flush()
-	for line := range strings.Lines(text.String()) {
-		if _, err := fmt.Fprintln(out, strings.TrimRight(line, " \n")); err != nil {
-			return err
-		}
-	}
-	return nil
 }

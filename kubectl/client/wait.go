@@ -64,10 +64,12 @@ func until(ctx context.Context, timeout time.Duration, changed <-chan struct{}, 
 	}
 }
 
-// Sleep returns after d, or earlier if ctx ends.
-func Sleep(ctx context.Context, d time.Duration) {
+// Sleep waits for d and returns true. It returns false as soon as ctx ends.
+func Sleep(ctx context.Context, d time.Duration) bool {
 	select {
 	case <-ctx.Done():
+		return false
 	case <-time.After(d):
+		return true
 	}
 }

@@ -25,12 +25,7 @@ func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream fu
 	defer end(nil)
 	opened := *v // Waking replaces the visit's environment.
 	go func() {
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(every):
-			}
+		for client.Sleep(ctx, every) {
 			// An API server that does not answer ends nobody's work.
 			if allowed, err := opened.mayEnter(ctx); err == nil && !allowed {
 				end(errRevoked)

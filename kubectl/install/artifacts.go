@@ -17,6 +17,7 @@ import (
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
+	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
 // components are the charts that are published with Steading.
@@ -133,23 +134,10 @@ type setupPlan struct {
 	} `json:"settings"`
 }
 
+// plannedSettings are those of provider-runtime, or of provider-backup if they have UnitImage.
 type plannedSettings struct {
-	RuntimeChart struct {
-		Repository string `json:"repository"`
-		Version    string `json:"version"`
-	} `json:"runtimeChart"`
-	CanonicalImage string `json:"canonicalImage"`
-	AgentImage     string `json:"agentImage"`
-	UnitImage      string `json:"unitImage"`
-	Gate           struct {
-		Image string `json:"image"`
-	} `json:"gate"`
-	PullSecretRef struct {
-		Name string `json:"name"`
-	} `json:"pullSecretRef"`
-	Components []struct {
-		Prefix string `json:"prefix"`
-	} `json:"components"`
+	runtimev1.ProviderConfigSpec
+	UnitImage string `json:"unitImage"`
 }
 
 // plannedArtifacts returns the packages that the hook installs, and the artifacts that the providers' settings name.
@@ -175,14 +163,15 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 	}
 	chart := cmp.Or(given.RuntimeChart, defaults.RuntimeChart)
 	byProvider := artifact{ref: chart.Repository + ":" + chart.Version, namespace: names.SystemNamespace}
-	if name := given.PullSecretRef.Name; name != "" {
-		byProvider.secrets = []string{name}
+	if ref := given.PullSecretRef; ref != nil && ref.Name != "" {
+		byProvider.secrets = []string{ref.Name}
 	}
 	all = append(all, byProvider,
 		artifact{byNodes: true, ref: cmp.Or(given.CanonicalImage, defaults.CanonicalImage) + ":" + version},
 		artifact{byNodes: true, ref: cmp.Or(given.AgentImage, registry+"/agent") + ":" + chart.Version},
 		artifact{byNodes: true, ref: cmp.Or(backup.UnitImage, names.UnitImage(chart.Repository, chart.Version))})
-	all = append(all, gateArtifacts(cmp.Or(given.Gate.Image, names.GateImage(chart.Repository, chart.Version)), version, byProvider.secrets)...)
+	gate := cmp.Or(given.Gate, &runtimev1.GateSettings{})
+	all = append(all, gateArtifacts(cmp.Or(gate.Image, names.GateImage(chart.Repository, chart.Version)), version, byProvider.secrets)...)
 	if given.Components != nil || len(defaults.Components) == 0 {
 		return all, nil
 	}

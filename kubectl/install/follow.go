@@ -44,12 +44,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 	}
 	var following sync.WaitGroup
 	following.Go(func() {
-		for said := time.Now(); ; {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(2 * time.Second):
-			}
+		for said := time.Now(); client.Sleep(ctx, 2*time.Second); {
 			news := f.news(ctx, namespaces, shown)
 			if len(news) == 0 && f.idle != "" && time.Since(said) >= longSilence {
 				news = []string{f.idle}

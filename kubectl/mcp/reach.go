@@ -13,6 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
 // A reach is what the agent may touch. It is fixed when the server starts.
@@ -101,11 +102,9 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 		return found[0], nil
 	case len(found) > 1:
 		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, client.NameOf(found[0]), client.NameOf(found[1]))
-	case len(known) == 0:
-		known = []string{"none"}
 	}
 	return nil, fmt.Errorf("you have no environment %.100q; you have %s. For one that you did not make, your user has to name it when "+
-		"starting kubectl steading mcp", name, strings.Join(known, ", "))
+		"starting kubectl steading mcp", name, display.List(known))
 }
 
 // namespaceFor returns where a new environment of a tenant goes. The tenant may be empty if there is only one.

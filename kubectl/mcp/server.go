@@ -118,14 +118,9 @@ const progressPeriod = 10 * time.Second
 
 // reportProgress counts the seconds of a call. Many clients give a call up after a silent minute.
 func reportProgress(ctx context.Context, session *sdk.ServerSession, token any) {
-	for began := time.Now(); ; {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(progressPeriod):
-			// The call's result reports a client that has left.
-			_ = session.NotifyProgress(ctx, &sdk.ProgressNotificationParams{ProgressToken: token, Progress: time.Since(began).Seconds()})
-		}
+	for began := time.Now(); client.Sleep(ctx, progressPeriod); {
+		// The call's result reports a client that has left.
+		_ = session.NotifyProgress(ctx, &sdk.ProgressNotificationParams{ProgressToken: token, Progress: time.Since(began).Seconds()})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
@@ -73,12 +74,7 @@ func (t *turn) write(ctx context.Context, change func() error) error {
 func (t *turn) untilMoved(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	go func() {
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-time.After(askEvery):
-			}
+		for client.Sleep(ctx, askEvery) {
 			if errors.Is(t.check(ctx), errMoved) {
 				cancel()
 			}

@@ -47,6 +47,13 @@ func NewScreen(out io.Writer) *Screen {
 	return s
 }
 
+// WriteTable writes aligned rows, without colours and without fitting them to the terminal's width.
+func WriteTable(out io.Writer, table Rows) error {
+	s := &Screen{out: out}
+	s.Block(Cut, table)
+	return s.Flush()
+}
+
 // Block adds rows. Fit says what becomes of a last cell that is too long for the terminal.
 func (s *Screen) Block(fit func(text string, width int) []string, table Rows) {
 	widths := map[int]int{}

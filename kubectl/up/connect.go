@@ -159,11 +159,8 @@ func (c *connection) attempt(ctx context.Context, round func() error) (err error
 
 // start starts the environment as it is stored, if it is stopped or asleep.
 func (c *connection) start(ctx context.Context) error {
-	start := power.Change{State: steading.StateRunning}
-	if patch := start.Edit(c.env.DeepCopy()); patch != (power.Patch{}) {
-		return c.Caller.Patch(ctx, client.RefOf(c.env), patch)
-	}
-	return nil
+	_, err := c.Caller.SetPower(ctx, c.env.DeepCopy(), client.PowerOptions{To: power.Change{State: steading.StateRunning}})
+	return err
 }
 
 // reload reads the claim again.

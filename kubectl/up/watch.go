@@ -62,13 +62,8 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 func rollbackTime() *string { return new(time.Now().Add(holdFor).Format(time.RFC3339)) }
 
 func (c *connection) holdRollback(ctx context.Context) {
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(holdEvery):
-			_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: rollbackTime()}) // There is time for another try.
-		}
+	for client.Sleep(ctx, holdEvery) {
+		_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: rollbackTime()}) // There is time for another try.
 	}
 }
 

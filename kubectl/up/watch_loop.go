@@ -87,10 +87,7 @@ func (w *watch) loop(ctx context.Context) error {
 			w.report(ctx, err)
 		}
 		notice = folder.Notice{Scan: true}
-		select {
-		case <-ctx.Done():
-		case <-time.After(retryEvery):
-		}
+		client.Sleep(ctx, retryEvery)
 	}
 	return nil
 }
