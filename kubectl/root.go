@@ -61,7 +61,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupLook, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
 	add(root, groupUse, append(enter.Commands(c, up.Provide, up.Define, up.BringBack), mcp.Command(c))...)
 	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
-	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c))
+	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
 	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
 	add(root, groupSetUp, install.Command(c), install.UninstallCommand(c))

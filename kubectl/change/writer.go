@@ -2,6 +2,7 @@
 package change
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -28,7 +29,12 @@ type Writer struct {
 	Wait   bool
 	// Timeout ends the wait. Zero is no limit.
 	Timeout time.Duration
+	// WaitTimeout replaces Timeout for the wait that follows the change, unless it is zero.
+	WaitTimeout time.Duration
 }
+
+// ChangeTimeout returns how long to wait for a change that has been written. Zero is no limit.
+func (w *Writer) ChangeTimeout() time.Duration { return cmp.Or(w.WaitTimeout, w.Timeout) }
 
 // IsDryRun reports whether nothing may change.
 func (w *Writer) IsDryRun() bool {
@@ -60,7 +66,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 	if !w.Waits() {
 		return nil
 	}
-	last, err := show.Await(ctx, w.Caller, e, w.Timeout, w.Err, func(c *chain.Chain) bool { return succeeded(c) || failed(c) })
+	last, err := show.Await(ctx, w.Caller, e, w.ChangeTimeout(), w.Err, func(c *chain.Chain) bool { return succeeded(c) || failed(c) })
 	if err != nil || succeeded(last) {
 		return err
 	}

@@ -2,8 +2,11 @@ package cmdline
 
 import (
 	"errors"
+	"math"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
@@ -32,6 +35,26 @@ func (c choice) Set(word string) error {
 		return errors.New("choose one of " + strings.Join(c.words, ", "))
 	}
 	*c.value = c.words[i]
+	return nil
+}
+
+// seconds is a flag that takes a duration as a number of seconds.
+type seconds struct{ value *time.Duration }
+
+// WaitTimeoutFlag adds the --wait-timeout of docker compose. Zero means that the flag was not given.
+func WaitTimeoutFlag(cmd *cobra.Command, value *time.Duration) {
+	cmd.Flags().Var(seconds{value}, "wait-timeout", "How long to wait for the services, in `SECONDS` (default: the value of --timeout)")
+}
+
+func (s seconds) String() string { return strconv.FormatFloat(s.value.Seconds(), 'f', -1, 64) }
+func (seconds) Type() string     { return "seconds" }
+
+func (s seconds) Set(text string) error {
+	n, err := strconv.ParseFloat(text, 64)
+	if err != nil || math.IsNaN(n) || n < 0 || n > math.MaxInt32 {
+		return errors.New("write a number of seconds, such as 90")
+	}
+	*s.value = time.Duration(n * float64(time.Second))
 	return nil
 }
 

@@ -3,7 +3,6 @@ package enter
 import (
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
@@ -56,27 +55,4 @@ func (d *Definition) resolveAddresses(ctx context.Context, n *namespace) error {
 		}
 	}
 	return nil
-}
-
-// withOwnValues completes each -e NAME with its value in the shell, or else in .env or --env-file. It drops a name that has no value.
-func withOwnValues(ctx context.Context, files *project.Files, p *project.Project, variables []string) (all []string, _ error) {
-	if p == nil && slices.ContainsFunc(variables, func(v string) bool { return !strings.Contains(v, "=") }) {
-		var err error
-		p, err = files.Read(ctx)
-		if err != nil && files.Given() {
-			return nil, err
-		}
-	}
-	lookup := os.LookupEnv
-	if p != nil && p.Compose != nil {
-		lookup = p.Compose.Environment.Resolve
-	}
-	for _, v := range variables {
-		if strings.Contains(v, "=") {
-			all = append(all, v)
-		} else if value, set := lookup(v); set {
-			all = append(all, v+"="+value)
-		}
-	}
-	return all, nil
 }

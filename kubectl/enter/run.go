@@ -53,6 +53,7 @@ func runCommand(c *client.Client, provide Provide, define Define, around Around)
 		prepare    = preparation{provide: provide, define: define}
 		o          oneOff
 		entrypoint string
+		envFiles   []string
 		noTTY      bool
 	)
 	cmd := &cobra.Command{
@@ -94,6 +95,10 @@ So this also works before the first up, and for a service behind a profile.`,
 			if err != nil {
 				return err
 			}
+			o.Env, err = withVariablesOfFiles(o.Env, envFiles)
+			if err != nil {
+				return err
+			}
 			ch.Service = cmp.Or(s.Rest...)
 			w := change.Writer{Streams: o.Streams, Caller: c, Wait: true, Timeout: holdTimeout}
 			s.Environment, o.definition, err = prepare.run(cmd.Context(), w, s)
@@ -113,6 +118,7 @@ So this also works before the first up, and for a service behind a profile.`,
 	f := cmd.Flags()
 	f.StringVar(&entrypoint, "entrypoint", "", "`PROGRAM` in place of the service's entrypoint; an empty one leaves it out")
 	addSettingsFlags(cmd, &o.OneOff)
+	f.StringArrayVar(&envFiles, "env-from-file", nil, "`FILE` of extra environment variables for the command; -e takes precedence (repeatable)")
 	ch.addUserFlag(cmd)
 	f.BoolVar(&prepare.NoDeps, "no-deps", false, "Do not start the services that it depends on")
 	f.BoolVar(&prepare.Build, "build", false, "Build its image and bring it up to date first, as up --build SERVICE does")

@@ -43,6 +43,7 @@ func StartCommand(c *client.Client) *cobra.Command {
   kubectl steading start web --for 5h`,
 	})
 	cmd.Flags().DurationVar(&o.To.Awake, "for", 0, "Keep it running for this long, whatever its hours and idleness say (default 2h, if they have stopped it)")
+	cmdline.WaitTimeoutFlag(cmd, &o.WaitTimeout)
 	return cmd
 }
 

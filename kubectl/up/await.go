@@ -33,7 +33,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	runs := func(c *chain.Chain) bool {
 		return (c.State == chain.Good && c.Reached(start) || o.othersFailed(stored, e) && o.selectedRun(e)) && switches.Reached(e)
 	}
-	last, err := show.AwaitSince(ctx, began, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool {
+	last, err := show.AwaitSince(ctx, began, o.Caller, e, o.ChangeTimeout(), o.Err, func(c *chain.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}

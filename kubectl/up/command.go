@@ -103,6 +103,7 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 	f.BoolVar(&o.Force, "force", false, "Change the environment even if it comes from git or from another project")
 	o.AddFlags(cmd)
 	o.AddWaitFlag(cmd)
+	cmdline.WaitTimeoutFlag(cmd, &o.WaitTimeout)
 	return cmd
 }
 

@@ -87,6 +87,7 @@ func TestRunPassesItsSettingsAndKeepsTheirValuesOutOfTheAuditLog(t *testing.T) {
 	c.write(map[string]string{"other.yaml": "services: {app: {working_dir: /elsewhere, entrypoint: [wrapper]}}"})
 	for line, want := range map[string][]string{
 		"run -f compose.yaml -f other.yaml app -- true": {"DATABASE", "/elsewhere", "wrapper"},
+		"run --env-from-file .env app -- true":          {"TOKEN"},
 		"run -e TOKEN app -- true":                      {"TOKEN"},
 		"exec -e TOKEN app -- true":                     {"TOKEN"},
 		"exec -e TOKEN acme/shop app -- true":           {"TOKEN"},

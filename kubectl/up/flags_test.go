@@ -25,7 +25,7 @@ import (
 // composeCommands have the arguments that each command runs with, unless a trial has others.
 var composeCommands = map[string]string{
 	"up": "", "down": "", "stop": "db", "start": "tests", "restart": "db", "ps": "", "logs": "", "wait": "seed", "config": "",
-	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "",
+	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "", "rm": "--stop db",
 }
 
 // A trial runs a command with and without a flag.
@@ -57,7 +57,7 @@ func inGit(state steading.EnvironmentState) func(*cluster) {
 // trials are by "COMMAND FLAG", or else by "FLAG". A boolean flag that acts on the usual arguments needs none.
 var trials = map[string]trial{
 	"file": {value: "=other/compose.yaml"}, "env-file": {value: "=renamed.env"}, "project-directory": {value: "=other"}, "profile": {value: "=tools"},
-	"output": {value: "=yaml"}, "wait": {value: "=false"}, "timeout": {value: "=1ns"},
+	"output": {value: "=yaml"}, "wait": {value: "=false"}, "timeout": {value: "=1ns"}, "wait-timeout": {value: "=0.000000002"},
 
 	"up image": {value: "=db=other"}, "up expose": {value: "=db:80"}, "up data-from": {value: "=main", args: "acme/copy"},
 	"up cpu": {value: "=3"}, "up memory": {value: "=3Gi"}, "up storage": {value: "=30Gi"}, "up home-size": {value: "=3Gi"}, "up class": {value: "=gpu"},
@@ -81,6 +81,8 @@ var trials = map[string]trial{
 	"stop force": {args: "--wait=false", before: inGit(steading.StateRunning)}, "start force": {before: inGit(steading.StateStopped)},
 	"restart force":   {args: "--wait=false", before: inGit(steading.StateStopped)},
 	"restart timeout": {value: "=1ns", before: func(c *cluster) { c.unready = "db" }},
+
+	"rm stop": {args: "db"}, "rm server": {value: "=%"}, "run env-from-file": {value: "=extra.env"},
 
 	"logs tail": {value: "=5"}, "logs since": {value: "=5m"}, "component": {value: "=cache"}, "container": {value: "=prepare"},
 	"wait timeout": {value: "=1ns", args: "db"},

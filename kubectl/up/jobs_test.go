@@ -305,3 +305,21 @@ func TestNoDepsNeedsTheServiceWhoseNetworkOrVolumesAreShared(t *testing.T) {
 		c.wantExit("up --no-deps tests db", 0)
 	}
 }
+
+func TestRmRemovesContainersOnlyWithStop(t *testing.T) {
+	c := newJobsCluster(t)
+	c.want("up", "shop: db seed tests")
+	c.want("rm -f", "shop: db seed tests", "pass --stop")
+	c.wantExit("rm shop cache", 1, "cache")
+	c.want("rm -sf tests", "shop: db seed (tests)")
+	c.want("up", "shop: db seed tests")
+	c.want("rm --stop --force", "shop: (db) (seed) (tests)")
+}
+
+func TestWaitTimeoutLimitsTheWaitForTheServices(t *testing.T) {
+	c := newJobsCluster(t)
+	c.want("up", "shop: db seed tests")
+	c.unready = "db"
+	c.wantExit("up --force-recreate --wait --wait-timeout 1 db", 1, "1s")
+	c.wantExit("up --wait-timeout 90s", 1, "write a number of seconds")
+}

@@ -74,7 +74,9 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 	if len(o.restarts.containers) == 0 || stored.Status.Power != steading.PowerRunning || len(changedContainers(stored, e)) > 0 {
 		return nil
 	}
-	err := enter.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, enter.RestartOptions{Services: o.restarts.containers, Timeout: o.Timeout, Progress: o.Err})
+	err := enter.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, enter.RestartOptions{
+		Services: o.restarts.containers, Timeout: o.ChangeTimeout(), Progress: o.Err,
+	})
 	if err != nil {
 		return err
 	}
