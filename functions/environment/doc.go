@@ -15,5 +15,6 @@
 // admission releases no quota and pins no new chart.
 //
 // Restarting one service and stopping one service are annotations too, which the function passes to the Release. A stopped service keeps
-// its share of the size. None of these annotations is a change that can be rolled back.
+// its share of the size. None of these annotations is a change that can be rolled back. While admission has not decided on a change of
+// the services, the Release keeps its earlier annotations, so that no container is started with the command that is being replaced.
 package environment

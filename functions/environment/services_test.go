@@ -61,3 +61,29 @@ func TestServicesAloneRunExposeNothingAndKeepTheirVolumes(t *testing.T) {
 		t.Errorf("kept volumes %+v", kept)
 	}
 }
+
+func TestARestartThatComesWithAChangeWaitsForItsAdmission(t *testing.T) {
+	spec := steading.EnvironmentSpec{Type: steading.TypeRuntime, State: steading.StateRunning, Services: []steading.Service{{Name: "tests", Image: "shop:1"}}}
+	l := begin(t, spec)
+	grant := func(p *runtimev1.Placement) {
+		exposable(p)
+		p.Status.AtProvider.Grant.Workspace = &runtimev1.GrantedWorkspace{Digest: p.Spec.ForProvider.Request.Workspace.Digest}
+	}
+	edit(t, l.in, placement, grant)
+	l.run()
+	edit(t, l.in, boundary, func(b *runtimev1.Boundary) { ready(b) })
+	edit(t, l.in, release, func(r *runtimev1.Release) { deployed(r) })
+
+	spec.Services = []steading.Service{{Name: "tests", Image: "shop:2"}}
+	l.in.Composite = composite(t, spec, l.run().status())
+	annotations := map[string]string{names.AnnotationRestartOf("tests"): "1"}
+	l.in.Composite.SetAnnotations(annotations)
+	if p := l.run().parameters(); p.Restarts != nil {
+		t.Errorf("%s is restarted before the change is admitted", p.Workspace.GetStack().Services[0].Image)
+	}
+	edit(t, l.in, placement, grant)
+	l.in.Composite.SetAnnotations(annotations)
+	if p := l.run().parameters(); p.Restarts == nil || p.Restarts.Asked["tests"] != "1" || p.Workspace.GetStack().Services[0].Image != "shop:2" {
+		t.Errorf("the Release has the restarts %+v for %+v", p.Restarts, p.Workspace.GetStack())
+	}
+}

@@ -41,7 +41,10 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports
-		p.Restarts = restartsOf(e.Annotations, p.Workspace.Containers())
+		// A restart that comes with a change waits for its admission. Otherwise the previous command would run once more.
+		if !r.Workspace.Undecided() || e.Refusal() != nil {
+			p.Restarts = restartsOf(e.Annotations, p.Workspace.Containers())
+		}
 		p.RollbackNotBefore = rollbackNotBefore(e.Annotations)
 		if s := e.Schedule(); s != nil {
 			p.StopAfterIdle = s.StopAfterIdle
