@@ -38,6 +38,8 @@ func TestJudge(t *testing.T) {
 		return func(p *corev1.Pod) { p.Status.Conditions = []corev1.PodCondition{{Type: t, Status: s}} }
 	}
 	var never corev1.ContainerState
+	slowCache := waiting("CreateContainerConfigError")
+	slowCache.Waiting.Message = "failed to sync configmap cache: timed out waiting for the condition"
 	crashing, quick := service(waiting(crashLoop), exited(3, "")), annotated(AnnotationReport)
 	preparing := func(message string) corev1.ContainerStatus {
 		return corev1.ContainerStatus{Name: "prepare", State: waiting(crashLoop), LastTerminationState: exited(1, message)}
@@ -56,6 +58,7 @@ func TestJudge(t *testing.T) {
 		"CrashLoop":      {pod: podWith(crashing), want: Crashing, problem: "it keeps crashing: exit code 3"},
 		"CannotRun":      {pod: podWith(service(waiting("RunContainerError"), never)), want: Crashing, problem: "RunContainerError"},
 		"Sidecar":        {pod: podWith(service(exited(1, ""), never), corev1.ContainerStatus{Name: "link", State: waiting("StartError")}), want: Crashing, problem: "container link: StartError"},
+		"SlowKubelet":    {pod: podWith(service(slowCache, never)), want: Retrying, problem: "CreateContainerConfigError: " + slowCache.Waiting.Message},
 		"NoImage":        {pod: podWith(service(waiting("ErrImagePull"), never)), want: NotPulled, problem: "cannot pull image shop:1"},
 		"Deleted":        {pod: with(podWith(crashing), func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{} }), want: Terminating},
 		"Evicted":        {pod: with(podWith(service(exited(137, ""), never)), func(p *corev1.Pod) { p.Status.Phase = corev1.PodFailed }), want: Ended},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -45,7 +46,7 @@ var rules = []struct {
 	{FindsVolumes, findsVolumes},
 	{NotPulled, func(_ *corev1.Pod, c corev1.ContainerStatus) bool { return slices.Contains(pullReasons, waitsFor(c)) }},
 	{Crashing, func(_ *corev1.Pod, c corev1.ContainerStatus) bool {
-		return waitsFor(c) == crashLoop || slices.Contains(cannotRun, waitsFor(c))
+		return waitsFor(c) == crashLoop || cannotStart(c)
 	}},
 	{Retrying, func(_ *corev1.Pod, c corev1.ContainerStatus) bool {
 		return !slices.Contains(usualWaits, waitsFor(c)) || c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
@@ -54,6 +55,11 @@ var rules = []struct {
 
 func waitsFor(c corev1.ContainerStatus) string {
 	return cmp.Or(c.State.Waiting, &corev1.ContainerStateWaiting{}).Reason
+}
+
+// cannotStart is false while the kubelet's cache of ConfigMaps or Secrets is slow to load, since a later attempt succeeds.
+func cannotStart(c corev1.ContainerStatus) bool {
+	return slices.Contains(cannotRun, waitsFor(c)) && !strings.Contains(c.State.Waiting.Message, "cache: timed out waiting")
 }
 
 // endedWith reports whether this run of a container, or the one before, has ended in a certain way.
@@ -72,7 +78,7 @@ func isUnprepared(pod *corev1.Pod, c corev1.ContainerStatus) bool {
 	if !IsQuick(pod) || c.State.Running != nil {
 		return false
 	}
-	return slices.Contains(pullReasons, waitsFor(c)) || slices.Contains(cannotRun, waitsFor(c)) ||
+	return slices.Contains(pullReasons, waitsFor(c)) || cannotStart(c) ||
 		endedWith(c, func(t *corev1.ContainerStateTerminated) bool {
 			return t.Message == unpreparedMessage || slices.Contains(cannotRun, t.Reason)
 		})
