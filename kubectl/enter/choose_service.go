@@ -14,6 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
@@ -33,7 +34,11 @@ func serviceAndCommand(cmd *cobra.Command, args []string) error {
 func completeService(c *client.Client) cobra.CompletionFunc {
 	return func(cmd *cobra.Command, args []string, typed string) ([]string, cobra.ShellCompDirective) {
 		if len(args) != 1 {
-			return cmdline.CompleteEnvironment(c)(cmd, args, typed)
+			offers, directive := cmdline.CompleteEnvironment(c)(cmd, args, typed)
+			if len(args) == 0 {
+				offers = append(projectServices(cmd, typed), offers...)
+			}
+			return offers, directive
 		}
 		ctx, cancel := context.WithTimeout(cmd.Context(), 10*time.Second)
 		defer cancel()
@@ -43,6 +48,19 @@ func completeService(c *client.Client) cobra.CompletionFunc {
 		}
 		return offers, cobra.ShellCompDirectiveNoFileComp
 	}
+}
+
+// projectServices returns the services of the compose files whose names have a prefix, or nil if the files cannot be read.
+func projectServices(cmd *cobra.Command, prefix string) []string {
+	files, _ := cmd.Flags().GetStringArray("file") // Not every command has the flag.
+	if slices.Contains(files, "-") {
+		return nil
+	}
+	p, _, err := compose.Resolve(cmd.Context(), compose.Source{Files: slices.Compact(files), Profiles: []string{"*"}}, compose.Steps{})
+	if err != nil {
+		return nil
+	}
+	return slices.DeleteFunc(p.ServiceNames(), func(name string) bool { return !strings.HasPrefix(name, prefix) })
 }
 
 // checkLasting refuses a service that leaves no container to enter.

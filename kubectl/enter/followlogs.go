@@ -47,6 +47,9 @@ type followed struct {
 	at    time.Time
 	over  bool
 	lines *logstream.Resumer
+	// cancel ends the stream. Complete is set before ended is closed, and is true if the stream has reached the end of a log.
+	cancel   context.CancelFunc
+	complete bool
 }
 
 func newFollower(out io.Writer, services []string) *follower {
@@ -89,16 +92,16 @@ func (f *follower) update(ctx context.Context, s *Stack, all []container) {
 			next[c.ContainerID] = before
 			continue
 		}
-		current := &followed{ended: make(chan struct{}), over: c.State.Running == nil, lines: f.linesOf(c)}
+		ctx, cancel := s.untilDropped(ctx)
+		current := &followed{ended: make(chan struct{}), over: c.State.Running == nil, lines: f.linesOf(c), cancel: cancel}
 		if before != nil {
 			current.lines = before.lines
 		}
 		next[c.ContainerID] = current
 		f.streams.Go(func() {
 			defer close(current.ended)
-			ctx, done := s.untilDropped(ctx)
-			defer done()
-			c.stream(ctx, current.lines, false)
+			defer cancel()
+			current.complete = c.stream(ctx, current.lines, false)
 			current.at = time.Now()
 		})
 	}
@@ -116,14 +119,23 @@ func (f *follower) linesOf(c container) *logstream.Resumer {
 	return lines
 }
 
-// drain waits until the log of a container that has exited is printed.
-func (f *follower) drain(ctx context.Context, containerID string) {
-	if stream := f.known[containerID]; stream != nil {
-		select {
-		case <-stream.ended:
-		case <-time.After(lookTimeout):
-		case <-ctx.Done():
-		}
+// drain waits until the log of a container's run that has exited is printed. The kubelet serves the log of the newest run, and may have
+// begun the next one before the pod's status shows it. The stream has then failed or does not end, and the log is that of the previous run.
+func (f *follower) drain(ctx context.Context, c container, containerID string) {
+	stream := f.known[containerID]
+	if stream == nil {
+		return
+	}
+	defer time.AfterFunc(lookTimeout, stream.cancel).Stop()
+	select {
+	case <-stream.ended:
+	case <-ctx.Done():
+		return
+	}
+	if !stream.complete {
+		ctx, cancel := context.WithTimeout(ctx, lookTimeout)
+		defer cancel()
+		c.stream(ctx, stream.lines, true)
 	}
 }
 
@@ -158,8 +170,8 @@ func (f *followed) wasCut(c container) bool {
 	}
 }
 
-// stream follows the container's log, or prints that of its previous run. It reports no failure, since the next update tries again.
-func (c container) stream(ctx context.Context, lines *logstream.Resumer, previous bool) {
+// stream follows the container's log, or prints that of its previous run. It reports whether it has reached the end of the log.
+func (c container) stream(ctx context.Context, lines *logstream.Resumer, previous bool) (complete bool) {
 	query := url.Values{"follow": {strconv.FormatBool(!previous)}}
 	if previous {
 		query.Set("previous", "true")
@@ -167,9 +179,12 @@ func (c container) stream(ctx context.Context, lines *logstream.Resumer, previou
 	for key, value := range lines.Resume() {
 		query.Set(key, value)
 	}
-	if log, err := c.pod.via.OpenPodLog(ctx, &c.pod.Pod, c.Name, query); err == nil {
-		_, _ = io.Copy(lines, log)
-		_ = lines.To.Flush()
-		_ = log.Close()
+	log, err := c.pod.via.OpenPodLog(ctx, &c.pod.Pod, c.Name, query)
+	if err != nil {
+		return false
 	}
+	_, err = io.Copy(lines, log)
+	_ = lines.To.Flush()
+	_ = log.Close()
+	return err == nil
 }

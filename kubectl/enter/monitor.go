@@ -34,6 +34,7 @@ type Exit struct {
 	// Superseded is true if the command has been started again since.
 	Superseded bool
 
+	container   container
 	containerID string
 	at          time.Time
 }
@@ -113,7 +114,7 @@ func (m *Monitor) Poll(ctx context.Context) (Observation, error) {
 	for _, exit := range seen.Exits {
 		m.reported[exit.containerID] = true
 		if m.logs != nil {
-			m.logs.drain(ctx, exit.containerID)
+			m.logs.drain(ctx, exit.container, exit.containerID)
 		}
 	}
 	return seen, m.unlessTransient(ctx, err)
@@ -167,7 +168,9 @@ func (c container) exits() (all []Exit) {
 			continue
 		}
 		superseded := run != c.State.Terminated && (c.runsCommand() || c.State.Terminated != nil)
-		all = append(all, Exit{Service: c.service, Code: int(run.ExitCode), containerID: run.ContainerID, at: run.FinishedAt.Time, Superseded: superseded})
+		all = append(all, Exit{
+			Service: c.service, Code: int(run.ExitCode), Superseded: superseded, container: c, containerID: run.ContainerID, at: run.FinishedAt.Time,
+		})
 	}
 	return all
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
-	"github.com/steading-dev/steading/kubectl/enter"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -25,7 +24,7 @@ func RemoveCommand(c *client.Client, global *pflag.FlagSet) *cobra.Command {
 To delete an environment, use delete or down --volumes.`,
 		Example: `  # In the project's folder, stop one service and remove its container
   kubectl steading rm --stop worker`,
-		ValidArgsFunction: c.CompleteEnvironment,
+		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			o.Streams = cmdline.Streams(cmd)
 			o.Args = args
@@ -36,7 +35,7 @@ To delete an environment, use delete or down --volumes.`,
 			if err != nil {
 				return err
 			}
-			if _, err := enter.ContainerNames(s.Environment, s.Rest); err != nil {
+			if _, err := client.ContainerNames(s.Environment, s.Rest); err != nil {
 				return err
 			}
 			terminal.Say(o.Err, "Nothing was removed, since a stopped service has no container. To remove the containers of running or completed services, pass --stop.")

@@ -3,6 +3,7 @@ package up
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -59,6 +60,25 @@ func (o *Options) earlierExits(ctx context.Context, stored *steading.Environment
 		return nil, err
 	}
 	return c.stack.Exits(ctx)
+}
+
+// checkRollback rejects an up that would return an exit code of the previous version, which runs after a rollback.
+func (o *Options) checkRollback(stored, e *steading.Environment) error {
+	if !o.Abort.enabled() || len(changedContainers(stored, e)) > 0 {
+		return nil
+	}
+	return power.CheckRollback(stored)
+}
+
+// checkEarlierPlatform is for a platform before v0.6.0, which starts a service with its previous command until it has admitted the change.
+func (o *Options) checkEarlierPlatform(stored, e *steading.Environment) error {
+	restarts := func(name string) bool {
+		return slices.Contains(o.restarts.containers, name) && project.HasService(stored, name)
+	}
+	if !o.Abort.enabled() || stored.Status.Power != steading.PowerRunning || !slices.ContainsFunc(changedContainers(stored, e), restarts) {
+		return nil
+	}
+	return errors.New("this platform is older than v0.6.0, and could return the exit code of the previous version: run kubectl steading down first")
 }
 
 // An attachment is an up that has written its claim, and stays until a service exits.

@@ -35,6 +35,8 @@ type cluster struct {
 	// exits has the exit code of each service that ends, and oldCrash names a service that has crashed before its present run.
 	exits    map[string]int32
 	oldCrash string
+	// lagging names a service whose pod shows its exit while the kubelet already starts the next container.
+	lagging string
 	// unready names a service whose pod never gets ready.
 	unready string
 	// predatesRetries rejects that field, as a platform before v0.6.0 does.
@@ -131,6 +133,8 @@ func (c *cluster) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case last == "pods" && !r.URL.Query().Has("watch"):
 		selector, _ := labels.Parse(r.URL.Query().Get("labelSelector"))
 		_ = json.NewEncoder(w).Encode(corev1.PodList{Items: c.pods(selector)}) //nolint:errchkjson // The client may be gone.
+	case last == "log" && c.lagging != "" && strings.HasPrefix(path.Base(path.Dir(r.URL.Path)), c.lagging) && !r.URL.Query().Has("previous"):
+		w.WriteHeader(http.StatusBadRequest)
 	case last == "log":
 		if r.URL.Query().Has("timestamps") {
 			_, _ = io.WriteString(w, "2026-01-02T03:04:05Z ")
@@ -196,6 +200,10 @@ func (c *cluster) pod(name, restart string) (p corev1.Pod) {
 	if code, ends := c.exits[name]; ends {
 		message := map[bool]string{true: termination.Finished, false: termination.Exhausted}[code == 0]
 		status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ContainerID: "last-" + status.ContainerID, ExitCode: code, Message: message}
+	}
+	if name == c.lagging {
+		status.State, status.LastTerminationState = status.LastTerminationState, corev1.ContainerState{}
+		status.ContainerID = status.State.Terminated.ContainerID
 	}
 	if name == c.oldCrash {
 		status.LastTerminationState.Terminated = &corev1.ContainerStateTerminated{ContainerID: "crashed", ExitCode: 99}

@@ -48,6 +48,9 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 	if err := secrets.checkComplete(e, stack); err != nil {
 		return err
 	}
+	if err := o.checkRollback(stored, e); err != nil {
+		return err
+	}
 	earlierExits, err := o.earlierExits(ctx, stored, stack)
 	if err != nil {
 		return err

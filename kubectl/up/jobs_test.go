@@ -9,8 +9,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
 const jobsFile = `name: shop
@@ -322,4 +326,38 @@ func TestWaitTimeoutLimitsTheWaitForTheServices(t *testing.T) {
 	c.unready = "db"
 	c.wantExit("up --force-recreate --wait --wait-timeout 1 db", 1, "1s")
 	c.wantExit("up --wait-timeout 90s", 1, "write a number of seconds")
+}
+
+func TestAnAttachedUpNeverReturnsTheExitCodeOfThePreviousVersion(t *testing.T) {
+	c := newJobsCluster(t)
+	c.predatesRetries = true
+	c.want("up", "shop: db seed tests")
+	c.exits["tests"] = 0
+	t.Setenv("APP_IMAGE", "other")
+	c.wantExit("up --exit-code-from tests", 1, "run kubectl steading down first")
+
+	c = newJobsCluster(t)
+	c.want("up", "shop: db seed tests")
+	c.exits["tests"] = 0
+	c.edit(func(e *steading.Environment) {
+		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Status: corev1.ConditionFalse, Reason: steading.ReasonRolledBack})
+	})
+	c.wantExit("up --exit-code-from tests", 1, "was rolled back")
+}
+
+func TestAnAttachedUpPrintsTheLogOfAContainerThatWasReplacedAtOnce(t *testing.T) {
+	c := newJobsCluster(t)
+	c.exits["tests"] = 3
+	c.lagging = "tests"
+	c.wantExit("up --exit-code-from tests", 3, "tests | output of tests")
+}
+
+func TestTheShellOffersTheServicesOfTheProject(t *testing.T) {
+	c := newJobsCluster(t)
+	c.write(map[string]string{"other.yaml": "services: {second: {image: app, env_file: missing.env}}"})
+	for line, want := range map[string]string{"exec se": "seed\n", "run -f other.yaml se": "second\n"} {
+		if out, _ := plugintest.Execute(t.Context(), t, "__complete --server "+c.server.URL+" "+line); !strings.HasPrefix(out, want) {
+			t.Errorf("%s: want %q first in:\n%s", line, want, out)
+		}
+	}
 }

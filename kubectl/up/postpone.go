@@ -127,6 +127,9 @@ func (o *Options) validate(ctx context.Context, p *project.Project, stored, e *s
 			c.remove(&e.Spec.Services[i])
 		}
 	}
+	if err := o.checkEarlierPlatform(stored, e); err != nil {
+		return err
+	}
 	o.recordSources(e, p, stack)
 	_, err = o.write(ctx, stored, e, true)
 	return err
