@@ -70,7 +70,8 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 	if spec.Encryption, err = o.lock.encryption(cmd); err != nil {
 		return err
 	}
-	if spec.Encryption = cmp.Or(spec.Encryption, b.Status.Encryption); spec.Encryption == nil {
+	spec.Encryption = cmp.Or(spec.Encryption, b.Status.Encryption)
+	if spec.Encryption == nil {
 		return usageError(cmd, "say who can open the file, with --passphrase, --new-passphrase-file or --recipient")
 	}
 	name := cmp.Or(o.file, b.Export+".tar")
@@ -168,7 +169,8 @@ type meter struct {
 }
 
 func (m *meter) Write(b []byte) (int, error) {
-	if m.n += int64(len(b)); m.lines.Due() {
+	m.n += int64(len(b))
+	if m.lines.Due() {
 		m.lines.Show("downloading: " + terminal.Bytes(m.n) + " of " + terminal.Bytes(m.of))
 	}
 	return len(b), nil

@@ -30,7 +30,8 @@ func export(name string, hoursAgo int, edit func(*backupv1.EnvironmentExport)) b
 		edit(&e)
 	}
 	x := backupv1.TenantExport{ObjectMeta: metav1.ObjectMeta{Namespace: dev.Namespace, Name: name}}
-	if x.Status.Environments = []backupv1.EnvironmentExport{e}; strings.Contains(name, ".") {
+	x.Status.Environments = []backupv1.EnvironmentExport{e}
+	if strings.Contains(name, ".") {
 		x.Spec.Trigger = backupv1.TriggerFound
 	}
 	return x

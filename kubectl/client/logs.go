@@ -143,7 +143,8 @@ func (r *LogReader) copyEach(ctx context.Context, services []string, o LogOption
 			}
 			one.Progress = lines
 			err := r.read(ctx, &one, o, lines)
-			if failures[i] = errors.Join(err, lines.Flush()); err != nil && ctx.Err() == nil && !errors.As(err, new(MissingError)) && !errors.Is(err, ErrSimulated) {
+			failures[i] = errors.Join(err, lines.Flush())
+			if err != nil && ctx.Err() == nil && !errors.As(err, new(MissingError)) && !errors.Is(err, ErrSimulated) {
 				one.Sayf("%v", err)
 			}
 		})

@@ -56,7 +56,8 @@ func (t *Target) NewTokenSession(ctx context.Context) (*TokenSession, error) {
 			return nil, err
 		}
 		s.Server = rest.AnonymousClientConfig(own)
-		if err = s.check(ctx, ProviderTimeout); kerrors.IsUnauthorized(err) {
+		err = s.check(ctx, ProviderTimeout)
+		if kerrors.IsUnauthorized(err) {
 			err = fmt.Errorf("%s refuses the tokens of service accounts, as proxies like Rancher's do: ask the platform's operator to turn on "+
 				"JWT Authentication for the cluster, or use a kubeconfig with the API server's own address: %w", own.Host, err)
 		}

@@ -72,11 +72,13 @@ func readReport(ctx context.Context, c *client.Client) (*reportState, error) {
 		return nil, err
 	}
 	in := report.Inventory{ClusterID: system.UID, Config: config.Spec}
-	if in.Tenants, err = client.List[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace}); err != nil {
+	in.Tenants, err = client.List[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
+	if err != nil {
 		return nil, err
 	}
 	placements := client.Ref{Resource: runtimev1.GroupVersion.WithResource("placements"), Namespace: names.SystemNamespace}
-	if in.Placements, err = client.List[runtimev1.Placement](ctx, c, placements); err != nil {
+	in.Placements, err = client.List[runtimev1.Placement](ctx, c, placements)
+	if err != nil {
 		return nil, err
 	}
 	state := &reportState{Preview: report.New(in, config.Status.Report, time.Now())}

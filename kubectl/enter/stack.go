@@ -140,7 +140,8 @@ func (s *Stack) Forward(ctx context.Context, service string, port, local uint16)
 	}
 	l, err := localport.Listen(ctx, local)
 	if err != nil {
-		if l, err = localport.Listen(ctx, 0); err != nil {
+		l, err = localport.Listen(ctx, 0)
+		if err != nil {
 			return nil, err
 		}
 	}

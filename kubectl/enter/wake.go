@@ -56,7 +56,8 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 	err = client.Poll(ctx, startTimeout, func() (bool, error) {
 		if !asleep(v.Env) {
 			var err error
-			if d, err = p.door(ctx); !errors.As(err, new(client.MissingError)) || !starting(v.Env, woken) {
+			d, err = p.door(ctx)
+			if !errors.As(err, new(client.MissingError)) || !starting(v.Env, woken) {
 				return true, err
 			}
 			if s := chain.Summarize(v.Env); s.Phase+s.Message != said {

@@ -93,7 +93,8 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 		known []string
 	)
 	for _, e := range all {
-		if known = append(known, client.NameOf(e)); name == client.NameOf(e) || name == e.Name {
+		known = append(known, client.NameOf(e))
+		if name == client.NameOf(e) || name == e.Name {
 			found = append(found, e)
 		}
 	}

@@ -93,7 +93,8 @@ func (o *Share) colleagues(kind string, named []string) (all []steading.Colleagu
 func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
 	ref, before := client.RefOf(e), e.Spec.Invited()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
-		if e, err = client.Get[steading.Environment](ctx, w.Caller, ref); err != nil {
+		e, err = client.Get[steading.Environment](ctx, w.Caller, ref)
+		if err != nil {
 			return err
 		}
 		if err := edit(&e.Spec.People); err != nil || w.DryRun == client.DryRunClient {

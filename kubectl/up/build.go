@@ -127,7 +127,8 @@ func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environme
 	if b.Registry == "" || len(b.Platforms) == 0 {
 		var err error
 		ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)}
-		if tenant, err = client.Get[steading.Tenant](ctx, o.Caller, ref); err != nil {
+		tenant, err = client.Get[steading.Tenant](ctx, o.Caller, ref)
+		if err != nil {
 			return fmt.Errorf("the Tenant cannot be read (%w): pass --registry and --platform", err)
 		}
 	}

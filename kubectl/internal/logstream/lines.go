@@ -29,7 +29,8 @@ func (p *LineWriter) Write(text []byte) (int, error) {
 		return p.To.Write(text)
 	}
 	for line := range bytes.Lines(text) {
-		if p.rest = append(p.rest, line...); line[len(line)-1] == '\n' || len(p.rest) > longestLine {
+		p.rest = append(p.rest, line...)
+		if line[len(line)-1] == '\n' || len(p.rest) > longestLine {
 			if err := p.Flush(); err != nil {
 				return 0, err
 			}
