@@ -1,6 +1,7 @@
 package power
 
 import (
+	"strings"
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
@@ -28,5 +29,17 @@ func TestAStartFailsIfItWaitsForAFailedService(t *testing.T) {
 		if got := (Switches{"web": true}).Failed(e); got != tc.want {
 			t.Errorf("%s: got %t, want %t", name, got, tc.want)
 		}
+	}
+}
+
+func TestAServiceRestartsBecauseItsTaskRunsAgain(t *testing.T) {
+	e, out := &steading.Environment{}, &strings.Builder{}
+	e.Spec.Services = []steading.Service{
+		{Name: "prepare", Once: true},
+		{Name: "web", Links: steading.Links{DependsOn: []steading.Dependency{{Service: "prepare", Restart: true}}}},
+	}
+	SayFollowers(out, e, []string{"prepare"})
+	if want := "web restarts too, since prepare runs again\n"; out.String() != want {
+		t.Errorf("got %q, want %q", out, want)
 	}
 }

@@ -29,6 +29,10 @@ func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 // SayFollowers tells people of the restarts that they have not asked for.
 func SayFollowers(to io.Writer, e *steading.Environment, restarted []string) {
 	for _, f := range Followers(e, restarted) {
-		display.Sayf(to, "%s restarts too, since %s gets a new address", f.Name, f.Leader)
+		cause := "gets a new address"
+		if slices.ContainsFunc(e.Spec.Services, func(s steading.Service) bool { return s.Name == f.Leader && s.Once }) {
+			cause = "runs again"
+		}
+		display.Sayf(to, "%s restarts too, since %s %s", f.Name, f.Leader, cause)
 	}
 }
