@@ -20,6 +20,8 @@ const (
 	earlierLines = "20"
 	lookEvery    = time.Second
 	lookTimeout  = 15 * time.Second
+	// wholeLogTimeout limits the transfer of the log of a run that has ended. Such a log can have tens of megabytes.
+	wholeLogTimeout = 5 * time.Minute
 )
 
 // A follower streams the logs of services across the replacement of their containers.
@@ -126,14 +128,18 @@ func (f *follower) drain(ctx context.Context, c container, containerID string) {
 	if stream == nil {
 		return
 	}
-	defer time.AfterFunc(lookTimeout, stream.cancel).Stop()
+	timeout := lookTimeout
+	if c.hasCompletedOnce() { // There is no next run, so the stream ends by itself.
+		timeout = wholeLogTimeout
+	}
+	defer time.AfterFunc(timeout, stream.cancel).Stop()
 	select {
 	case <-stream.ended:
 	case <-ctx.Done():
 		return
 	}
 	if !stream.complete {
-		ctx, cancel := context.WithTimeout(ctx, lookTimeout)
+		ctx, cancel := context.WithTimeout(ctx, wholeLogTimeout)
 		defer cancel()
 		c.stream(ctx, stream.lines, true)
 	}

@@ -177,9 +177,14 @@ func (c container) exits() (all []Exit) {
 
 // isDone reports whether the command has exited, and does not run again in this pod.
 func (c container) isDone() bool {
+	return c.hasCompletedOnce() || client.IsLastRun(c.State.Terminated) || client.IsLastRun(c.LastTerminationState.Terminated)
+}
+
+// hasCompletedOnce reports whether the container is that of a service with once, and has exited with 0.
+func (c container) hasCompletedOnce() bool {
 	runsOnce := slices.ContainsFunc(c.pod.Status.InitContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == c.Name })
 	completed := c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
-	return runsOnce && completed || client.IsLastRun(c.State.Terminated) || client.IsLastRun(c.LastTerminationState.Terminated)
+	return runsOnce && completed
 }
 
 // isCurrent is false for a pod that a requested restart has yet to replace. After a rollback, no request is carried out.
