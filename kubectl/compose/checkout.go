@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 
 	"github.com/compose-spec/compose-go/v2/cli"
@@ -194,6 +195,19 @@ func buildPaths(p *types.Project) (all []string) {
 		all = slices.AppendSeq(all, maps.Values(s.Build.AdditionalContexts))
 	}
 	return slices.DeleteFunc(all, func(name string) bool { return !filepath.IsAbs(name) })
+}
+
+// unsetWarning is the library's warning about a variable that has neither a value nor a default.
+var unsetWarning = regexp.MustCompile(`^The "(.+)" variable is not set`)
+
+// UnsetVariables returns the sorted names of the variables that were replaced with an empty string, because they are not set.
+func (p *Project) UnsetVariables() (all []string) {
+	for _, warning := range p.Warnings {
+		if m := unsetWarning.FindStringSubmatch(warning); m != nil {
+			all = append(all, m[1])
+		}
+	}
+	return all
 }
 
 // DefinitionFiles returns the files that define the services of a project that was loaded with a [Checkout]: the compose files, those

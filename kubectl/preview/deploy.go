@@ -56,7 +56,7 @@ func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Ad
 		return nil, err
 	}
 	if len(o.exposed(p)) == 0 {
-		return nil, errors.New("no service publishes a port for HTTP, so there would be no link: name one with --expose SERVICE:PORT")
+		return nil, errors.New("no service publishes a port for HTTP, so the preview would have no URL: name one with --expose SERVICE:PORT")
 	}
 	err = o.upFor(c, t, p, log).Run(ctx)
 	if share.LogsUnsupported(err) {
@@ -127,5 +127,5 @@ func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.
 	if links := chain.Addresses(e); (err == nil || late) && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
 		return links, nil
 	}
-	return nil, errors.Join(err, fmt.Errorf("%s runs, but has no address: %s", client.NameOf(e), exposed.Message))
+	return nil, errors.Join(err, fmt.Errorf("%s is running, but has no URL: %s", client.NameOf(e), exposed.Message))
 }

@@ -17,8 +17,20 @@ type differences struct {
 	submodules, lfs []string
 	// links were removed, because they lead out of the repository.
 	links []string
+	// variables are used by the compose file, and are not set.
+	variables []string
 	// fork is true if no flag would apply the pull request's compose file.
 	fork bool
+	// confined is true if the compose file is the pull request's, and gets only the variables that the workflow names.
+	confined bool
+}
+
+// variableRemedy returns how the workflow gives a variable to the compose file.
+func (d differences) variableRemedy() string {
+	if d.confined {
+		return "name the variable with `--pass-env` in the workflow, or add it to the file of `--env-file`"
+	}
+	return "set the variable in the job, or add it to the file of `--env-file`"
 }
 
 // A section is one kind of difference.
@@ -35,6 +47,7 @@ func (d differences) sections() []section {
 	}
 	return slices.DeleteFunc([]section{
 		{"compose change not applied", "**Compose changes were not applied.** " + remedy + " These files differ from the trusted branch, whose version the preview uses:", d.compose},
+		{"variable not set", "**Variables are not set**, so the compose file uses empty strings. To provide a value, " + d.variableRemedy() + ":", d.variables},
 		{"submodule not fetched", "**Submodules are missing.** These folders are empty:", d.submodules},
 		{"LFS file not fetched", "**Git LFS files are missing.** These files are only pointers:", d.lfs},
 		{"link out of the repository left out", "**Symbolic links were left out**, because they lead out of the repository:", d.links},

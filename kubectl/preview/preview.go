@@ -168,7 +168,7 @@ func (o *Options) take(ctx context.Context, t *turn) error {
 }
 
 func (o *Options) sayReplaced(commit string, by forge.State) {
-	terminal.Sayf(o.Err, "Commit %.7s has replaced %.7s, so its job makes the preview.", by.Head, commit)
+	terminal.Sayf(o.Err, "Commit %.7s has replaced %.7s, so its job deploys the preview.", by.Head, commit)
 }
 
 func (o *Options) cleanUp() {

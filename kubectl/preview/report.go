@@ -61,13 +61,13 @@ func (o *Options) comment(commit string, n news) string {
 		parts = append(parts, asCode(n.cause))
 	}
 	if len(list) > 0 && n.outcome != forge.Success {
-		parts = append(parts, "These links may show an earlier commit:")
+		parts = append(parts, "These URLs may still serve an earlier commit:")
 	}
 	if len(list) > 0 {
 		parts = append(parts, strings.Join(list, "\n"))
 	}
 	if n.outcome == forge.Success {
-		parts = append(parts, fmt.Sprintf("The environment `%s` is removed when this is closed, or after %s without a commit.", o.name(), o.Settings.ExpireAfter))
+		parts = append(parts, fmt.Sprintf("The environment `%s` is deleted when this pull request is closed, or after %s without a commit.", o.name(), o.Settings.ExpireAfter))
 	}
 	return strings.Join(parts, "\n\n")
 }

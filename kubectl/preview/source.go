@@ -9,8 +9,10 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/compose-spec/compose-go/v2/cli"
+	"github.com/compose-spec/compose-go/v2/template"
 
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/forge"
@@ -40,11 +42,15 @@ func (o *Options) readProject(ctx context.Context, state forge.State, log *tail)
 	if confined {
 		read = c.readOwn
 	}
-	d := differences{fork: state.Fork}
+	d := differences{fork: state.Fork, confined: confined}
 	p, err := read(ctx, source, state.Head, &d)
+	if _, unset := errors.AsType[*template.MissingRequiredError](err); unset {
+		err = fmt.Errorf("%w: %s", err, strings.ReplaceAll(d.variableRemedy(), "`", ""))
+	}
 	if err != nil {
 		return nil, d, errors.New(c.relative(err.Error()))
 	}
+	d.variables = p.Compose.UnsetVariables()
 	for name, value := range p.Compose.Environment {
 		log.maskIfSecret(name, value)
 	}

@@ -133,6 +133,30 @@ commit; git branch change`)}
 	}
 }
 
+func TestAnUnsetVariableIsReportedWithItsRemedy(t *testing.T) {
+	const script = `repository shop; echo "$COMPOSE" >compose.yaml; commit; git branch change`
+	for remedy, confined := range map[string]bool{"set the variable in the job": false, "--pass-env": true} {
+		t.Run(remedy, func(t *testing.T) {
+			f := newFakeForge(t)
+			f.options.ComposeFromPullRequest = confined
+			commit := f.run(script, "COMPOSE=services: {web: {image: a, environment: {A: $NEVER_SET, B: '${OPTIONAL:-}', C: $STEADING_URL, D: $STEADING_COMMIT}}}")
+			_, d, err := f.read(forge.State{Head: commit})
+			must(t, err)
+			comment := f.options.comment(commit, news{outcome: forge.Success, differences: d})
+			if !slices.Equal(d.variables, []string{"NEVER_SET"}) || !strings.Contains(comment, remedy) || !strings.Contains(comment, "\n    NEVER_SET\n") {
+				t.Errorf("the unset variables are %q, and the comment is:\n%s", d.variables, comment)
+			}
+
+			f = newFakeForge(t)
+			f.options.ComposeFromPullRequest = confined
+			_, _, err = f.read(forge.State{Head: f.run(script, "COMPOSE=services: {web: {image: '${NEVER_SET:?}'}}")})
+			if err == nil || !strings.Contains(err.Error(), "NEVER_SET") || !strings.Contains(err.Error(), remedy) {
+				t.Errorf("a required variable gives %v", err)
+			}
+		})
+	}
+}
+
 func TestTheJobsCredentialsCannotBePassedOn(t *testing.T) {
 	o := newFakeForge(t).options
 	o.Settings.ExpireAfter = "14d"
