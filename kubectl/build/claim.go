@@ -38,6 +38,8 @@ type Cluster struct {
 	Untrusted bool
 	// WithoutGit leaves each file named .git out of the contexts, for a checkout whose repository lies outside it.
 	WithoutGit bool
+	// WithoutDocker is true for a command that has no flag --builder, so that no message suggests it.
+	WithoutDocker bool
 	// Timeout bounds the wait for the builder. Zero is no limit.
 	Timeout time.Duration
 	// Log gets what the builder waits for.

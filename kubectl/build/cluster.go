@@ -49,6 +49,14 @@ func (c *Cluster) stepFailed() error {
 	return fmt.Errorf("%w. The builder's network is isolated: if a connection to a private IP address timed out, permit it with --allow", errStepFailed)
 }
 
+// orDocker returns the end of a remedy, which suggests docker if the command can use it.
+func (c *Cluster) orDocker() string {
+	if c.WithoutDocker {
+		return ""
+	}
+	return ", or build with --builder docker"
+}
+
 // run sends the contexts, builds, and has the platform push. It returns the digest.
 func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest string, err error) {
 	job, agents, err := j.job()
@@ -73,7 +81,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	result, err := j.ask(ctx, runner, job, agents)
 	if err == nil && len(job.Modes) > 0 && !result.ModesSet {
 		_, _ = fmt.Fprintln(j.log, "warning: this builder is older than v0.6.0, and gives every directory the mode 755. "+
-			"Ask an operator to upgrade the platform, or pass --builder docker")
+			"Ask an operator to upgrade the platform"+j.cluster.orDocker())
 		tag += "-default-modes" // A later build must not take this image for the correct one.
 	}
 	if err == nil && len(j.Copies) > 0 {

@@ -21,13 +21,15 @@ func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
 	const compiling, linking = `{"progress": "compiling"}`, `{"progress": "linking"}`
 	for name, tc := range map[string]struct {
 		// annotations are those of the Tenant at each request. After the last one it has none.
-		annotations  []string
-		stopped      bool
-		log, failure string
+		annotations   []string
+		stopped       bool
+		withoutDocker bool
+		log, failure  string
 	}{
 		"A platform that has the image": {},
 		"Progress":                      {annotations: []string{"{}", "{}", compiling, compiling, linking}, stopped: true, log: "minutes.\n  compiling\n  linking\n"},
 		"A failure":                     {annotations: []string{"{}", `{"error": "no network"}`}, stopped: true, failure: "no network. Run make up"},
+		"A failure in a preview":        {annotations: []string{"{}", `{"error": "no network"}`}, stopped: true, withoutDocker: true, failure: "no network"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var (
@@ -56,9 +58,13 @@ func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
 			log := &strings.Builder{}
 			// The wait has to outlast this timeout.
 			c := &Cluster{Caller: client.For(&rest.Config{Host: server.URL}, ""), Namespace: "tenant-globex", Person: "ada", Timeout: time.Nanosecond, Log: log}
+			c.WithoutDocker = tc.withoutDocker
 			_, err := c.ownClaim(t.Context())
 			if (err == nil) != (tc.failure == "") || err != nil && !strings.Contains(err.Error(), tc.failure) {
 				t.Errorf("got error %v, want %q", err, tc.failure)
+			}
+			if err != nil && strings.Contains(err.Error(), "--builder") == tc.withoutDocker {
+				t.Errorf("the remedy does not fit the command's flags: %v", err)
 			}
 			if stopped.Load() != tc.stopped || !strings.HasSuffix(log.String(), tc.log) || (log.Len() == 0) != (tc.log == "") {
 				t.Errorf("the builder was created stopped: %t; the log has %q", stopped.Load(), log)

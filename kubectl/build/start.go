@@ -51,8 +51,8 @@ func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
 		err = fmt.Errorf("it is not up after %s", c.Timeout)
 	}
 	if err != nil {
-		return enter.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s, or build with --builder docker",
-			c.claim.Name, err, client.NameOf(c.claim))
+		return enter.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s%s",
+			c.claim.Name, err, client.NameOf(c.claim), c.orDocker())
 	}
 	return *c.pod, nil
 }

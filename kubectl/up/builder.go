@@ -33,7 +33,7 @@ func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.Cluster, error) {
 	c := &build.Cluster{
 		Caller: o.Caller, Namespace: e.Namespace, Person: o.Caller.UserName(ctx), Untrusted: o.Build.Untrusted, Timeout: o.Timeout, Log: o.Err,
-		WithoutGit: o.InCI,
+		WithoutGit: o.InCI, WithoutDocker: o.InCI,
 	}
 	if c.Person == "" {
 		return nil, errors.New("the API server does not say who you are, and a builder is one person's: pass --builder docker")
