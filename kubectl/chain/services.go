@@ -66,15 +66,3 @@ func adviseOnService(cause *Cause, s Summary) {
 		cause.Advice = "Raise the memory of service " + name + ", or spec.size.memory."
 	}
 }
-
-// Enter returns a service to name in exec and logs, or "" if the claim has a runtime.
-func (c *Chain) Enter() string {
-	if e, ok := c.Claim.(*steading.Environment); ok && e.Spec.ServicesAlone() {
-		for _, s := range e.Spec.Services {
-			if !s.Once {
-				return s.Name
-			}
-		}
-	}
-	return ""
-}

@@ -140,6 +140,27 @@ func TestEachRoleSeesWhatItCanUse(t *testing.T) {
 	}
 }
 
+func TestCommandsDoNotSuggestTheDatabase(t *testing.T) {
+	const (
+		first   = `{"name": "a-migration", "once": true, "mounts": [{"volume": "steading-project"}]}, {"name": "db"}, {"name": "web"}`
+		withApp = first + `, {"name": "worker", "mounts": [{"volume": "steading-project"}]}`
+	)
+	for want, spec := range map[string]string{
+		"worker": `"expose": {"services": ["web:80"]}, "services": [` + withApp + `]`,
+		"web":    `"expose": {"services": ["web:80"]}, "services": [` + first + `]`,
+		"db":     `"services": [` + first + `]`,
+		"":       `"version": "1.4.2", "services": [` + withApp + `]`,
+	} {
+		e := &steading.Environment{}
+		if err := json.Unmarshal(fmt.Appendf(nil, environmentJSON, "shop", "", spec, ""), e); err != nil {
+			t.Fatal(err)
+		}
+		if got := serviceToEnter(e); got != want {
+			t.Errorf("the commands name %q, want %q", got, want)
+		}
+	}
+}
+
 func TestNamesKeepTheirPrefixWhereItTellsTwoUsersApart(t *testing.T) {
 	const text, want = "User login:mia, User login:ben, User mia", "User login:mia, User ben, User mia"
 	if got := usernamesIn(teamSnapshot("mia", audience{})).ShortIn(text); got != want {

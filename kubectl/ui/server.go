@@ -94,7 +94,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		}
 		read.Refusal = s.mayChange(r.Context(), read.Chain)
 		read.Usage = s.readUsage(ctx, req)
-		read.Log = s.readLog(r.Context(), req)
+		read.Log = s.readLog(r.Context(), req, logWait)
 	}
 	if read.Chain == nil { // A chain was read with the caller's rights of this moment, and the store's claims were not.
 		s.store.recheck(ctx)

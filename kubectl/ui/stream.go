@@ -57,21 +57,18 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		used    *usageView
 		usageAt time.Time
 		log     *logView
-		logAt   time.Time
+		logs    <-chan *logView
 	)
-	pause, interval := minInterval, maxInterval
+	pause := minInterval
 	if s.frame.Hosted {
 		pause = hostedInterval
 	}
-	if req.log != "" {
-		interval = logInterval
+	if req.showsLog() {
+		log, logs = followLog(ctx, req.logName(), func(ctx context.Context) *logView { return s.readLog(ctx, req, logTimeout) })
 	}
 	for ctx.Err() == nil {
 		if time.Since(usageAt) >= usageInterval {
 			used, usageAt = s.readUsage(ctx, req), time.Now()
-		}
-		if time.Since(logAt) >= logInterval {
-			log, logAt = s.readLog(ctx, req), time.Now()
 		}
 		read.Usage, read.Log = used, log
 		now := s.store.snapshot()
@@ -83,7 +80,8 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 		select {
 		case <-now.outdated:
 		case read = <-readings:
-		case <-time.After(interval):
+		case log = <-logs:
+		case <-time.After(maxInterval):
 		case <-ctx.Done():
 		}
 	}

@@ -1,8 +1,6 @@
 package ui
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"net/url"
 	"slices"
@@ -13,17 +11,6 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/terminal"
-)
-
-const (
-	// paramLog names the service whose log an environment's page shows.
-	paramLog = "log"
-	// paramRolledBack, with any value, selects the stored log of the last version that was rolled back.
-	paramRolledBack = "rolled-back"
-	logLines        = 200
-	// logInterval is the time between two readings of a log. For a member, each takes an AccessRequest.
-	logInterval = 5 * time.Second
 )
 
 // A workspace is what a developer needs of an environment: its addresses, its services, and the ways in.
@@ -92,12 +79,32 @@ func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 		return w
 	}
 	ssh, code := "kubectl steading ssh "+client.NameOf(e), "kubectl steading code "+client.NameOf(e)
-	if name := (&chain.Chain{Claim: e}).Enter(); name != "" {
+	if name := serviceToEnter(e); name != "" {
 		ssh += " " + name
 		code += " --service " + name
 	}
 	w.Commands = []string{ssh, code}
 	return w
+}
+
+// serviceToEnter returns the service that the suggested commands name, or "" if the environment has a runtime. It prefers a service with
+// the project's files, and then one with a URL, because the first service is often a database.
+func serviceToEnter(e *steading.Environment) string {
+	if !e.Spec.ServicesAlone() {
+		return ""
+	}
+	hasProject := func(s steading.Service) bool {
+		return slices.ContainsFunc(s.Mounts, func(m steading.Mount) bool { return m.Volume == names.ProjectVolume })
+	}
+	hasURL := func(s steading.Service) bool { return slices.Contains(e.Spec.Expose.Hosts(), s.Name) }
+	for _, matches := range []func(steading.Service) bool{hasProject, hasURL, func(steading.Service) bool { return true }} {
+		for _, s := range e.Spec.Services {
+			if !s.Once && matches(s) {
+				return s.Name
+			}
+		}
+	}
+	return ""
 }
 
 // moreCommands are for an environment's own page.
@@ -107,50 +114,4 @@ func moreCommands(e *steading.Environment) []string {
 		all = append(all, "kubectl steading "+fmt.Sprintf(verb, client.NameOf(e)))
 	}
 	return all
-}
-
-// A logView is the end of a service's log.
-type logView struct {
-	Service, Text string
-	Err           error
-}
-
-// readLog returns nil for a page that shows no log.
-func (s *server) readLog(ctx context.Context, req request) *logView {
-	if req.log == "" || req.kind != environments {
-		return nil
-	}
-	ctx, cancel := context.WithTimeout(ctx, 2*logInterval)
-	defer cancel()
-	tenant, _ := names.TenantOf(req.claim.Namespace)
-	// A tenant chooses the address of its Context. Only provider-runtime checks where that leads, so a hosted page never connects itself.
-	selector := client.Selector{ForceRelay: s.frame.Hosted}
-	v, o := &logView{Service: "runtime"}, client.LogOptions{TailLines: new(int64(logLines))}
-	switch {
-	case req.rolledBack:
-		v.Service = "the version that was rolled back"
-		o.RolledBack = true
-	case req.log != names.RuntimeContainer:
-		v.Service, selector.Service = req.log, req.log
-	}
-	text := &tail{}
-	v.Err = s.caller.Logs(ctx, "environment/"+tenant+"/"+req.claim.Name, selector, o, text)
-	var lines []string
-	for line := range strings.Lines(string(text.kept)) {
-		lines = append(lines, terminal.Plain(strings.TrimRight(line, "\r\n")))
-	}
-	v.Text = cmp.Or(strings.Join(lines, "\n"), "The log is empty.")
-	return v
-}
-
-// maxLog is how many bytes of a log are shown. A line can have any length.
-const maxLog = 256 << 10
-
-// A tail keeps the last bytes of a stream.
-type tail struct{ kept []byte }
-
-func (t *tail) Write(p []byte) (int, error) {
-	t.kept = append(t.kept, p...)
-	t.kept = slices.Delete(t.kept, 0, max(0, len(t.kept)-maxLog))
-	return len(p), nil
 }
