@@ -15,12 +15,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/runnernode"
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// populate makes three tenants, a context and a pool. Of the six environments three run, one is stopped, one crashes and one is refused.
+// populate creates three tenants, a context and a pool. Of the six environments, three run (including a preview), one is stopped, one
+// crashes and one is refused.
 func populate(t *testing.T) {
 	t.Helper()
 	suite.PlayFailures(t)
@@ -43,7 +45,7 @@ func populate(t *testing.T) {
 	suite.Create(t, harness.TokenSecret("acme", "edge", suite.EdgeToken(t, "page")), edge)
 	suite.WaitContext(t, edge, "runs", harness.ContextRunning)
 
-	night, checkout, reports := harness.Environment("acme", "night"), harness.Environment("globex", "checkout"), harness.Environment("initech", "reports")
+	night, checkout := harness.Environment("acme", "night"), harness.Environment("globex", "checkout")
 	night.Spec.State, checkout.Spec.Version = steading.StateStopped, "0.0.1-crash"
 	dev, web := harness.Environment("acme", "dev"), harness.Environment("globex", "web")
 	image := suite.Registry.Host() + "/nginx:1"
@@ -52,9 +54,17 @@ func populate(t *testing.T) {
 	for e, person := range map[*steading.Environment]string{dev: "visitor", night: "visitor", web: "visitor", checkout: "ada@example.com"} {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationUpBy, person)
 	}
-	suite.Create(t, reports, night, checkout, dev, web)
+	preview := harness.Environment("initech", "shop-pr-7")
+	preview.Spec.Services = []steading.Service{{Name: "web", Image: image, Ports: []int32{80}}}
+	preview.Spec.Expose.Services = []string{"web"}
+	preview.Annotations = map[string]string{
+		chain.AnnotationPullRequest: "https://git.example.com/initech/shop/pulls/7",
+		chain.AnnotationBranch:      "faster-search",
+		chain.AnnotationCommit:      "3f9c2d17b8a04e5566f1c0de92a7b3c41d8e6f05",
+	}
+	suite.Create(t, preview, night, checkout, dev, web)
 	addPool(t)
-	suite.WaitFor(t, reports, "has taken initech's CPU", harness.Ready)
+	suite.WaitFor(t, preview, "has taken initech's CPU", harness.Ready)
 	suite.Create(t, harness.Environment("initech", "staging"))
 }
 

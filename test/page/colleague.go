@@ -243,7 +243,6 @@ func (c *company) reviewer(t *testing.T) {
 	c.Do(t, "Network.clearBrowserCookies", browser.Params{})
 	c.Open(t, c.login.Invite(t, "rita --tenant wonka --role viewer"))
 	c.See(t, "h1", "You are invited as login:rita")
-	c.shoot(t, "invitation")
 	c.click(t, "button")
 	c.Wait(t, `location.pathname == "/"`)
 	harness.Eventually(t, "the gate lets her in", func(context.Context) error {

@@ -23,7 +23,7 @@ func testPage(t *testing.T) {
 	v := visitAs(t, browser.Start(t), "steading:operators")
 	v.open(t, "")
 	v.See(t, "h1", "No tenants yet")
-	v.shoot(t, "empty", 520, "light")
+	v.shoot(t, "empty", "main > .empty", "light")
 	populate(t)
 
 	t.Run("TheOverviewFillsWithoutAReload", v.overview)
@@ -53,7 +53,9 @@ func (v visit) overview(t *testing.T) {
 	v.See(t, `[id="own/environments/globex/web"] .addresses`, "shop.globex-web.apps.example.com")
 	v.See(t, `[id="own/environments/globex/web"] .services`, "api")
 	v.See(t, `[id="own/environments/acme/dev"] .commands`, "kubectl steading code acme/dev")
-	v.shoot(t, "busy", 654, "light")
+	v.See(t, `#previews a[href="https://git.example.com/initech/shop/pulls/7"]`, "#7")
+	v.See(t, "#previews .addresses", "web.initech-shop-pr-7.apps.example.com")
+	v.shoot(t, "busy", "#attention", "light")
 }
 
 func (v visit) keyboard(t *testing.T) {
@@ -77,7 +79,7 @@ func (v visit) keyboard(t *testing.T) {
 	v.See(t, ".node.path", "Release")
 	v.See(t, ".node.culprit", "CrashLoopBackOff")
 	v.See(t, "#events td", "Scheduled")
-	v.shoot(t, "broken", 1120, "dark")
+	v.shoot(t, "broken", "#chain", "dark")
 }
 
 func (v visit) poolsAndContexts(t *testing.T) {
@@ -121,12 +123,12 @@ func (v visit) owner(t *testing.T) {
 
 func (v visit) updates(t *testing.T) {
 	v.open(t, "environments?tenant=initech")
-	v.listed(t, "initech/reports,initech/staging")
+	v.listed(t, "initech/shop-pr-7,initech/staging")
 	v.Type(t, "jj")
-	v.See(t, ":focus", "initech/reports")
+	v.See(t, ":focus", "initech/shop-pr-7")
 	suite.Delete(t, harness.Environment("initech", "staging"))
-	v.listed(t, "initech/reports")
-	v.want(t, "document.activeElement.textContent", "initech/reports")
+	v.listed(t, "initech/shop-pr-7")
+	v.want(t, "document.activeElement.textContent", "initech/shop-pr-7")
 	v.open(t, "environments/initech/staging")
 	v.See(t, "h1", "staging does not exist")
 }

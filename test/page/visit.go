@@ -3,6 +3,7 @@
 package page
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/steading-dev/steading/test/browser"
@@ -47,13 +48,18 @@ func (v visit) listed(t *testing.T, claims string) {
 	v.Wait(t, `[...document.querySelectorAll("a.claim")].map(a => a.textContent).sort().join() == "`+claims+`"`)
 }
 
-func (v visit) shoot(t *testing.T, name string, height int, scheme string) {
+// shoot takes a screenshot from the top of the page to the end of the element that matches last, so that no section is cut off.
+func (v visit) shoot(t *testing.T, name, last, scheme string) {
 	t.Helper()
 	dir := t.TempDir()
 	if harness.Update {
 		dir = "../../docs/use/page"
 	}
-	v.Screen(t, 1120, height, scheme)
+	const width, margin = 1120, 18
+	v.Screen(t, width, 800, scheme)
+	bottom, err := strconv.Atoi(v.Eval(t, `scrollTo(0, 0), Math.ceil(document.querySelector("`+last+`").getBoundingClientRect().bottom)`))
+	check(t, err)
+	v.Screen(t, width, bottom+margin, scheme)
 	v.Screenshot(t, dir+"/"+name+".png")
 }
 
