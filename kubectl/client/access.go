@@ -94,7 +94,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 		return err == nil && q.Status.Answered(), err
 	})
 	if err != nil || q.Status.Relay == "" {
-		withdraw(ctx, c, ref)
+		_ = c.discardWithin(ctx, ref, 2*time.Second) // That ends a push. The provider deletes the request otherwise.
 	}
 	switch {
 	case errors.Is(err, ErrTimeout):
@@ -109,13 +109,6 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 		return nil, fmt.Errorf("no access to %s: %s", subject, q.Status.Refusal)
 	}
 	return &q.Status, nil
-}
-
-// withdraw deletes a request, also after an interrupt, since that ends a push.
-func withdraw(ctx context.Context, c *Client, ref Ref) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
-	defer cancel()
-	_ = c.Delete(ctx, ref) // The provider deletes it otherwise.
 }
 
 // RequestImage has provider-runtime look an image of a builder up, or push it. Only a push needs a builder that runs.

@@ -126,10 +126,3 @@ func (c *Client) createBackupObject(ctx context.Context, ref Ref, object any, re
 	}
 	return err
 }
-
-// Discard deletes an object that is of no further use, also after an interrupt.
-func (c *Client) Discard(ctx context.Context, ref Ref) error {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 10*time.Second)
-	defer cancel()
-	return c.Delete(ctx, ref)
-}

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"path"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -46,6 +47,17 @@ type Ref struct {
 	UID types.UID
 	// Foreground lets a deleted object stay until what it owns is gone.
 	Foreground bool
+}
+
+// NewRef returns the Ref of all objects of a resource.
+func NewRef(group, version, resource string) Ref {
+	return Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
+}
+
+// Named returns the Ref with a namespace and a name. Either may be empty.
+func (r Ref) Named(namespace, name string) Ref {
+	r.Namespace, r.Name = namespace, name
+	return r
 }
 
 // Path on the API server, without the selectors.
@@ -168,4 +180,15 @@ func (c *Client) do(ctx context.Context, method string, ref Ref, body, answer an
 // QuotaIsBusy reports whether requests compete for the namespace's quota, or it does not count them yet after an installation.
 func QuotaIsBusy(err error) bool {
 	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && strings.Contains(err.Error(), "status unknown for quota")
+}
+
+// Discard deletes an object that is of no further use, also after an interrupt.
+func (c *Client) Discard(ctx context.Context, ref Ref) error {
+	return c.discardWithin(ctx, ref, 10*time.Second)
+}
+
+func (c *Client) discardWithin(ctx context.Context, ref Ref, timeout time.Duration) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), timeout)
+	defer cancel()
+	return c.Delete(ctx, ref)
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-var deploymentsRef = ref("apps", "v1", "deployments")
+var deploymentsRef = client.NewRef("apps", "v1", "deployments")
 
 func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	if chart := s.Spec.RuntimeChart.Repository; compose.InCloudRegistry(chart) && s.Spec.PullSecretRef == nil {
@@ -33,7 +33,7 @@ func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProvider
 var refusesGroups = regexp.MustCompile(`^--issuer=https://(accounts\.google\.com|login\.microsoftonline\.com)`)
 
 func (c cluster) checkLogin(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
-	login, err := client.Get[workload](ctx, c.Caller, named(deploymentsRef, names.SystemNamespace, "steading-login"))
+	login, err := client.Get[workload](ctx, c.Caller, deploymentsRef.Named(names.SystemNamespace, "steading-login"))
 	switch {
 	case kerrors.IsNotFound(err):
 		return absent("no OIDC provider is connected: see docs/operate/login.md")
@@ -58,7 +58,7 @@ func (c cluster) checkOutbound(ctx context.Context, s *runtimev1.ClusterProvider
 	if damaged(o.CABundle) {
 		return doubtful("a part of outbound.caBundle is no certificate, and is left out: give it whole certificates as PEM")
 	}
-	all, err := client.List[workload](ctx, c.Caller, named(deploymentsRef, crossplaneNamespace, ""))
+	all, err := client.List[workload](ctx, c.Caller, deploymentsRef.Named(crossplaneNamespace, ""))
 	if err != nil {
 		return unread("Crossplane's Deployments", err)
 	}

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/kubectl/chain"
@@ -101,18 +100,9 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 	return checks, ctx.Err()
 }
 
-func ref(group, version, resource string) client.Ref {
-	return client.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
-}
-
-func named(r client.Ref, namespace, name string) client.Ref {
-	r.Namespace, r.Name = namespace, name
-	return r
-}
-
 // settingsRef names provider-runtime's ClusterProviderConfig.
 func settingsRef() client.Ref {
-	return named(ref("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig)
+	return client.NewRef("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig)
 }
 
 // A workload repeats a part of Deployment and DaemonSet, whose package would make the plugin larger.

@@ -35,8 +35,8 @@ func (c cluster) csiDrivers(ctx context.Context) csiDrivers {
 			} `json:"drivers"`
 		} `json:"spec"`
 	}
-	declared, err1 := client.List[metav1.PartialObjectMetadata](ctx, c.Caller, ref("storage.k8s.io", "v1", "csidrivers"))
-	nodes, err2 := client.List[csiNode](ctx, c.Caller, ref("storage.k8s.io", "v1", "csinodes"))
+	declared, err1 := client.List[metav1.PartialObjectMetadata](ctx, c.Caller, client.NewRef("storage.k8s.io", "v1", "csidrivers"))
+	nodes, err2 := client.List[csiNode](ctx, c.Caller, client.NewRef("storage.k8s.io", "v1", "csinodes"))
 	if errors.Join(err1, err2) != nil {
 		return nil
 	}

@@ -13,8 +13,8 @@ import (
 )
 
 var (
-	ingressClasses = ref("networking.k8s.io", "v1", "ingressclasses")
-	gateways       = ref("gateway.networking.k8s.io", "v1", "gateways")
+	ingressClasses = client.NewRef("networking.k8s.io", "v1", "ingressclasses")
+	gateways       = client.NewRef("gateway.networking.k8s.io", "v1", "gateways")
 )
 
 func (c cluster) checkIngress(ctx context.Context) finding {
@@ -26,9 +26,9 @@ func (c cluster) checkIngress(ctx context.Context) finding {
 		return c.offerIngress(ctx)
 	}
 	e := exposureOf(s)
-	what, wanted := "IngressClass "+e.Ingress.ClassName, named(ingressClasses, "", e.Ingress.ClassName)
+	what, wanted := "IngressClass "+e.Ingress.ClassName, ingressClasses.Named("", e.Ingress.ClassName)
 	if g := e.Ingress.GatewayRef; g != nil {
-		what, wanted = "Gateway "+g.Namespace+"/"+g.Name, named(gateways, g.Namespace, g.Name)
+		what, wanted = "Gateway "+g.Namespace+"/"+g.Name, gateways.Named(g.Namespace, g.Name)
 	}
 	switch _, err := client.Get[metav1.PartialObjectMetadata](ctx, c.Caller, wanted); {
 	case kerrors.IsNotFound(err):

@@ -17,7 +17,7 @@ import (
 const kitGrace = time.Hour
 
 func (c cluster) checkKit(ctx context.Context) finding {
-	s, err := client.Get[backupv1.ClusterProviderConfig](ctx, c.Caller, named(ref("backup.steading.dev", "v1alpha1", "clusterproviderconfigs"), "", names.DefaultProviderConfig))
+	s, err := client.Get[backupv1.ClusterProviderConfig](ctx, c.Caller, client.NewRef("backup.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig))
 	switch {
 	case kerrors.IsNotFound(err):
 		return absent("it needs a bucket")

@@ -21,7 +21,7 @@ const (
 type nodes []metav1.PartialObjectMetadata
 
 func (c cluster) nodes(ctx context.Context) (nodes, error) {
-	return client.List[metav1.PartialObjectMetadata](ctx, c.Caller, ref("", "v1", "nodes"))
+	return client.List[metav1.PartialObjectMetadata](ctx, c.Caller, client.NewRef("", "v1", "nodes"))
 }
 
 // values returns those that the nodes have for a label, each once.
@@ -52,7 +52,7 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderCon
 
 // checkGate looks for what would let one drain close the addresses that have a login.
 func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
-	pods, err := client.List[corev1.Pod](ctx, c.Caller, named(ref("", "v1", "pods"), names.GateNamespace, ""))
+	pods, err := client.List[corev1.Pod](ctx, c.Caller, client.NewRef("", "v1", "pods").Named(names.GateNamespace, ""))
 	if err != nil {
 		return unread("the gate's pods", err)
 	}

@@ -18,7 +18,7 @@ var notInstalled = absent("Steading is not installed yet")
 
 // about reads the ConfigMap that the chart and the kustomization install.
 func (c cluster) about(ctx context.Context) (*corev1.ConfigMap, error) {
-	return client.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), names.SystemNamespace, names.About))
+	return client.Get[corev1.ConfigMap](ctx, c.Caller, client.NewRef("", "v1", "configmaps").Named(names.SystemNamespace, names.About))
 }
 
 func (c cluster) checkPackages(ctx context.Context) finding {

@@ -20,7 +20,7 @@ var enforcers = []string{
 // checkPolicies goes by the network plugin. No API says whether policies are enforced, and a trial would have to run pods.
 func (c cluster) checkPolicies(ctx context.Context) finding {
 	const risk = "Without enforcement, tenants reach each other's pods"
-	all, err := client.List[workload](ctx, c.Caller, ref("apps", "v1", "daemonsets"))
+	all, err := client.List[workload](ctx, c.Caller, client.NewRef("apps", "v1", "daemonsets"))
 	if err != nil {
 		return unread("DaemonSets", err)
 	}

@@ -22,7 +22,7 @@ const (
 )
 
 func (c cluster) checkRelay(ctx context.Context) finding {
-	ours := named(client.Ref{Resource: client.Pods, Labels: "app.kubernetes.io/name=" + names.ProviderRuntime}, crossplaneNamespace, "")
+	ours := client.Ref{Resource: client.Pods, Labels: "app.kubernetes.io/name=" + names.ProviderRuntime}.Named(crossplaneNamespace, "")
 	pods, err := client.List[corev1.Pod](ctx, c.Caller, ours)
 	if err != nil {
 		return unread("pods", err)
@@ -30,7 +30,7 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 	if slices.ContainsFunc(pods, relayIsOff) {
 		return absent("it is turned off: logs and shells work only on clusters that their users reach")
 	}
-	trust, err := client.Get[corev1.ConfigMap](ctx, c.Caller, named(ref("", "v1", "configmaps"), metav1.NamespaceSystem, "extension-apiserver-authentication"))
+	trust, err := client.Get[corev1.ConfigMap](ctx, c.Caller, client.NewRef("", "v1", "configmaps").Named(metav1.NamespaceSystem, "extension-apiserver-authentication"))
 	switch {
 	case kerrors.IsNotFound(err), err == nil && trust.Data["requestheader-client-ca-file"] == "":
 		return broken("the API server has no aggregation layer: give it --requestheader-client-ca-file, or %s", withoutRelay)
@@ -41,7 +41,7 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 	if i < 0 {
 		return absent("the API server has the aggregation layer; whether it reaches the relay shows once %s runs", names.ProviderRuntime)
 	}
-	return c.knock(ctx, named(ours, crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
+	return c.knock(ctx, ours.Named(crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
 }
 
 // knock has the API server send a request to the relay's port, over the network that a relayed shell takes. That registers nothing:

@@ -40,13 +40,13 @@ type routingClass struct {
 func (c cluster) classOf(ctx context.Context, ingress steading.ContextIngress) (*routingClass, error) {
 	g := ingress.GatewayRef
 	if g == nil {
-		return client.Get[routingClass](ctx, c.Caller, named(ingressClasses, "", ingress.ClassName))
+		return client.Get[routingClass](ctx, c.Caller, ingressClasses.Named("", ingress.ClassName))
 	}
-	gateway, err := client.Get[routingClass](ctx, c.Caller, named(gateways, g.Namespace, g.Name))
+	gateway, err := client.Get[routingClass](ctx, c.Caller, gateways.Named(g.Namespace, g.Name))
 	if err != nil {
 		return nil, err
 	}
-	return client.Get[routingClass](ctx, c.Caller, named(ref(gateways.Resource.Group, "v1", "gatewayclasses"), "", gateway.Spec.GatewayClassName))
+	return client.Get[routingClass](ctx, c.Caller, client.NewRef(gateways.Resource.Group, "v1", "gatewayclasses").Named("", gateway.Spec.GatewayClassName))
 }
 
 // checkRoutes knows the controllers whose defaults get in the way.

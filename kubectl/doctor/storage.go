@@ -23,7 +23,7 @@ type storageClass struct {
 const defaultClass = "storageclass.kubernetes.io/is-default-class"
 
 func (c cluster) checkStorage(ctx context.Context) finding {
-	all, err := client.List[storageClass](ctx, c.Caller, ref("storage.k8s.io", "v1", "storageclasses"))
+	all, err := client.List[storageClass](ctx, c.Caller, client.NewRef("storage.k8s.io", "v1", "storageclasses"))
 	if err != nil {
 		return unread("StorageClasses", err)
 	}

@@ -40,7 +40,7 @@ func (c cluster) checkKubernetes(context.Context) finding {
 }
 
 func (c cluster) checkCrossplane(ctx context.Context) finding {
-	all, err := client.List[workload](ctx, c.Caller, named(deploymentsRef, crossplaneNamespace, ""))
+	all, err := client.List[workload](ctx, c.Caller, deploymentsRef.Named(crossplaneNamespace, ""))
 	if err != nil {
 		return unread("Deployments", err)
 	}

@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	backupv1 "github.com/steading-dev/steading/apis/backup/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
@@ -20,18 +21,8 @@ type Backups struct {
 	Bucket, Region string
 }
 
-// backupSettings repeats a part of provider-backup's ClusterProviderConfig.
-type backupSettings struct {
-	Destination struct {
-		Endpoint    string                        `json:"endpoint,omitempty"`
-		Region      string                        `json:"region,omitempty"`
-		Bucket      string                        `json:"bucket,omitempty"`
-		Prefix      string                        `json:"prefix,omitempty"`
-		PodIdentity bool                          `json:"podIdentity,omitempty"`
-		Credentials steading.LocalSecretReference `json:"credentialsSecretRef,omitzero"`
-	} `json:"destination,omitzero"`
-	Keys steading.LocalSecretReference `json:"keysSecretRef,omitzero"`
-}
+// backupSettings is the spec of provider-backup's ClusterProviderConfig.
+type backupSettings backupv1.ProviderConfigSpec
 
 func (s backupSettings) on() bool { return s.Destination.Bucket != "" }
 
@@ -44,9 +35,9 @@ func (b Backups) choose(s *backupSettings, at *cluster) error {
 		}
 		d.Endpoint = u.Scheme + "://" + u.Host
 		d.Bucket, d.Prefix, _ = strings.Cut(strings.Trim(u.Path, "/"), "/")
-		s.Keys.Name = cmp.Or(s.Keys.Name, at.backups.Keys.Name, "backup-keys")
+		s.KeysSecretRef.Name = cmp.Or(s.KeysSecretRef.Name, at.backups.KeysSecretRef.Name, "backup-keys")
 		if !d.PodIdentity && !at.backups.Destination.PodIdentity {
-			d.Credentials.Name = cmp.Or(d.Credentials.Name, at.backups.Destination.Credentials.Name, "backup-bucket")
+			d.CredentialsSecretRef.Name = cmp.Or(d.CredentialsSecretRef.Name, at.backups.Destination.CredentialsSecretRef.Name, "backup-bucket")
 		}
 	}
 	if b.Region != "" && !s.on() {
@@ -61,14 +52,14 @@ func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _
 	if b.Bucket == "" { // Secrets that only the values name are the operator's to bring, as after a disaster.
 		return nil, nil
 	}
-	if at.secret(s.Keys.Name) == nil {
+	if at.secret(s.KeysSecretRef.Name) == nil {
 		keys, err := bundles.NewKeys()
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, newSecret(s.Keys.Name, keys))
+		all = append(all, newSecret(s.KeysSecretRef.Name, keys))
 	}
-	name, id, key := s.Destination.Credentials.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
+	name, id, key := s.Destination.CredentialsSecretRef.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
 	switch {
 	case name == "", at.secret(name) != nil: // The variables may be the caller's own, for the cluster.
 		return all, nil

@@ -75,7 +75,7 @@ func (o *Install) withLoginPullSecret(release step) step {
 		created := make(chan error, 1)
 		go func() {
 			created <- o.progress.await(creating, "the Secret "+secret.Name, func(ctx context.Context) error {
-				err := o.Caller.Create(ctx, named(secrets, secret.Namespace, ""), secret.DeepCopy())
+				err := o.Caller.Create(ctx, secrets.Named(secret.Namespace, ""), secret.DeepCopy())
 				if kerrors.IsAlreadyExists(err) { // The response to an earlier attempt was lost.
 					return nil
 				}

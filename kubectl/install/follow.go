@@ -37,7 +37,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 	// The hook of an earlier run may still be there. It has news only if it goes on, as after a run that was killed.
 	shown := map[string]bool{}
 	for _, namespace := range namespaces {
-		earlier, _ := list[corev1.Pod](ctx, f.Caller, named(pods, namespace, ""))
+		earlier, _ := list[corev1.Pod](ctx, f.Caller, pods.Named(namespace, ""))
 		for _, pod := range earlier {
 			shown[pod.Name] = isSetup(pod) && (pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed)
 		}
@@ -65,7 +65,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 func (f follower) news(ctx context.Context, namespaces []string, shown map[string]bool) (lines []string) {
 	var all []string
 	for _, namespace := range namespaces {
-		found, _ := list[corev1.Pod](ctx, f.Caller, named(pods, namespace, "")) // The wait itself reports a cluster that does not respond.
+		found, _ := list[corev1.Pod](ctx, f.Caller, pods.Named(namespace, "")) // The wait itself reports a cluster that does not respond.
 		for _, pod := range found {
 			if !shown[pod.Name] {
 				all = append(all, f.newsOf(ctx, pod)...)
@@ -86,12 +86,12 @@ func (f follower) news(ctx context.Context, namespaces []string, shown map[strin
 
 // pendingVolumes returns a line for each volume claim whose provisioner fails or does not respond. Only events have the cause.
 func (f follower) pendingVolumes(ctx context.Context, namespace string) (lines []string) {
-	claims, _ := list[corev1.PersistentVolumeClaim](ctx, f.Caller, named(kind("", "v1", "persistentvolumeclaims"), namespace, ""))
+	claims, _ := list[corev1.PersistentVolumeClaim](ctx, f.Caller, client.NewRef("", "v1", "persistentvolumeclaims").Named(namespace, ""))
 	for _, claim := range claims {
 		if claim.Status.Phase != corev1.ClaimPending {
 			continue
 		}
-		events, _ := list[corev1.Event](ctx, f.Caller, selected(named(kind("", "v1", "events"), namespace, ""), "", "involvedObject.uid="+string(claim.UID)))
+		events, _ := list[corev1.Event](ctx, f.Caller, selected(client.NewRef("", "v1", "events").Named(namespace, ""), "", "involvedObject.uid="+string(claim.UID)))
 		for _, e := range events {
 			unanswered := slices.Contains([]string{"ExternalProvisioning", "FailedBinding"}, e.Reason) && time.Since(claim.CreationTimestamp.Time) >= slowVolume
 			if unanswered || e.Type == corev1.EventTypeWarning {
@@ -115,7 +115,7 @@ func (f follower) newsOf(ctx context.Context, pod corev1.Pod) []string {
 	if err != nil || !isSetup(pod) {
 		return nil
 	}
-	log, err := api.Get().AbsPath(named(pods, pod.Namespace, pod.Name).Path(), "log").DoRaw(ctx)
+	log, err := api.Get().AbsPath(pods.Named(pod.Namespace, pod.Name).Path(), "log").DoRaw(ctx)
 	if err != nil {
 		return nil
 	}

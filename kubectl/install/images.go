@@ -107,7 +107,7 @@ func (o *Install) loginsFor(ctx context.Context, a artifact) pullsecret.Logins {
 	for _, secret := range a.secrets {
 		config := o.Source.credential
 		if secret != registrySecret || config == nil {
-			has, err := client.Get[corev1.Secret](ctx, o.Caller, named(secrets, a.namespace, secret))
+			has, err := client.Get[corev1.Secret](ctx, o.Caller, secrets.Named(a.namespace, secret))
 			if err != nil {
 				continue // The kubelet ignores a missing pull Secret too.
 			}

@@ -1,10 +1,10 @@
 package install
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -250,7 +250,10 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	if images := s.Runtime.AllowedImages; len(images) > 0 {
 		rows.Add("Images", "from "+strings.Join(images, ", ")+"; --allow-images changes that")
 	}
-	rows.Add("Backups", describeBackups(cmp.Or(s.Backup, p.at.backups)))
+	if reflect.ValueOf(s.Backup.Destination).IsZero() && s.Backup.KeysSecretRef.Name == "" { // The operator may have set them by hand.
+		s.Backup = p.at.backups
+	}
+	rows.Add("Backups", describeBackups(s.Backup))
 	if o.Team.Name != "" {
 		rows.Add("Builds", o.Team.describeBuilds(p.at))
 	}
@@ -278,7 +281,7 @@ func (o *Install) print(p *plan) error {
 func (o *Install) sayNext(p *plan) {
 	login, tenant := p.values.Login, o.Team.Name
 	terminal.Sayf(o.Out, "Steading v%s is ready.", p.steading().Chart.Version)
-	if keys := p.values.Settings.Backup.Keys.Name; o.Backups.Bucket != "" && p.at.secret(keys) == nil {
+	if keys := p.values.Settings.Backup.KeysSecretRef.Name; o.Backups.Bucket != "" && p.at.secret(keys) == nil {
 		terminal.Say(o.Out, "No backup opens without its keys. Keep a copy outside the cluster:")
 		terminal.Sayf(o.Out, "  kubectl get secret %s -n %s -o yaml >backup-keys.yaml", keys, names.SystemNamespace)
 	}

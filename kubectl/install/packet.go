@@ -31,7 +31,7 @@ const (
 // blocksPackets connects to the environment from another namespace, and expects that to fail. No API says whether a network plugin
 // enforces policies.
 func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
-	running, err := list[corev1.Pod](ctx, p.Caller, named(pods, names.Environment(smokeTenant, e.Name), ""))
+	running, err := list[corev1.Pod](ctx, p.Caller, pods.Named(names.Environment(smokeTenant, e.Name), ""))
 	if err != nil {
 		return err
 	}
@@ -43,7 +43,7 @@ func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s
 		return err
 	}
 	image := cmp.Or(s.AgentImage, registryOf(p.plan.values, p.plan.at.steading)+"/agent") + ":" + s.RuntimeChart.Version
-	ref := named(pods, probeNamespace, "probe")
+	ref := pods.Named(probeNamespace, "probe")
 	err = p.await(ctx, "a packet to the environment", func(ctx context.Context) error {
 		pod, err := client.Get[corev1.Pod](ctx, p.Caller, ref)
 		if kerrors.IsNotFound(err) { // Pods are refused until the namespace has its ServiceAccount.
@@ -74,10 +74,10 @@ func (p smokeTest) makeNeighbour(ctx context.Context, target *corev1.Pod) error 
 		return fmt.Errorf("cannot create the namespace %s: %w", probeNamespace, err)
 	}
 	for _, ref := range target.Spec.ImagePullSecrets {
-		s, err := client.Get[corev1.Secret](ctx, p.Caller, named(secrets, target.Namespace, ref.Name))
+		s, err := client.Get[corev1.Secret](ctx, p.Caller, secrets.Named(target.Namespace, ref.Name))
 		if err == nil {
 			s.ObjectMeta = metav1.ObjectMeta{Name: ref.Name}
-			err = p.Caller.Create(ctx, named(secrets, probeNamespace, ""), s)
+			err = p.Caller.Create(ctx, secrets.Named(probeNamespace, ""), s)
 		}
 		if err != nil && !kerrors.IsNotFound(err) {
 			return fmt.Errorf("cannot copy the pull Secret %s: %w", ref.Name, err)

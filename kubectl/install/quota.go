@@ -80,7 +80,7 @@ func (o *Install) checkTenantQuota(ctx context.Context, tenant string) error {
 		return checkCounted(q.Spec.Hard, q)
 	}
 	// The provider recreates a quota that has no count, so a missing quota is final only for a deleted tenant.
-	t, errTenant := client.Get[steading.Tenant](ctx, o.Caller, named(tenants, names.SystemNamespace, tenant))
+	t, errTenant := client.Get[steading.Tenant](ctx, o.Caller, tenants.Named(names.SystemNamespace, tenant))
 	if kerrors.IsNotFound(errTenant) || errTenant == nil && t.DeletionTimestamp != nil {
 		return nil
 	}
@@ -99,7 +99,7 @@ func checkCounted(limits corev1.ResourceList, q *corev1.ResourceQuota) error {
 // countableKinds returns a limit for each of Steading's kinds that a quota can count. It reads them from the cluster, because the
 // platform may be older or newer than this plugin.
 func (o *Install) countableKinds(ctx context.Context) (corev1.ResourceList, error) {
-	served, err := client.Get[metav1.APIGroupList](ctx, o.Caller, kind("/", "", "")) // The path is /apis.
+	served, err := client.Get[metav1.APIGroupList](ctx, o.Caller, client.NewRef("/", "", "")) // The path is /apis.
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +108,7 @@ func (o *Install) countableKinds(ctx context.Context) (corev1.ResourceList, erro
 		if !strings.HasSuffix("."+group.Name, "."+steading.GroupVersion.Group) {
 			continue
 		}
-		all, err := client.Get[metav1.APIResourceList](ctx, o.Caller, kind(group.Name, group.PreferredVersion.Version, ""))
+		all, err := client.Get[metav1.APIResourceList](ctx, o.Caller, client.NewRef(group.Name, group.PreferredVersion.Version, ""))
 		if kerrors.IsServiceUnavailable(err) || kerrors.IsNotFound(err) { // A relay's aggregated API comes and goes, and stores no objects.
 			continue
 		}

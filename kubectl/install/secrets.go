@@ -19,7 +19,7 @@ func newSecret(name string, data map[string][]byte) *corev1.Secret {
 // secretSteps write those Secrets that the cluster lacks, or has with other data.
 func (o *Install) secretSteps(wanted []*corev1.Secret, at *cluster) (steps []step) {
 	for _, s := range wanted {
-		ref := named(secrets, s.Namespace, s.Name)
+		ref := secrets.Named(s.Namespace, s.Name)
 		has, what := at.secret(s.Name), "the Secret "+s.Name
 		if s.Namespace != names.SystemNamespace {
 			has, what = findSecret(at.packageSecrets, s.Name), what+" in "+s.Namespace

@@ -204,7 +204,7 @@ func visit(ctx context.Context, link, body string, want int) error {
 
 // remove deletes the objects of this smoke test, or of an earlier one that was interrupted.
 func (p smokeTest) remove(ctx context.Context) error {
-	ref := named(tenants, names.SystemNamespace, smokeTenant)
+	ref := tenants.Named(names.SystemNamespace, smokeTenant)
 	has, err := client.Get[steading.Tenant](ctx, p.Caller, ref)
 	if err != nil && !kerrors.IsNotFound(err) {
 		return err
@@ -212,5 +212,5 @@ func (p smokeTest) remove(ctx context.Context) error {
 	if err == nil && has.Spec.DisplayName != smokeTenantName {
 		return fmt.Errorf("the tenant %s exists, and does not belong to the smoke test", smokeTenant)
 	}
-	return remove(ctx, p.Caller, p.progress, named(namespaces, "", probeNamespace), ref)
+	return remove(ctx, p.Caller, p.progress, namespaces.Named("", probeNamespace), ref)
 }

@@ -11,7 +11,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/names"
@@ -55,27 +54,18 @@ type cluster struct {
 // An object is one of any kind.
 type object = metav1.PartialObjectMetadata
 
-func kind(group, version, resource string) client.Ref {
-	return client.Ref{Resource: schema.GroupVersionResource{Group: group, Version: version, Resource: resource}}
-}
-
-func named(r client.Ref, namespace, name string) client.Ref {
-	r.Namespace, r.Name = namespace, name
-	return r
-}
-
 func selected(r client.Ref, labels, fields string) client.Ref {
 	r.Labels, r.Fields = labels, fields
 	return r
 }
 
 var (
-	secrets        = kind("", "v1", "secrets")
-	namespaces     = kind("", "v1", "namespaces")
-	pods           = kind("", "v1", "pods")
-	clusterIssuers = kind("cert-manager.io", "v1", "clusterissuers")
+	secrets        = client.NewRef("", "v1", "secrets")
+	namespaces     = client.NewRef("", "v1", "namespaces")
+	pods           = client.NewRef("", "v1", "pods")
+	clusterIssuers = client.NewRef("cert-manager.io", "v1", "clusterissuers")
 	tenants        = client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace}
-	packageSecret  = selected(named(secrets, names.CrossplaneNamespace, ""), "", "metadata.name="+registrySecret)
+	packageSecret  = selected(secrets.Named(names.CrossplaneNamespace, ""), "", "metadata.name="+registrySecret)
 )
 
 // list takes a kind that the cluster does not serve for one without objects.
@@ -95,7 +85,7 @@ func into[T any](c *client.Client, to *[]T, ref client.Ref) func(context.Context
 }
 
 func configsOf(provider string) client.Ref {
-	return kind(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs")
+	return client.NewRef(provider+".steading.dev", "v1alpha1", "clusterproviderconfigs")
 }
 
 // settingsInto reads the spec of a provider's ClusterProviderConfig, if there is one.
@@ -127,16 +117,16 @@ func survey(ctx context.Context, c *client.Client) (*cluster, error) {
 		release(&at.steading, names.CrossplaneNamespace, "steading"),
 		release(&at.crossplane, names.CrossplaneNamespace, "crossplane"),
 		release(&at.certManager, certManager, certManager),
-		into(c, &at.nodes, kind("", "v1", "nodes")),
-		into(c, &at.classes, kind("networking.k8s.io", "v1", "ingressclasses")),
-		into(c, &at.gateways, kind("gateway.networking.k8s.io", "v1", "gateways")),
-		into(c, &at.services, selected(kind("", "v1", "services"), "", "spec.type=LoadBalancer")),
-		into(c, &at.crossplanes, selected(kind("apps", "v1", "deployments"), "app=crossplane", "")),
-		into(c, &at.about, selected(named(kind("", "v1", "configmaps"), names.SystemNamespace, ""), "", "metadata.name="+names.About)),
+		into(c, &at.nodes, client.NewRef("", "v1", "nodes")),
+		into(c, &at.classes, client.NewRef("networking.k8s.io", "v1", "ingressclasses")),
+		into(c, &at.gateways, client.NewRef("gateway.networking.k8s.io", "v1", "gateways")),
+		into(c, &at.services, selected(client.NewRef("", "v1", "services"), "", "spec.type=LoadBalancer")),
+		into(c, &at.crossplanes, selected(client.NewRef("apps", "v1", "deployments"), "app=crossplane", "")),
+		into(c, &at.about, selected(client.NewRef("", "v1", "configmaps").Named(names.SystemNamespace, ""), "", "metadata.name="+names.About)),
 		into(c, &at.tenants, tenants),
 		settingsInto(c, &at.runtime, "runtime"),
 		settingsInto(c, &at.backups, "backup"),
-		into(c, &at.secrets, named(secrets, names.SystemNamespace, "")),
+		into(c, &at.secrets, secrets.Named(names.SystemNamespace, "")),
 		into(c, &at.packageSecrets, packageSecret),
 		func(ctx context.Context) error { return at.readIssuers(ctx, c) },
 		func(ctx context.Context) error { return at.readPorts(ctx, c) },
@@ -170,7 +160,7 @@ func (at *cluster) connect(ctx context.Context, c *client.Client) (err error) {
 	if err != nil {
 		return err
 	}
-	administrator, err := c.May(ctx, "*", kind("*", "", "*"))
+	administrator, err := c.May(ctx, "*", client.NewRef("*", "", "*"))
 	if err == nil && !administrator {
 		return fmt.Errorf("%s is no administrator of the cluster at %s: use the kubeconfig of one", at.user.Username, at.config.Host)
 	}
@@ -190,7 +180,7 @@ func (at *cluster) readPorts(ctx context.Context, c *client.Client) error {
 	type endpointSlice struct {
 		Ports []corev1.EndpointPort `json:"ports"`
 	}
-	ref := selected(named(kind("discovery.k8s.io", "v1", "endpointslices"), metav1.NamespaceDefault, ""), "kubernetes.io/service-name=kubernetes", "")
+	ref := selected(client.NewRef("discovery.k8s.io", "v1", "endpointslices").Named(metav1.NamespaceDefault, ""), "kubernetes.io/service-name=kubernetes", "")
 	all, err := list[endpointSlice](ctx, c, ref)
 	for _, slice := range all {
 		for _, p := range slice.Ports {

@@ -182,7 +182,7 @@ func tenantPatch(has, want *steading.Tenant) (json.RawMessage, error) {
 
 // createTenant creates the tenant unless it exists, and waits until it is ready.
 func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantManifest) error {
-	ref := named(tenants, names.SystemNamespace, t.Metadata.Name)
+	ref := tenants.Named(names.SystemNamespace, t.Metadata.Name)
 	return p.await(ctx, "the tenant "+ref.Name, func(ctx context.Context) error {
 		has, err := client.Get[steading.Tenant](ctx, c, ref)
 		if kerrors.IsNotFound(err) {

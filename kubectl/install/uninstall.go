@@ -32,9 +32,9 @@ type Uninstall struct {
 }
 
 var (
-	workloads = kind("engine.steading.dev", "v1alpha1", "workloads")
+	workloads = client.NewRef("engine.steading.dev", "v1alpha1", "workloads")
 	// accounts own roles, which would stay if their kind went first.
-	accounts = kind("runtime.steading.dev", "v1alpha1", "accounts")
+	accounts = client.NewRef("runtime.steading.dev", "v1alpha1", "accounts")
 	// ownNamespaces are those of the chart, which Helm keeps so that it never deletes a claim.
 	ownNamespaces = selected(namespaces, labelPartOf+"="+partOf, "")
 	// madeNamespaces are those that providers have made. One of an environment could only be another platform's.
@@ -128,7 +128,7 @@ func describeTenants(at *cluster) string {
 
 // keySteps write the keys of backups to a file, since nothing in the bucket opens without them.
 func keySteps(at *cluster) []step {
-	has := at.secret(at.backups.Keys.Name)
+	has := at.secret(at.backups.KeysSecretRef.Name)
 	if has == nil {
 		return nil
 	}
@@ -160,7 +160,7 @@ func (o *Uninstall) removeAll(ctx context.Context, kinds ...client.Ref) error {
 func (o *Uninstall) removeClaims(ctx context.Context) error {
 	var machines []client.Ref
 	for _, resource := range []string{"executions", "imagebuilds", "rawoperations", "enginegroups", "enginenodes"} {
-		machines = append(machines, kind(workloads.Resource.Group, "v1alpha1", resource))
+		machines = append(machines, client.NewRef(workloads.Resource.Group, "v1alpha1", resource))
 	}
 	for _, kinds := range [][]client.Ref{{{Resource: client.RunnerPools}, {Resource: client.Contexts}}, {tenants, accounts}, machines, {madeNamespaces}} {
 		if err := o.removeAll(ctx, kinds...); err != nil {
@@ -184,7 +184,7 @@ func (o *Uninstall) packages(ctx context.Context) (ours []client.Ref, others int
 	}
 	var registries []string
 	for _, resource := range packageKinds {
-		ref := kind("pkg.crossplane.io", "v1", resource)
+		ref := client.NewRef("pkg.crossplane.io", "v1", resource)
 		ref.Foreground = true
 		all, err := list[installed](ctx, o.Caller, ref)
 		if err != nil {
@@ -200,7 +200,7 @@ func (o *Uninstall) packages(ctx context.Context) (ours []client.Ref, others int
 				others++
 				continue
 			}
-			ours = append(ours, named(ref, "", p.Metadata.Name))
+			ours = append(ours, ref.Named("", p.Metadata.Name))
 		}
 	}
 	return ours, others, nil
@@ -224,11 +224,11 @@ func (o *Uninstall) removePackages(ctx context.Context, packages []client.Ref) e
 
 // removeHook deletes what Helm leaves of a hook that has failed or was interrupted. Its Job could install packages again.
 func (o *Uninstall) removeHook(ctx context.Context) error {
-	job := named(kind("batch", "v1", "jobs"), names.CrossplaneNamespace, setup)
+	job := client.NewRef("batch", "v1", "jobs").Named(names.CrossplaneNamespace, setup)
 	job.Foreground = true
 	return remove(ctx, o.Caller, o.progress, job,
-		named(kind("", "v1", "configmaps"), names.CrossplaneNamespace, setup), named(kind("", "v1", "serviceaccounts"), names.CrossplaneNamespace, setup),
-		named(kind(rbacv1.GroupName, "v1", "clusterrolebindings"), "", setup), named(kind(rbacv1.GroupName, "v1", "clusterroles"), "", setup))
+		client.NewRef("", "v1", "configmaps").Named(names.CrossplaneNamespace, setup), client.NewRef("", "v1", "serviceaccounts").Named(names.CrossplaneNamespace, setup),
+		client.NewRef(rbacv1.GroupName, "v1", "clusterrolebindings").Named("", setup), client.NewRef(rbacv1.GroupName, "v1", "clusterroles").Named("", setup))
 }
 
 func (o *Uninstall) removeChart(ctx context.Context, at *cluster) error {
@@ -245,9 +245,9 @@ func (o *Uninstall) removeChart(ctx context.Context, at *cluster) error {
 
 // prerequisiteSteps remove the releases that install has brought, unless something else has come to use them.
 func (o *Uninstall) prerequisiteSteps(ctx context.Context, at *cluster, otherPackages int) (steps []step, _ error) {
-	certificates, err1 := list[object](ctx, o.Caller, kind(clusterIssuers.Resource.Group, "v1", "certificates"))
-	issuers, err2 := list[object](ctx, o.Caller, kind(clusterIssuers.Resource.Group, "v1", "issuers"))
-	definitions, err3 := list[object](ctx, o.Caller, kind("apiextensions.crossplane.io", "v2", "compositeresourcedefinitions"))
+	certificates, err1 := list[object](ctx, o.Caller, client.NewRef(clusterIssuers.Resource.Group, "v1", "certificates"))
+	issuers, err2 := list[object](ctx, o.Caller, client.NewRef(clusterIssuers.Resource.Group, "v1", "issuers"))
+	definitions, err3 := list[object](ctx, o.Caller, client.NewRef("apiextensions.crossplane.io", "v2", "compositeresourcedefinitions"))
 	certifiesOthers := slices.ContainsFunc(at.issuers, func(i clusterIssuer) bool { return i.Name != ownIssuer }) ||
 		slices.ContainsFunc(slices.Concat(certificates, issuers), func(o object) bool { return !strings.HasPrefix(o.Namespace, "steading-") })
 	composesOthers := otherPackages > 0 || slices.ContainsFunc(definitions, func(o object) bool { return !strings.HasSuffix(o.Name, "."+steading.Group) })

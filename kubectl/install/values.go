@@ -19,10 +19,10 @@ type values struct {
 		Install     bool     `json:"install,omitempty"`
 		PullSecrets []string `json:"pullSecrets,omitempty"`
 	} `json:"packages,omitzero"`
-	// Settings and Runtime are never omitted. Otherwise edit would add the empty required fields of Runtime to the values.
+	// Settings and its fields are never omitted. Otherwise edit would add their empty required fields to the values.
 	Settings struct {
 		Runtime runtimeSettings `json:"runtime"`
-		Backup  backupSettings  `json:"backup,omitzero"`
+		Backup  backupSettings  `json:"backup"`
 	} `json:"settings"`
 	Runtimes       map[string]process `json:"runtimes,omitempty"`
 	Operators      operators          `json:"operators,omitzero"`
