@@ -126,10 +126,16 @@ func versionOf(e *steading.Environment) string {
 	return cmp.Or(e.Status.DeployedVersion, e.Spec.Version)
 }
 
-// shortImage omits the registry, the path and the digest.
+// shortImage omits the registry, the path and the digest. It also omits the user and the scope that names.BuilderRepository puts before
+// the name of a built image.
 func shortImage(ref string) string {
 	name, _, _ := strings.Cut(ref, "@")
-	return name[strings.LastIndex(name, "/")+1:]
+	name = name[strings.LastIndex(name, "/")+1:]
+	repository, _, _ := strings.Cut(name, ":")
+	if i := strings.LastIndex(repository, "--"); i >= 0 {
+		return name[i+len("--"):]
+	}
+	return name
 }
 
 func room(name string, used, limit int32) []chain.Use {

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
@@ -157,6 +158,18 @@ func TestCommandsDoNotSuggestTheDatabase(t *testing.T) {
 		}
 		if got := serviceToEnter(e); got != want {
 			t.Errorf("the commands name %q, want %q", got, want)
+		}
+	}
+}
+
+func TestAnImageIsShownByItsOwnName(t *testing.T) {
+	for ref, want := range map[string]string{
+		"postgres:17": "postgres:17",
+		"registry.example.com:5000/acme/web:v1--rc@sha256:00":                                                            "web:v1--rc",
+		names.BuilderRepository("registry.example.com/acme", "acme", "login:ci", "shop-pr-7", "shop-web") + "@sha256:00": "shop-web",
+	} {
+		if got := shortImage(ref); got != want {
+			t.Errorf("%s is shown as %q, want %q", ref, got, want)
 		}
 	}
 }
