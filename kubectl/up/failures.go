@@ -32,8 +32,8 @@ func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power
 	}
 }
 
-// stopCrashing adds switches that stop the unselected services which are restarted after each crash, if this up changes containers. The
-// platform would otherwise count their failure against the change, and roll it back.
+// stopCrashing adds switches that stop the unselected services which keep crashing or fail their check, if this up changes containers.
+// The platform would otherwise count their failure against the change, and roll it back.
 func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.Switches) {
 	if o.watching || o.selection == nil || stored.Spec.State != steading.StateRunning || !changesPods(stored, e) {
 		return
@@ -42,7 +42,7 @@ func (o *Options) stopCrashing(stored, e *steading.Environment, switches power.S
 	needed := power.Needed(e.Spec, o.selection.needed)
 	for _, s := range e.Spec.Services {
 		runs, switched := switches[s.Name]
-		crashes := s.Retries == nil && power.StateOf(stored, s.Name) == steading.ServiceFailed
+		crashes := (s.Retries == nil || s.Ready != nil) && power.StateOf(stored, s.Name) == steading.ServiceFailed
 		if crashes && !slices.Contains(needed, s.Name) && (runs || !switched) {
 			switches[s.Name] = false
 			stopped = append(stopped, s.Name)

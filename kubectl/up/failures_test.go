@@ -46,15 +46,12 @@ func TestUpDoesNotRepeatARolledBackServiceThatItDoesNotSelect(t *testing.T) {
 	}
 }
 
-func TestUpStopsACrashingServiceThatWouldRollItsChangeBack(t *testing.T) {
-	const file = `name: shop
-services:
-  api: {image: api:1, ports: ["80"]}
-  web: {image: web:1, ports: ["80"]}
-`
-	c := newCluster(t, map[string]string{"compose.yaml": file})
-	c.want("up", "shop: api web")
-	c.edit(setState("api", steading.ServiceFailed))
-	c.want("up web", "shop: api web")
-	c.want("up web --image web=web:2", "shop: (api) web", "Stopping api, which keeps failing")
+func TestUpStopsAFailingServiceThatWouldRollItsChangeBack(t *testing.T) {
+	for _, key := range []string{`ports: ["80"]`, `healthcheck: {test: "false"}`} {
+		c := newCluster(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: web}, api: {image: api, " + key + "}}}"})
+		c.want("up", "shop: api web")
+		c.edit(setState("api", steading.ServiceFailed))
+		c.want("up web", "shop: api web")
+		c.want("up web --image web=web:2", "shop: (api) web", "Stopping api, which keeps failing")
+	}
 }
