@@ -35,7 +35,8 @@ func runHooks(ctx context.Context, field, self, argument string) error {
 		defer output.Close() //nolint:errcheck // It is a pipe or a terminal, which buffers nothing.
 		log = output
 	}
-	if err = hooks.Run(ctx, field, self, log); err != nil {
+	err = hooks.Run(ctx, field, self, log)
+	if err != nil {
 		reportFirst(err)
 	}
 	return err
