@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/url"
 	"time"
@@ -49,14 +50,30 @@ func (p *PullRequest) path(format string, args ...any) string {
 // send tries again while the forge fails, unless that could add something twice. Body and answer are JSON, and may be nil.
 func (p *PullRequest) send(ctx context.Context, method, path string, body, answer any) (header http.Header, _ error) {
 	passes := func(err error) bool {
-		refusal, refused := errors.AsType[refusalError](err)
-		return method != http.MethodPost && ctx.Err() == nil && refused && refusal.status >= http.StatusInternalServerError
+		return ctx.Err() == nil && (cannotConnect(err) || method != http.MethodPost && failedInTransit(err))
 	}
 	err := retry.OnError(attempts, passes, func() (err error) {
 		header, err = p.sendOnce(ctx, method, path, body, answer)
 		return err
 	})
 	return header, cmp.Or(ctx.Err(), err)
+}
+
+// cannotConnect reports whether the connection was refused or had no route, so that the forge has not received the request.
+func cannotConnect(err error) bool {
+	failure, ok := errors.AsType[*net.OpError](err)
+	return ok && failure.Op == "dial" && !failure.Timeout() && !errors.As(err, new(*net.DNSError))
+}
+
+// failedInTransit reports a server error or a broken connection, after which the forge may have processed the request.
+func failedInTransit(err error) bool {
+	if refusal, ok := errors.AsType[refusalError](err); ok {
+		return refusal.status >= http.StatusInternalServerError
+	}
+	if failure, ok := errors.AsType[*net.OpError](err); ok {
+		return failure.Op == "read" || failure.Op == "write"
+	}
+	return errors.As(err, new(*url.Error)) && errors.Is(err, io.EOF)
 }
 
 func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, answer any) (http.Header, error) {
