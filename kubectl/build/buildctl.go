@@ -71,7 +71,7 @@ func (t *translation) contexts() (err error) {
 	for i, name := range slices.Sorted(maps.Keys(r.Contexts)) {
 		switch source := r.Contexts[name]; {
 		case strings.HasPrefix(source, "oci-layout:"):
-			return fmt.Errorf("its context %s is an image on this computer: push that image, or pass --builder docker", name)
+			return fmt.Errorf("its context %s is an image on this computer: push that image%s", name, t.remoteJob.cluster.orDocker())
 		case filepath.IsAbs(source):
 			t.local(namedFolder+strconv.Itoa(i), namedFolder+"/"+strconv.Itoa(i))
 			t.option("context:"+name, "local:"+namedFolder+strconv.Itoa(i))
@@ -130,7 +130,7 @@ func (t *translation) flag(name, value string) error {
 	case "--ssh":
 		return t.ssh(value)
 	default:
-		return fmt.Errorf("the builder in the cluster cannot do %s %s: remove that from the build, or pass --builder docker", name, value)
+		return fmt.Errorf("the builder in the cluster cannot do %s %s: remove that from the build%s", name, value, t.remoteJob.cluster.orDocker())
 	}
 	return nil
 }

@@ -56,6 +56,10 @@ func TestEachKeyOfABuildReachesBuildctl(t *testing.T) {
 	if _, _, err := j.job(); err == nil || !strings.Contains(err.Error(), "--builder docker") {
 		t.Errorf("an entitlement gives %v", err)
 	}
+	j.cluster.WithoutDocker = true
+	if _, _, err := j.job(); err == nil || strings.Contains(err.Error(), "--builder") {
+		t.Errorf("an entitlement in a preview gives %v", err)
+	}
 }
 
 func TestEachNetworkAndContextHasItsOwnBuilder(t *testing.T) {

@@ -36,7 +36,11 @@ func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.
 		WithoutGit: o.InCI, WithoutDocker: o.InCI,
 	}
 	if c.Person == "" {
-		return nil, errors.New("the API server does not say who you are, and a builder is one person's: pass --builder docker")
+		remedy := "pass --builder docker"
+		if c.WithoutDocker {
+			remedy = "check the job's credential with kubectl auth whoami"
+		}
+		return nil, errors.New("the API server does not report your user name, and each builder belongs to one user: " + remedy)
 	}
 	if n := e.Spec.Network; n != nil && n.Isolated {
 		c.Network = n
