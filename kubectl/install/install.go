@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -250,7 +249,7 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	if images := s.Runtime.AllowedImages; len(images) > 0 {
 		rows.Add("Images", "from "+strings.Join(images, ", ")+"; --allow-images changes that")
 	}
-	if reflect.ValueOf(s.Backup.Destination).IsZero() && s.Backup.KeysSecretRef.Name == "" { // The operator may have set them by hand.
+	if !s.Backup.on() { // The operator may have set them by hand.
 		s.Backup = p.at.backups
 	}
 	rows.Add("Backups", describeBackups(s.Backup))
