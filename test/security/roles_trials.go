@@ -38,7 +38,7 @@ const (
 	anyVerb    = "get list watch " + writeVerbs
 )
 
-var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Ii]t belongs to|you are not a member|is somebody else's`)
+var denial = regexp.MustCompile(`\(Forbidden\)|is forbidden|[Ii]t belongs to|you are not a member|you are a viewer|is somebody else's`)
 
 var nothingInside = regexp.MustCompile(`simulates pods|[Nn]othing of it is deployed`)
 

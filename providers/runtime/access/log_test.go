@@ -50,8 +50,12 @@ func TestThePermissionLogsOpensOnlyLogs(t *testing.T) {
 		p.Spec.ForProvider.Identity = v1alpha1.Identity{Tenant: "acme", Environment: "shop"}
 		p.Status.AtProvider.Grant = tc.grant
 		who := &steading.Requester{User: tc.user, Groups: []string{"system:authenticated"}}
-		if err := r.checkRequester(t.Context(), p, v1alpha1.AccessRequestSpec{Type: tc.kind, Requester: who}); (err == nil) != tc.allowed {
+		err := r.checkRequester(t.Context(), p, v1alpha1.AccessRequestSpec{Type: tc.kind, Requester: who})
+		if (err == nil) != tc.allowed {
 			t.Errorf("%s: got %v, want it allowed: %t", name, err, tc.allowed)
+		}
+		if isViewer := tc.user == "vic"; strings.Contains(fmt.Sprint(err), "a viewer cannot read logs") != isViewer {
+			t.Errorf("%s: got %v, want the message for a viewer: %t", name, err, isViewer)
 		}
 	}
 }

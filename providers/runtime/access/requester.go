@@ -41,6 +41,10 @@ func checkMember(tenant *steading.TenantSpec, name string, who *steading.Request
 	if who == nil || gating.Subjects(tenant.Members).Include(who.User, who.Groups) {
 		return nil
 	}
+	if gating.Subjects(tenant.Viewers).Include(who.User, who.Groups) {
+		return fmt.Errorf("you are a viewer of tenant %s, and a viewer cannot read logs, enter environments or build images. Ask the operator to add "+
+			"you to its spec.members; the environment's user or an owner can then share the logs with kubectl steading share --logs", name)
+	}
 	return fmt.Errorf("you are not a member of tenant %s: ask the operator to add you to its spec.members", name)
 }
 
