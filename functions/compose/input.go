@@ -7,13 +7,13 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// A Composer makes the desired state of one kind of composite. It is pure: the same Input gives the same Output.
+// A Composer computes the desired state of one kind of composite. It is pure: the same Input gives the same Output.
 type Composer interface {
 	// Compose returns the desired state. An error becomes a fatal result, and Crossplane changes nothing.
 	Compose(in Input) (Output, error)
 }
 
-// ComposerFunc lets a function be a Composer.
+// ComposerFunc adapts a function to the Composer interface.
 type ComposerFunc func(in Input) (Output, error)
 
 // Compose calls f.
@@ -26,8 +26,7 @@ type Input struct {
 	Children map[string]*unstructured.Unstructured
 }
 
-// DecodeComposite reads the composite into a typed claim. Fields that the type does not know, Crossplane's own among
-// them, are left out.
+// DecodeComposite decodes the composite into a typed claim. Fields that the type does not declare, including Crossplane's own, are dropped.
 func DecodeComposite[T any](in Input) (*T, error) {
 	out := new(T)
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(in.Composite.Object, out); err != nil {
@@ -36,7 +35,7 @@ func DecodeComposite[T any](in Input) (*T, error) {
 	return out, nil
 }
 
-// DecodeChild reads an observed child into its type. It is nil when there is no such child.
+// DecodeChild decodes an observed child into its type. It returns nil if there is no such child.
 func DecodeChild[T any](in Input, name string) (*T, error) {
 	u, ok := in.Children[name]
 	if !ok {

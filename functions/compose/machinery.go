@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Machinery holds the fields that Crossplane sets on a composite. Only this file reads them, so a move to namespaced composites, which
-// have no claim, affects no other code.
+// Machinery contains the fields that Crossplane sets on a composite. Only this file reads them, so that a move to namespaced composites,
+// which have no claim, affects no other code.
 type Machinery struct {
 	// UID of the composite.
 	UID types.UID
@@ -50,8 +50,8 @@ func MachineryOf(xr *unstructured.Unstructured) (Machinery, error) {
 	return m, nil
 }
 
-// TenantOf reads the machinery fields of a composite whose claim lives in a tenant's namespace, and returns that tenant too.
-// Noun is what the error calls the claim.
+// TenantOf reads the machinery fields of a composite whose claim is in a tenant's namespace, and also returns that tenant. noun is the term
+// for the claim in an error.
 func TenantOf(xr *unstructured.Unstructured, noun string) (Machinery, string, error) {
 	m, err := MachineryOf(xr)
 	if err != nil {

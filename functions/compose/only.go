@@ -1,6 +1,6 @@
 package compose
 
-// Only starts the output of a composite whose readiness depends on a single child. It also returns the observed child, or nil.
+// Only returns the initial output for a composite whose readiness depends on a single child. It also returns the observed child, or nil.
 func Only[T any, P interface {
 	*T
 	Conditioned

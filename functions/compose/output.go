@@ -7,14 +7,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// The TTLs set when Crossplane calls the function again if no watch fires. They recover from dropped events.
+// The TTLs determine when Crossplane calls the function again if no watch fires. They allow recovery from dropped events.
 const (
 	TTLNotReady = 20 * time.Second
 	TTLReady    = 7 * time.Minute
 	// TTLUnresponsive applies during the five minutes that the circuit breaker is open. Reconciles caused by a TTL bypass the breaker,
 	// so this bounds the delay of a change.
 	TTLUnresponsive = 5 * time.Second
-	// TTLChanging takes its place for a composite that has just changed. It grows to TTLUnresponsive within a minute.
+	// TTLChanging replaces TTLUnresponsive for a composite that has just changed. It grows to TTLUnresponsive within a minute.
 	TTLChanging = 250 * time.Millisecond
 )
 
@@ -22,7 +22,7 @@ const (
 type Output struct {
 	// Status points to the composite's complete typed status. Omitted fields are removed.
 	Status any
-	// Children by name. A child that exists and is not here is deleted.
+	// Children are the desired children by name. An existing child that is not listed is deleted.
 	Children map[string]Child
 	// Conditions of the composite and its claim.
 	Conditions []xpv2.Condition
@@ -48,7 +48,7 @@ type Child struct {
 
 // An Event for the claim.
 type Event struct {
-	// Warning is whether the event needs a person's attention.
+	// Warning is true if the event needs a user's attention.
 	Warning bool
 	Reason  string
 	Message string

@@ -25,7 +25,7 @@ func IsReady(mr Conditioned) bool {
 	return mr.GetCondition(xpv2.TypeReady).Status == "True" && !Behind(mr)
 }
 
-// Behind reports whether the condition Ready of a managed resource is about an earlier spec.
+// Behind reports whether the Ready condition of a managed resource refers to an earlier generation.
 func Behind(mr Conditioned) bool {
 	reported := mr.GetCondition(xpv2.TypeReady).ObservedGeneration
 	return reported != 0 && reported < mr.GetGeneration()
@@ -39,8 +39,8 @@ func Satisfied(in Input, name string, observed Conditioned, desired client.Objec
 	return hasSpec(in, name, desired)
 }
 
-// Answered reports whether the observed child has the desired spec, and its provider has reported on that spec. A child that is not
-// both observed and desired has nothing to report.
+// Answered reports whether the observed child has the desired spec, and its provider has reported on that spec. It returns true for a child
+// that is not both observed and desired, because there is nothing to report.
 func Answered(in Input, name string, desired client.Object) (bool, error) {
 	observed, exists := in.Children[name]
 	if !exists || desired == nil {
@@ -52,7 +52,7 @@ func Answered(in Input, name string, desired client.Object) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	// A provider may sync without a new verdict, so Ready decides where there is one and the provider works.
+	// A provider may sync without updating Ready, so use Ready if it has a generation and the sync has not failed.
 	c, synced := reported.Status.GetCondition(xpv2.TypeReady), reported.Status.GetCondition(xpv2.TypeSynced)
 	if c.ObservedGeneration == 0 || synced.Status == "False" {
 		c = synced
@@ -73,7 +73,7 @@ func hasSpec(in Input, name string, desired client.Object) (bool, error) {
 	return contains(haveSpec, wantSpec), nil
 }
 
-// contains reports whether have holds everything that want does. Have may hold more, such as the API server's defaults.
+// contains reports whether have includes everything in want. have may include more, such as the API server's defaults.
 func contains(have, want any) bool {
 	w, ok := want.(map[string]any)
 	if !ok {

@@ -18,7 +18,7 @@ import (
 // cluster is the name of a cluster's only child.
 const cluster = "cluster"
 
-// Compose makes a context's Cluster.
+// Compose returns the desired Cluster or EngineNode of a context, and the context's status.
 func Compose(in compose.Input) (compose.Output, error) {
 	m, tenant, err := compose.TenantOf(in.Composite, "context")
 	if err != nil {
@@ -138,7 +138,7 @@ func statusOf(spec steading.ContextSpec, c *runtimev1.Cluster, cs []xpv2.Conditi
 	return s
 }
 
-// phaseOf returns a Context's phase. Lost means that it used to be reachable and no longer is.
+// phaseOf returns a Context's phase. lost is true if the Context used to be reachable and no longer is.
 func phaseOf(spec steading.ContextSpec, c compose.Conditioned, lost bool) steading.ContextPhase {
 	switch {
 	case runs(c) && spec.Drain:

@@ -20,7 +20,7 @@ var (
 	cache = steading.Component{Name: "cache", Chart: "redis", Version: "2.0.0"}
 )
 
-// larger is the same component with values.
+// larger returns the same component with values that raise its replicas.
 func larger(c steading.Component) steading.Component {
 	c.Values = &apiextensionsv1.JSON{Raw: []byte(`{"replicas":2}`)}
 	return c
@@ -262,8 +262,8 @@ func TestComponentsNeverShrink(t *testing.T) {
 	}
 }
 
-// componentSubset is an input with a Placement, and with the boundary, db and cache that bits 0 to 2 choose, ready as bits 3
-// to 5 say. Bit 6 is whether db and cache were asked for as they were before the claim changed.
+// componentSubset returns an input with a Placement. Bits 0 to 2 select whether the boundary, db and cache exist, and bits 3 to 5 whether
+// they are ready. Bit 6 selects whether db and cache have the spec from before the claim changed.
 func componentSubset(t *testing.T, spec steading.EnvironmentSpec, say func(*runtimev1.Placement), bits int) compose.Input {
 	t.Helper()
 	in := compose.Input{Composite: composite(t, spec, steading.EnvironmentStatus{}), Children: map[string]*unstructured.Unstructured{}}
@@ -332,7 +332,7 @@ func checkComponents(t *testing.T, name string, spec steading.EnvironmentSpec, i
 	}
 }
 
-// requested returns what a claim with these components asks admission for.
+// requested returns the component requests that a claim with these components sends to admission.
 func requested(t *testing.T, cs []steading.Component) []runtimev1.ComponentRequest {
 	t.Helper()
 	return begin(t, withComponents(cs...)).request().Components

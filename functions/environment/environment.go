@@ -51,7 +51,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 	return c.out, err
 }
 
-// A composition is one run of the composer: what all children share, and the result so far.
+// A composition is one run of the composer. It contains the state that all children share, and the result so far.
 type composition struct {
 	env       *observed.Environment
 	workspace workspace.Workspace
@@ -97,7 +97,7 @@ func (c *composition) compose() (err error) {
 	}
 }
 
-// withoutBundle completes the output while no bundle is accepted. It keeps the Placement of an earlier plan, if any.
+// withoutBundle completes the output while the bundle to restore has not been accepted. It keeps the Placement of an earlier plan, if any.
 func (c *composition) withoutBundle() error {
 	err := c.env.Keep(&c.out, observed.ChildPlacement, c.env.Placement)
 	c.out.Conditions = origin.Conditions(c.env)

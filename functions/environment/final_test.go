@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// removing returns an environment whose component db was removed, in a tenant that asks for an export first.
+// removing returns an environment whose component db was removed, in a tenant that requires an export first.
 func removing(t *testing.T) *life {
 	t.Helper()
 	l := provisionedWith(t, cache, larger(db))

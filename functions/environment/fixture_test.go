@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose/composetest"
 )
 
-// The children's names are written out, since another name would make Crossplane delete the child.
+// The children's names are repeated here as literals, because renaming a child would cause Crossplane to delete it.
 const (
 	origin    = "origin"
 	final     = "final-export"
@@ -43,7 +43,7 @@ func object(t *testing.T, o any) *unstructured.Unstructured {
 	return composetest.Object(t, o)
 }
 
-// observed is what the API server would hold after out was applied.
+// observed returns the input that the function would receive after out was applied.
 func observed(t *testing.T, in compose.Input, out compose.Output) compose.Input {
 	t.Helper()
 	next := compose.Input{Composite: in.Composite.DeepCopy(), Children: map[string]*unstructured.Unstructured{}}

@@ -213,7 +213,7 @@ func TestPlanningAStoppedEnvironmentCountsItAsStopped(t *testing.T) {
 	}
 }
 
-// A refused environment must not claim to be waiting for a decision or for DNS.
+// A rejected environment must not report that it is waiting for a decision or for DNS.
 func TestRefusedSaysNothingElse(t *testing.T) {
 	spec := running()
 	spec.Expose = mcp()
@@ -393,7 +393,7 @@ func TestCompositeWithoutAClaimIsRefused(t *testing.T) {
 	}
 }
 
-// exposing is an environment that runs and exposes mcp.
+// exposing returns a running environment that exposes mcp.
 func exposing(t *testing.T) *life {
 	t.Helper()
 	spec := running()

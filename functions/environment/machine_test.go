@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment"
 )
 
-// TestAWorkloadOutlivesTrouble: Crossplane would delete a Workload that is left out, and with it the home.
+// TestAWorkloadOutlivesTrouble checks that the Workload is always emitted, because Crossplane would delete an omitted Workload together
+// with its home.
 func TestAWorkloadOutlivesTrouble(t *testing.T) {
 	run := func(in compose.Input) compose.Input {
 		out, err := environment.Compose(in)

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/release"
 )
 
-// observedCondition says that the status is about the present spec. While a failure, now or soon, may be that of an earlier spec, it
-// returns nothing, and Crossplane keeps the earlier condition.
+// observedCondition returns the condition Observed, which states that the status reflects the current spec. While a current or imminent
+// failure may belong to an earlier spec, it returns no condition, and Crossplane keeps the earlier one.
 func observedCondition(e *observed.Environment, out compose.Output) ([]xpv2.Condition, error) {
 	if mayHaveFailed(e) || mayStillFail(e) {
 		if answered, err := e.Answered(out, deciders(e)...); err != nil || !answered {
@@ -25,7 +25,7 @@ func observedCondition(e *observed.Environment, out compose.Output) ([]xpv2.Cond
 	return []xpv2.Condition{compose.True(steading.ConditionObserved, steading.ReasonCurrent, steading.ObservedMessage(spec, e.Annotations))}, err
 }
 
-// mayHaveFailed reports whether admission, a release or the workload reports more than progress.
+// mayHaveFailed reports whether admission, a Release or the Workload reports anything other than normal progress.
 func mayHaveFailed(e *observed.Environment) bool {
 	return e.Refusal() != nil || e.Workload != nil && e.Workload.Failed() || slices.ContainsFunc(e.Releases(), func(r *runtimev1.Release) bool {
 		reason := r.Status.AtProvider.Reason
@@ -33,13 +33,14 @@ func mayHaveFailed(e *observed.Environment) bool {
 	})
 }
 
-// mayStillFail reports whether the rollout of a spec that was observed is unfinished. One that crashes looks so at each restart.
+// mayStillFail reports whether the rollout of an already observed spec is unfinished. A crashing rollout appears unfinished at each
+// restart.
 func mayStillFail(e *observed.Environment) bool {
 	r := e.Release
 	return r != nil && (r.Status.AtProvider.Reason == string(steading.ReasonRollingOut) || release.RollsOutSilently(r)) && e.Had(steading.ConditionObserved)
 }
 
-// deciders are the names of the children that can refuse or fail a change.
+// deciders returns the names of the children that can reject or fail a change.
 func deciders(e *observed.Environment) []string {
 	all := []string{observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload}
 	for name := range e.Components {

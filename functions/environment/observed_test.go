@@ -31,7 +31,7 @@ func TestAnEarlierRefusalIsNotSaidOfANewSpec(t *testing.T) {
 	}
 }
 
-// The earlier version could crash again before the provider sees the correction, which would then look failed.
+// The earlier version could crash again before the provider sees the correction, and the correction would then appear to have failed.
 func TestACorrectionBetweenTwoCrashesWaitsForItsAnswer(t *testing.T) {
 	l := provisioned(t)
 	rollOut := func(r *runtimev1.Release) {

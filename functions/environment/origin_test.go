@@ -49,7 +49,7 @@ func TestNothingStartsBeforeItsDataIsInPlace(t *testing.T) {
 	next(3, steading.PowerRunning)
 }
 
-// A failedCopy is an environment whose hook has failed, from one run of the composer to the next.
+// A failedCopy is an environment whose restore hook has failed. It carries the state between runs of the composer.
 type failedCopy struct {
 	*testing.T
 	in  compose.Input
@@ -91,7 +91,7 @@ func (c *failedCopy) run() {
 	c.in.Composite.Object["status"] = object(c.T, &status).Object
 }
 
-// reach reports a phase of the Origin for its present revision.
+// reach sets the Origin's phase for its current revision.
 func (c *failedCopy) reach(phase backupv1.Phase) {
 	c.Helper()
 	edit(c.T, c.in, origin, func(o *backupv1.Origin) {
@@ -101,7 +101,7 @@ func (c *failedCopy) reach(phase backupv1.Phase) {
 	c.run()
 }
 
-// want expects a state that lasts.
+// want checks that the environment is in a stable state with this power and reason.
 func (c *failedCopy) want(power steading.Power, reason xpv2.ConditionReason) {
 	c.Helper()
 	for range 3 {
@@ -122,7 +122,7 @@ func TestRemovingFromOpensNoFailedCopy(t *testing.T) {
 	c := newFailedCopy(t)
 	unstructured.RemoveNestedField(c.in.Composite.Object, "spec", "from")
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
-	// Crossplane makes all conditions unknown while it cannot call the function.
+	// Crossplane resets all conditions to Unknown while it cannot call the function.
 	unstructured.RemoveNestedField(c.in.Composite.Object, "status", "conditions")
 	c.want(steading.PowerStopped, steading.ReasonRestoreFailed)
 	if o, _ := c.out.Children[origin].Object.(*backupv1.Origin); o.Spec.ForProvider.From.Export != "first" {

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// withoutRoutineDecision leaves out that admission has yet to decide on a change, if it has granted everything before. Crossplane then
-// keeps Admitted as it was, which saves two states. The claim is unready meanwhile.
+// withoutRoutineDecision removes the condition that reports a pending admission decision, if the previous request was fully granted.
+// Crossplane then keeps Admitted unchanged, which saves two status changes. The claim is unready in the meantime.
 func withoutRoutineDecision(e *observed.Environment, conditions []xpv2.Condition) []xpv2.Condition {
 	if e.Grant() == nil || e.Status.GetCondition(steading.ConditionAdmitted).Status != "True" {
 		return conditions
@@ -23,11 +23,12 @@ func withoutRoutineDecision(e *observed.Environment, conditions []xpv2.Condition
 	})
 }
 
-// foldFirstSteps gives a new environment one condition for all of the ordinary way to Ready. Each change of the conditions costs
-// Crossplane three writes and their reconciles. The rest of the status goes on as it is, since it changes together with the list of
-// children, which Crossplane writes anyway.
+// foldFirstSteps replaces a new environment's conditions with a single condition while it progresses normally toward Ready, because each
+// change of the conditions costs Crossplane three writes and their reconciles. The rest of the status is updated as usual, because it
+// changes together with the list of children, which Crossplane writes anyway.
 //
-// The fold ends for good with anything else than progress, or when a Release reports. A Release does so within a minute.
+// The full conditions appear permanently as soon as anything other than normal progress is reported, or a Release reports a state. A
+// Release does so within a minute.
 func (c *composition) foldFirstSteps() {
 	e := c.env
 	if c.out.Ready || e.Had(steading.ConditionAdmitted) || e.Planned() || !c.workspace.Deploys() || hasNews(e, c.out.Conditions) {
@@ -37,7 +38,7 @@ func (c *composition) foldFirstSteps() {
 	c.out.Conditions = []xpv2.Condition{compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, step)}
 }
 
-// hasNews reports whether a condition or a child has more to say than that a first deployment is under way.
+// hasNews reports whether a condition or a child reports anything other than a first deployment in progress.
 func hasNews(e *observed.Environment, conditions []xpv2.Condition) bool {
 	stalls := func(c xpv2.Condition) bool { return c.Status != "True" && !claimstatus.Of(c.Reason).Routine }
 	reports := func(r *runtimev1.Release) bool { return r.Status.AtProvider.State != "" || fails(r) }

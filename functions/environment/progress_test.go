@@ -26,7 +26,7 @@ func (l *life) keepingConditions() (changed bool) {
 	return !status.Equal(&before.Status.ConditionedStatus)
 }
 
-// placed returns a new environment that has its grant, and has just got its Boundary and its Release.
+// placed returns a new environment that has its grant, and whose Boundary and Release were just created.
 func placed(t *testing.T) *life {
 	t.Helper()
 	spec := running()

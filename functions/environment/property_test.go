@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment"
 )
 
-// TestDesiredNeverShrinks tries every subset of observed children, each ready or not, with every kind of answer from
-// admission and every spec: what is observed stays desired, and nothing is ready before every stage is there.
+// TestDesiredNeverShrinks combines every subset of observed children, each ready or not, with every admission result and every spec. Every
+// observed child must stay desired, and the composite must not be ready before all stages exist.
 func TestDesiredNeverShrinks(t *testing.T) {
 	answers := map[string]func(*runtimev1.Placement){
 		"Silent":  func(*runtimev1.Placement) {},
@@ -51,7 +51,7 @@ func TestDesiredNeverShrinks(t *testing.T) {
 	}
 }
 
-// subset is an input with the children that bits 0 to 3 choose, each ready as bits 4 to 7 say.
+// subset returns an input in which bits 0 to 3 select the children, and bits 4 to 7 select which of them are ready.
 func subset(t *testing.T, spec steading.EnvironmentSpec, say func(*runtimev1.Placement), bits int) compose.Input {
 	t.Helper()
 	in := compose.Input{Composite: composite(t, spec, steading.EnvironmentStatus{}), Children: map[string]*unstructured.Unstructured{}}
@@ -98,7 +98,7 @@ func checkShrink(t *testing.T, name string, in compose.Input) {
 	}
 	for child := range in.Children {
 		if child == edge && strings.HasPrefix(name, string(steading.TypeLocalAgent)) {
-			continue // An agent's type is immutable and exposes nothing: it gave the Edge up on purpose.
+			continue // An agent type is immutable and exposes nothing, so no Edge is expected.
 		}
 		if _, ok := out.Children[child]; !ok {
 			t.Fatalf("%s: observed %s is not desired, so it would be deleted", name, child)

@@ -12,8 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestReleasedClaimsGiveTheSameObjects compares with what commit 5527fdf composed. The file is never written anew: a difference
-// would change environments that nobody has touched.
+// TestReleasedClaimsGiveTheSameObjects compares the output with the objects that commit 5527fdf composed. The golden file is never
+// regenerated, because a difference would change environments whose claims have not changed.
 func TestReleasedClaimsGiveTheSameObjects(t *testing.T) {
 	got := strings.Builder{}
 	for _, claim := range []string{

@@ -14,7 +14,7 @@ func (l *life) askRestart(value string) *life {
 	return l
 }
 
-// wantRestart composes twice, since a restart has to wait for its provider however often the function runs.
+// wantRestart composes twice, because a restart must wait for its provider no matter how often the function runs.
 func (l *life) wantRestart(power steading.Power, restart string) {
 	l.t.Helper()
 	for range 2 {

@@ -50,7 +50,7 @@ func TestServicesAloneRunExposeNothingAndKeepTheirVolumes(t *testing.T) {
 		}
 	}
 
-	// Until a change is admitted, what runs stays, and so its volume cannot be purged.
+	// Until a change is admitted, the running deployment is unchanged, so its volume cannot be purged.
 	spec.Volumes, spec.Expose.Services = nil, []string{"web"}
 	l.in.Composite = composite(t, spec, st)
 	kept := l.run().status().KeptVolumes

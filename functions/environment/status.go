@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// show puts the status together. The output must have its children, its readiness and its conditions.
+// show assembles the status. The output's children, readiness and conditions must already be set.
 func (c *composition) show() {
 	e, st := c.env, &c.status
 	st.Phase = c.phase()
@@ -56,7 +56,7 @@ func (c *composition) phase() steading.EnvironmentPhase {
 	}
 }
 
-// message returns what matters most.
+// message returns the status message with the highest priority.
 func (c *composition) message() string {
 	pause, scheduled := release.Pause(c.env), schedule.Message(c.env)
 	_, loss := volumes.Problem(c.env)
@@ -72,7 +72,7 @@ func (c *composition) message() string {
 	}
 }
 
-// firstProblem returns the first message of a False condition that is more than a note.
+// firstProblem returns the first message of a False condition whose reason is not classified as a note.
 func firstProblem(cs []xpv2.Condition) string {
 	for _, c := range cs {
 		if c.Status == "False" && c.Message != "" && claimstatus.Of(c.Reason).Function != claimstatus.Note {

@@ -7,8 +7,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// stagesOf lists the stages whose ends the providers have recorded. A stage appears only together with another change of the status,
-// so it costs no write of its own. That is why the namespace's stage waits for the runtime's.
+// stagesOf lists the stages whose end times the providers have recorded. A stage is added only together with another change of the status,
+// so that it causes no extra write. For that reason, the namespace stage appears only with the runtime stage.
 func stagesOf(e *observed.Environment) []steading.Stage {
 	p := e.Admission()
 	if p.PlacedAt == nil {

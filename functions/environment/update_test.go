@@ -16,7 +16,7 @@ var (
 	newBuild = steading.Build{Version: "23", Digest: "sha256:bbb"}
 )
 
-// admit grants what is asked for now, and allows Docker Hub's official images.
+// admit grants the current request, and allows Docker Hub's official images.
 func (l *life) admit() *life {
 	edit(l.t, l.in, placement, func(p *runtimev1.Placement) {
 		grantComponents(p)
@@ -99,7 +99,7 @@ func TestAFailedUpdateIsStoppedAtItsOldImageUntilItsDataIsBack(t *testing.T) {
 		return &runtimev1.UpdateAttempt{To: newBuild, Step: step}
 	}
 	l := pinned(t).updaterSays(at(runtimev1.StepWaiting)).wantReport(runtimev1.OutcomeServes, "")
-	// That the old image serves says nothing of the new one.
+	// The readiness of the old image must not be reported for the new image.
 	l.updaterSays(at(runtimev1.StepTrying)).wantReport("", "").run().wantReport("", "")
 	l.admit().wantImage("node:23@sha256:bbb", steading.PowerRunning).wantReport("", "")
 	l.releaseSays(runtimev1.ReleaseFailed, steading.ReasonCheckFailing, "no answer").wantReport(runtimev1.OutcomeFailing, "no answer")
@@ -220,7 +220,7 @@ func TestServicesAreUpdatedInTheOrderOfTheirStart(t *testing.T) {
 	wantImages("nginx:22@sha256:aaa", "postgres:22@sha256:aaa", "redis:8")
 	edit(t, l.in, release, deployed)
 
-	// That the old image serves says nothing of the new one.
+	// The readiness of the old image must not be reported for the new image.
 	l.updaterSays(&runtimev1.UpdateAttempt{Service: "db", To: newBuild, Step: runtimev1.StepTrying}).run().wantReport("", "").admit()
 	wantImages("nginx:22@sha256:aaa", "postgres:23@sha256:bbb", "redis:8")
 	l.releaseSays(runtimev1.ReleaseFailed, steading.ReasonCheckFailing, "no answer").wantReport(runtimev1.OutcomeFailing, "no answer")

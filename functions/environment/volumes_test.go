@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// report has a Release say that it is deployed, and what has become of its one volume.
+// report sets a Release's status to deployed, with the given fate for its only volume.
 func (l *life) report(child, claim string, fate runtimev1.VolumeFate, loss string) *life {
 	l.t.Helper()
 	edit(l.t, l.in, child, func(r *runtimev1.Release) {

@@ -1,4 +1,4 @@
-// Package runnerpool composes an XRunnerPool: a Runner, which watches the queue of a forge and makes its runners.
+// Package runnerpool composes an XRunnerPool into a Runner, which watches the queue of a forge and creates the pool's runners.
 package runnerpool
 
 import (
@@ -20,7 +20,7 @@ import (
 // runner is the name of the only child.
 const runner = "runner"
 
-// Compose makes a pool's Runner.
+// Compose returns the desired Runner of a pool, and the pool's status.
 func Compose(in compose.Input) (compose.Output, error) {
 	m, tenant, err := compose.TenantOf(in.Composite, "runner pool")
 	if err != nil {
@@ -114,7 +114,7 @@ func message(cs []xpv2.Condition) string {
 	return ""
 }
 
-// faults returns the False conditions that are more than normal waiting.
+// faults returns the False conditions that indicate a problem rather than normal waiting.
 func faults(cs []xpv2.Condition) []xpv2.Condition {
 	return slices.DeleteFunc(slices.Clone(cs), func(c xpv2.Condition) bool {
 		return c.Status != "False" || c.Message == "" || claimstatus.Of(c.Reason).Function == claimstatus.Wait

@@ -34,7 +34,7 @@ func settings() steading.RunnerPoolSpec {
 	}
 }
 
-// suspended are the same settings, of a pool that is suspended.
+// suspended returns the same settings with suspend set.
 func suspended() steading.RunnerPoolSpec {
 	s := settings()
 	s.Suspend = true
@@ -273,8 +273,8 @@ func TestAChangeIsNotReadyBeforeItIsApplied(t *testing.T) {
 	}
 }
 
-// TestDesiredNeverShrinks: with every answer of the Runner and every phase before, the Runner stays desired with its finalizer,
-// nothing is ready that is not there, and the same input gives the same output.
+// TestDesiredNeverShrinks combines every Runner status with every previous phase. The Runner must stay desired with its finalizer, nothing
+// that does not exist may be ready, and the same input must give the same output.
 func TestDesiredNeverShrinks(t *testing.T) {
 	watched := []xpv2.Condition{{}, polled}
 	for _, r := range []xpv2.ConditionReason{steading.ReasonTokenMissing, steading.ReasonTokenRefused, steading.ReasonScopeGone, steading.ReasonServerUnreachable, steading.ReasonWrongAnswer, steading.ReasonServerUnsupported, steading.ReasonAddressRefused} {

@@ -12,8 +12,8 @@ import (
 	"github.com/crossplane/function-sdk-go/resource"
 )
 
-// BenchmarkRunFunction measures one call in process, with an observed composite and 4 KiB children. It reports the 99th
-// percentile beside the mean.
+// BenchmarkRunFunction measures one in-process call, with an observed composite and 4 KiB children. It reports the 99th percentile in
+// addition to the mean.
 func BenchmarkRunFunction(b *testing.B) {
 	for _, children := range []int{4, 20, 100} {
 		b.Run(fmt.Sprintf("children=%d", children), func(b *testing.B) {

@@ -88,11 +88,11 @@ func result(rsp *fnv1.RunFunctionResponse, e compose.Event) *response.ResultOpti
 	return response.Normal(rsp, e.Message)
 }
 
-// ttl is how long until Crossplane calls again when nothing changes.
+// ttl returns the time until Crossplane calls the function again if nothing changes.
 func ttl(xr *unstructured.Unstructured, out compose.Output, now time.Time) time.Duration {
 	switch {
 	case compose.Unresponsive(xr):
-		// Whoever has opened the breaker with many changes in a row is probably waiting for the next.
+		// A user who opened the breaker with many consecutive changes is probably waiting for the next one to apply.
 		return min(max(unchangedFor(xr, out, now)/10, compose.TTLChanging), compose.TTLUnresponsive)
 	case out.Ready:
 		return compose.TTLReady
@@ -141,13 +141,14 @@ func encodeComposite(in compose.Input, out compose.Output, rsp *fnv1.RunFunction
 	return nil
 }
 
-// precondition is the resourceVersion that the composite must still have when its status is written.
+// precondition returns the resourceVersion that the composite must still have when its status is written.
 //
-// Crossplane force-applies the status together with the conditions in its cache, so a reconcile that has not seen the previous
-// one's write would take Ready back (crossplane#7062). With a version that write is a conflict, and Crossplane reads again.
+// Crossplane force-applies the status together with the conditions in its cache, so a reconcile that has not seen the previous reconcile's
+// write would revert Ready (crossplane#7062). With a resourceVersion, that write causes a conflict, and Crossplane reads the composite
+// again.
 //
-// The reconcile that deletes a child has no precondition. Crossplane changes the composite's references first, so it would always
-// conflict, and no later reconcile sees the child to report its deletion.
+// A reconcile that deletes a child has no precondition. Crossplane changes the composite's references first, so the write would always
+// conflict, and no later reconcile would see the child to report its deletion.
 func precondition(in compose.Input, out compose.Output) string {
 	for name, child := range in.Children {
 		if _, desired := out.Children[name]; !desired && child.GetDeletionTimestamp() == nil {
@@ -157,7 +158,7 @@ func precondition(in compose.Input, out compose.Output) string {
 	return in.Composite.GetResourceVersion()
 }
 
-// encodeChildren writes the desired composed resources, without the fields that are not ours to set.
+// encodeChildren writes the desired composed resources, without the fields that a function must not set.
 func encodeChildren(out compose.Output, rsp *fnv1.RunFunctionResponse) error {
 	if rsp.GetDesired().GetResources() == nil {
 		rsp.Desired.Resources = make(map[string]*fnv1.Resource, len(out.Children))
@@ -175,7 +176,7 @@ func encodeChildren(out compose.Output, rsp *fnv1.RunFunctionResponse) error {
 		if err != nil {
 			return fmt.Errorf("cannot encode composed %q: %w", name, err)
 		}
-		// The composite's own readiness decides. An unready child would only cost an event in each reconcile.
+		// Readiness is set on the composite itself. Marking a child as unready would only cause an event in each reconcile.
 		rsp.Desired.Resources[name] = &fnv1.Resource{Resource: s, Ready: fnv1.Ready_READY_TRUE}
 	}
 	return nil

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// software names this program in messages about outdated CRDs.
+// software is the name of this binary in messages about outdated CRDs.
 const software = "function-steading"
 
 // The result of a CRD check is cached for these times. The shorter one applies after a mismatch.
@@ -100,13 +100,13 @@ func newServed(c clock.PassiveClock) *served {
 // A view is the result of the CRD check for one call.
 type view struct {
 	definitions.Verdict
-	// asks are the CRDs to request from Crossplane.
+	// asks lists the CRDs to request from Crossplane.
 	asks *fnv1.Requirements
-	// first is true if the verdict has to wait for those CRDs.
+	// first is true if the check cannot be completed until Crossplane sends those CRDs.
 	first bool
 }
 
-// view checks the CRDs for a composite kind. Marked means that the composite reports outdated CRDs, perhaps found by another replica;
+// view checks the CRDs for a composite kind. marked is true if the composite reports outdated CRDs, which another replica may have found;
 // the cached result then expires sooner.
 func (s *served) view(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest, marked bool) view {
 	kinds := written[kind]

@@ -123,7 +123,7 @@ func encoded(t *testing.T, v any) *structpb.Struct {
 	return resource.MustStructJSON(string(raw))
 }
 
-// running is a request about an environment that runs, with these conditions beside.
+// running returns a request for a running environment with these additional conditions.
 func running(t *testing.T, conditions ...string) *fnv1.RunFunctionRequest {
 	t.Helper()
 	req := request(xenvironment)
@@ -138,7 +138,7 @@ func running(t *testing.T, conditions ...string) *fnv1.RunFunctionRequest {
 	return req
 }
 
-// condition that a response has, as "status reason message".
+// condition returns the condition in a response, as "status reason message".
 func condition(rsp *fnv1.RunFunctionResponse) string {
 	for _, c := range rsp.GetConditions() {
 		if c.GetType() == string(steading.ConditionDefinitionsCurrent) {
@@ -252,7 +252,8 @@ func TestHeldIsReadyForWhatIsThere(t *testing.T) {
 	}
 }
 
-// TestEveryCompositeHasItsDefinitionsChecked: its own, which come first, its claim's, and those of what is composed for it.
+// TestEveryCompositeHasItsDefinitionsChecked checks that the CRD check covers the composite's own CRD first, then its claim's and its
+// children's.
 func TestEveryCompositeHasItsDefinitionsChecked(t *testing.T) {
 	for kind := range Composers() {
 		kinds := written[kind]
@@ -315,7 +316,7 @@ func TestReplicasOfDifferentMemoryAgree(t *testing.T) {
 func TestAnotherReplicaLooksAgain(t *testing.T) {
 	c := newCrossplane()
 	for range 2 {
-		c.compose(t, running(t)) // It finds all current, and asks no more.
+		c.compose(t, running(t)) // The replica finds all CRDs current, and stops requesting them.
 	}
 	c.age("environments.steading.dev", "components")
 	c.clock.Step(time.Minute)

@@ -64,8 +64,9 @@ func conditionOf(u *unstructured.Unstructured, t xpv2.ConditionType) xpv2.Condit
 	return xpv2.Condition{Type: t}
 }
 
-// reportDefinitions sets the condition DefinitionsCurrent from the function's verdict or its children's. A composite that never had a mismatch does
-// not get it. It is set again after a failed call, which makes Crossplane reset all conditions to Unknown.
+// reportDefinitions sets the condition DefinitionsCurrent from the result of the function's CRD check, or from the children's conditions. A
+// composite that never had a mismatch does not get the condition. It is set again after a failed call, which causes Crossplane to reset all
+// conditions to Unknown.
 func reportDefinitions(in compose.Input, v definitions.Verdict, out *compose.Output) {
 	if !v.Holds() {
 		v = verdictOfChildren(in)

@@ -117,5 +117,5 @@ func observedChildren(req *fnv1.RunFunctionRequest) map[string]*unstructured.Uns
 	return children
 }
 
-// errPanic is what a caller sees of a panic; the stack is in the log.
+// errPanic is the error that a caller receives after a panic. The stack is in the log.
 var errPanic = status.Error(codes.Internal, "the function panicked: see its log")

@@ -43,7 +43,7 @@ func compositeOf(kind, spec string) string {
 	  "spec": {%s "claimRef": {"namespace": %q, "name": "dev"}}}`, kind, spec, namespace)
 }
 
-// TestStatusIsForTheObservedVersion is for crossplane#7062.
+// TestStatusIsForTheObservedVersion is a regression test for crossplane#7062.
 func TestStatusIsForTheObservedVersion(t *testing.T) {
 	for gvk := range Composers() {
 		xr := respond(t, request(compositeOf(gvk.Kind, ""))).GetComposite()

@@ -83,7 +83,7 @@ func TestRunFunctionComposesAPlacement(t *testing.T) {
 	}
 }
 
-// TestOpenBreakerIsCalledAgainSoon is for crossplane#7703: events that the circuit breaker dropped are lost.
+// TestOpenBreakerIsCalledAgainSoon is a regression test for crossplane#7703, in which events that the circuit breaker dropped are lost.
 func TestOpenBreakerIsCalledAgainSoon(t *testing.T) {
 	for name, tc := range map[string]struct {
 		responsive, ready string
@@ -171,7 +171,7 @@ func TestNumbersKeepTheirKind(t *testing.T) {
 	}
 }
 
-// leaf is a certificate of 127.0.0.1 for one use, and its key.
+// leaf returns a key and a certificate for 127.0.0.1 with the given key usage.
 func leaf(t *testing.T, ca *authority.Authority, usage x509.ExtKeyUsage) (*ecdsa.PrivateKey, []byte) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -185,7 +185,7 @@ func leaf(t *testing.T, ca *authority.Authority, usage x509.ExtKeyUsage) (*ecdsa
 	return key, der
 }
 
-// serving runs f behind mutual TLS and returns how to call it with a client certificate, or none.
+// serving runs f behind mutual TLS, and returns a function that calls it with or without a client certificate.
 func serving(t *testing.T, f fnv1.FunctionRunnerServiceServer) (call func(req *fnv1.RunFunctionRequest, certified bool) (*fnv1.RunFunctionResponse, error)) {
 	t.Helper()
 	ca, err := authority.New("test")

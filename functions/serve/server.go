@@ -26,21 +26,22 @@ import (
 )
 
 const (
-	// maxMessageBytes is the largest request and response. A composite with hundreds of children passes gRPC's default
-	// of 4 MiB.
+	// maxMessageBytes is the maximum size of a request or a response. A composite with hundreds of children exceeds gRPC's default of 4
+	// MiB.
 	maxMessageBytes = 32 << 20
 	// deadline of one call. Composing takes under a millisecond; a call that takes this long is a bug, and Crossplane
 	// would otherwise wait two minutes for it.
 	deadline = 10 * time.Second
-	// stopGrace is how long calls in flight may take to finish when the process is told to stop.
+	// stopGrace is how long calls in flight may take to finish when the process shuts down.
 	stopGrace = 5 * time.Second
 )
 
-// Options say where and how to serve. The zero value serves nothing.
+// Options specify where and how to serve. The zero value serves nothing.
 type Options struct {
 	// Address to serve gRPC on, host:port.
 	Address string
-	// MetricsAddress serves /metrics, /healthz and /readyz by plain HTTP, host:port. Empty: not at all.
+	// MetricsAddress is the host:port on which /metrics, /healthz and /readyz are served over plain HTTP. If it is empty, they are not
+	// served.
 	MetricsAddress string
 	// TLSDir holds tls.crt, tls.key and ca.crt. Clients must present a certificate of that CA. The files are read again at
 	// each handshake, so that they can be renewed in place.
@@ -143,7 +144,7 @@ func loadTLS(dir string) (*tls.Config, error) {
 	}, nil
 }
 
-// serveHTTP serves metrics and health, and returns how to stop.
+// serveHTTP serves metrics and health checks, and returns a function that stops the server.
 func serveHTTP(ctx context.Context, o Options) (stop func(), err error) {
 	if o.MetricsAddress == "" {
 		return func() {}, nil
@@ -166,7 +167,7 @@ func serveHTTP(ctx context.Context, o Options) (stop func(), err error) {
 	return func() { _ = srv.Close() }, nil
 }
 
-// recovered turns a panic into an error, so that one composite cannot take the others' function down.
+// recovered returns an interceptor that converts a panic to an error, so that one composite cannot crash the function for all others.
 func recovered(log *slog.Logger) grpc.UnaryServerInterceptor {
 	return func(ctx context.Context, req any, _ *grpc.UnaryServerInfo, h grpc.UnaryHandler) (rsp any, err error) {
 		defer func() {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// backup names the child that follows spec.backup.
+// backup is the name of the child that is composed from spec.backup.
 const backup = "backup"
 
 // emitBackup adds the BackupSchedule and copies its status. Backups do not affect the tenant's readiness.
@@ -60,7 +60,7 @@ func emitScratch(tenant string, s backupv1.Scratch, out *compose.Output) error {
 		TypeMeta: metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind},
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: names.TenantNamespace(tenant), Name: s.Name, Labels: map[string]string{names.LabelRehearsal: s.Of},
-			Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}, // Its data is a backup's.
+			Annotations: map[string]string{names.AnnotationSkipFinalExport: "true"}, // Its data is only a copy of a backup.
 		},
 	}
 	if err := json.Unmarshal([]byte(s.Spec), &e.Spec); err != nil {

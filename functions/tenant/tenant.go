@@ -1,4 +1,4 @@
-// Package tenant composes an XTenant: a Home, which makes the tenant's namespace and holds its settings for admission.
+// Package tenant composes an XTenant into a Home, which creates the tenant's namespace and stores its settings for admission.
 package tenant
 
 import (
@@ -18,7 +18,7 @@ import (
 // home is the name of the child that every tenant has.
 const home = "home"
 
-// Compose makes a tenant's Home.
+// Compose returns the desired children of a tenant, and the tenant's status.
 func Compose(in compose.Input) (compose.Output, error) {
 	m, err := compose.MachineryOf(in.Composite)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package boundary composes the Boundary: an environment's namespace, with its quota, policies and kept volumes.
+// Package boundary composes the Boundary, which is an environment's namespace with its quota, policies and retained volumes.
 package boundary
 
 import (
@@ -37,7 +37,7 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 	if t.AllowedImagesFor == runtimev1.ImageScopeAllPods {
 		p.AllowedImages = t.AllowedImages
 	}
-	// A tenant decides itself who uses the nodes of its own cluster.
+	// On its own cluster, a tenant decides who uses the nodes.
 	if g.Class == nil && g.Context == steading.PlatformContext {
 		p.Reserved = t.Reserved
 	}
@@ -52,8 +52,8 @@ func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error 
 	return e.Add(out, observed.ChildBoundary, desired, e.Boundary, true)
 }
 
-// network returns the Boundary's network settings, or nil unless it is isolated. Isolation needs no grant, so it applies even while
-// the claim is refused. A plan changes nothing.
+// network returns the Boundary's network settings, or nil if the environment is not isolated. Isolation needs no grant, so it applies even
+// while the claim is rejected. The state Planned keeps the current settings.
 func network(e *observed.Environment) *steading.Network {
 	if e.Planned() && e.Boundary != nil {
 		return e.Boundary.Spec.ForProvider.Network

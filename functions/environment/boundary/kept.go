@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// keptVolumes returns the volumes that removed components have left, and those that were removed from spec.volumes.
-// A component that is back has found its own again.
+// keptVolumes returns the volumes that are retained from removed components, and those that were removed from spec.volumes. It omits the
+// volumes of a component that was added again, because that component reuses them.
 func keptVolumes(e *observed.Environment) (all []steading.KeptVolume) {
 	if e.Boundary == nil {
 		return nil
@@ -23,7 +23,7 @@ func keptVolumes(e *observed.Environment) (all []steading.KeptVolume) {
 	return all
 }
 
-// listsVolume reports whether a volume claim is one of spec.volumes, in the claim or in what is deployed.
+// listsVolume reports whether a volume claim belongs to an entry of spec.volumes, in either the claim or the deployed Release.
 func listsVolume(e *observed.Environment, claim string) bool {
 	listed := e.Spec.Volumes
 	if e.Release != nil {
@@ -32,7 +32,7 @@ func listsVolume(e *observed.Environment, claim string) bool {
 	return slices.ContainsFunc(listed, func(v steading.Volume) bool { return names.VolumeClaim(e.ID.Tenant, v.Name) == claim })
 }
 
-// purge returns the UIDs of the kept volumes that the claim asks to delete.
+// purge returns the UIDs of the retained volumes whose deletion the claim requests.
 func purge(e *observed.Environment) (uids []string) {
 	asked := strings.FieldsFunc(e.Annotations[names.AnnotationPurgeVolumes], func(r rune) bool { return r == ',' || r == ' ' })
 	for _, v := range keptVolumes(e) {

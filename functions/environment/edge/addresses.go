@@ -13,11 +13,12 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// firstWithAddresses is the first runtime chart that gives containers their addresses. Earlier ones would be deployed again in vain.
+// firstWithAddresses is the first runtime chart version that passes the URL variables to containers. Setting them for an earlier chart
+// would cause a useless redeployment.
 var firstWithAddresses = version.MajorMinor(0, 4)
 
-// Variables returns the environment's addresses as variables of a runtime chart, or nil. They are known before the Edge exists, so
-// the first start has them.
+// Variables returns the environment's URLs and hostnames as variables for a runtime chart, or nil. They are known before the Edge exists,
+// so they are available at the first start.
 func Variables(e *observed.Environment, x Exposure, chart runtimev1.Chart) *map[string]string {
 	seen := e.Admission()
 	switch v, err := version.ParseGeneric(chart.Version); {
@@ -31,8 +32,8 @@ func Variables(e *observed.Environment, x Exposure, chart runtimev1.Chart) *map[
 	return variablesOf(e, x)
 }
 
-// ShowPlan adds the addresses that a planned environment would get to the plan's verdict, so that a build can use them before the
-// environment exists.
+// ShowPlan adds the URLs that a planned environment would get to status.planVerdict, so that a build can use them before the environment
+// exists.
 func ShowPlan(e *observed.Environment, x Exposure, st *steading.EnvironmentStatus) {
 	if st.PlanVerdict == nil || !e.Planned() || !x.Asked || e.Admission().Exposure == nil {
 		return
@@ -43,7 +44,7 @@ func ShowPlan(e *observed.Environment, x Exposure, st *steading.EnvironmentStatu
 	st.PlanVerdict = &verdict
 }
 
-// variablesOf requires a context with an exposure.
+// variablesOf returns the URL and hostname variables of all exposed services. The context must have an exposure.
 func variablesOf(e *observed.Environment, x Exposure) *map[string]string {
 	seen := e.Admission()
 	all, certified := map[string]string{}, seen.Certificates || ingressOf(e).Flat()
@@ -58,7 +59,8 @@ func variablesOf(e *observed.Environment, x Exposure) *map[string]string {
 	return &all
 }
 
-// addressesOf returns the hosts that an Edge routes. Their URLs differ from that of the first in the host alone.
+// addressesOf returns the URL and the access of each host that an Edge routes. The URLs differ from the first host's URL only in the
+// hostname.
 func addressesOf(edge *runtimev1.Edge) (all []steading.Address) {
 	p, seen := edge.Spec.ForProvider, edge.Status.AtProvider
 	for _, s := range p.Services {

@@ -20,7 +20,7 @@ func Emit(e *observed.Environment, x Exposure, out *compose.Output) error {
 	switch {
 	case !x.Asked:
 		return nil
-	case e.Planned() || !e.HasPlace() || ingress == nil: // The context's exposure may be missing for a moment only.
+	case e.Planned() || !e.HasPlace() || ingress == nil: // The context's exposure may be only briefly missing.
 		return keep(e, x, out)
 	case e.Edge == nil && out.Children[observed.ChildRelease].Object == nil:
 		return nil
@@ -45,7 +45,7 @@ func Emit(e *observed.Environment, x Exposure, out *compose.Output) error {
 	return e.Add(out, observed.ChildEdge, desired, e.Edge, true)
 }
 
-// exposedServices gives each service its host. The context has to have an exposure.
+// exposedServices returns the exposed services with their hostnames. The context must have an exposure.
 func exposedServices(e *observed.Environment, x Exposure) (all []runtimev1.ExposedService) {
 	ingress := ingressOf(e)
 	for _, entry := range x.Services {
@@ -60,7 +60,7 @@ func exposedServices(e *observed.Environment, x Exposure) (all []runtimev1.Expos
 	return all
 }
 
-// keep emits an existing Edge with only its gate, its people and its routes changed.
+// keep emits an existing Edge, and updates only its gate settings, invited users and routes.
 func keep(e *observed.Environment, x Exposure, out *compose.Output) error {
 	kept := e.Edge.DeepCopy()
 	if kept != nil {
@@ -71,7 +71,7 @@ func keep(e *observed.Environment, x Exposure, out *compose.Output) error {
 	return e.Keep(out, observed.ChildEdge, kept)
 }
 
-// Show adds the addresses and their access to the status.
+// Show adds the URLs and their access to the status.
 func Show(e *observed.Environment, st *steading.EnvironmentStatus) {
 	if e.Edge == nil {
 		return
@@ -131,7 +131,7 @@ func Certified(e *observed.Environment) xpv2.Condition {
 	return verdict(steading.ConditionCertificateReady, e.Edge, e.Edge.Status.AtProvider.Certificate, steading.ReasonIssued)
 }
 
-// verdict is an Edge's verdict as a condition.
+// verdict converts one of an Edge's check results to a condition.
 func verdict(t xpv2.ConditionType, e *runtimev1.Edge, v runtimev1.Verdict, good xpv2.ConditionReason) xpv2.Condition {
 	switch {
 	case v.OK:

@@ -1,4 +1,4 @@
-// Package edge says what an environment exposes and to whom, and composes the Edge.
+// Package edge computes which services an environment exposes and who may access them, and composes the Edge.
 package edge
 
 import (
@@ -14,21 +14,22 @@ import (
 // mcp is the default of expose.services.
 const mcp = "mcp"
 
-// An Exposure is what an environment exposes.
+// An Exposure describes the services, ports and routes that an environment exposes.
 type Exposure struct {
-	// Asked is whether the claim exposes any service. State Planned keeps an existing Edge.
+	// Asked is true if the claim exposes any service. It is also true in the state Planned if an Edge exists.
 	Asked bool
 	// Services are the entries of expose.services, with their default resolved.
 	Services []string
 	// Ports are the names of the runtime's ports that its network policy opens.
 	Ports []string
-	// Gate is what the environment needs of the gate, or nil. It needs no grant, so a login holds even while the claim is refused.
+	// Gate contains the environment's gate settings, or is nil. The settings need no grant, so sign-in is enforced even while the claim is
+	// rejected.
 	Gate *runtimev1.EdgeGate
-	// Routes are those of the Edge.
+	// Routes are the routes for the Edge.
 	Routes []steading.Route
 }
 
-// ExposureOf returns what an environment with a workspace exposes.
+// ExposureOf returns the exposure of an environment with the given workspace.
 func ExposureOf(e *observed.Environment, w workspace.Workspace) Exposure {
 	x := Exposure{Services: servicesOf(e.Spec.Expose.Services, w.Containers())}
 	policy := e.Tenant().Expose
@@ -50,7 +51,8 @@ func ExposureOf(e *observed.Environment, w workspace.Workspace) Exposure {
 	return x
 }
 
-// ingressOf returns how the environment's context exposes it, or nil. Hosts that exist keep their form, since people have their links.
+// ingressOf returns the exposure settings of the environment's context, or nil. Existing hostnames keep their format, because users have
+// saved links to them.
 func ingressOf(e *observed.Environment) *runtimev1.Exposure {
 	x := e.Admission().Exposure.DeepCopy()
 	if x != nil && e.Edge != nil && e.Edge.Spec.ForProvider.Exposure.Zone == x.Zone {
@@ -62,7 +64,7 @@ func ingressOf(e *observed.Environment) *runtimev1.Exposure {
 // BehindLogin reports whether only the gate may reach the environment.
 func (x Exposure) BehindLogin() bool { return x.Gate.NeedsLogin() }
 
-// servicesOf resolves the default "mcp". If no container answers to that name, it means the runtime's first port, or else nothing.
+// servicesOf resolves the default "mcp". If no container serves that name, it resolves to the runtime's first port, or to no service.
 func servicesOf(services []string, containers []steading.Container) []string {
 	hasMCP := func(c steading.Container) bool {
 		defaultImage := c.Image == ""
@@ -88,7 +90,8 @@ func namedPorts(ports []steading.Port, services []string) (named []string) {
 	return named
 }
 
-// gateOf applies the tenant's defaults and limits to what the claim asks for.
+// gateOf returns the gate settings that the claim requests, with the tenant's defaults and limits applied. It returns nil if no gate is
+// needed.
 func gateOf(policy *steading.ExposePolicy, asked steading.Expose, routes []steading.Route) *runtimev1.EdgeGate {
 	g := &runtimev1.EdgeGate{Access: policy.AccessOf(asked), Wake: policy.Wakes(asked)}
 	for _, r := range routes {
@@ -102,8 +105,8 @@ func gateOf(policy *steading.ExposePolicy, asked steading.Expose, routes []stead
 	return g
 }
 
-// accessOf returns the access, the waking and the routes that the claim asks for, and the names of its hosts. A plan keeps what holds,
-// but cannot escape the tenant's limit.
+// accessOf returns the access, wake and route settings that the claim requests, and the names of its hosts. In the state Planned, it
+// returns the settings that are currently in effect, to which the tenant's limit still applies.
 func accessOf(e *observed.Environment, services []string) (asked steading.Expose, hosts []string) {
 	if !e.Planned() || e.Boundary == nil && e.Workload == nil {
 		asked, hosts = e.Spec.Expose, steading.Expose{Services: services}.Hosts()

@@ -33,7 +33,7 @@ func routesOf(policy *steading.ExposePolicy, asked steading.Expose, hosts []stri
 	return all
 }
 
-// below completes the route of a path. A path that may not be public is as its host.
+// below fills in the access and wake settings of a path's route. A path that may not be public gets the access of its host.
 func below(root, r steading.Route, policy *steading.ExposePolicy) steading.Route {
 	access := root.Access
 	if r.Access == steading.AccessPublic && !policy.AccessOf(steading.Expose{Access: r.Access}).NeedsLogin() {
@@ -44,7 +44,8 @@ func below(root, r steading.Route, policy *steading.ExposePolicy) steading.Route
 	return r
 }
 
-// wakeOf lets no stranger start an environment through a public route, unless the route asks for that.
+// wakeOf returns a route's effective wake setting. Anonymous requests to a public route do not start an environment, unless the route sets
+// wake explicitly.
 func wakeOf(r steading.Route, granted steading.Access, above steading.Route) *bool {
 	if r.Wake == nil && r.Access == steading.AccessPublic && granted == r.Access {
 		return new(false)
@@ -52,7 +53,7 @@ func wakeOf(r steading.Route, granted steading.Access, above steading.Route) *bo
 	return cmp.Or(r.Wake, above.Wake)
 }
 
-// renamed returns the routes with one host under another name.
+// renamed returns a copy of the routes in which one host is renamed.
 func renamed(routes []steading.Route, from, to string) []steading.Route {
 	routes = slices.Clone(routes)
 	for i := range routes {

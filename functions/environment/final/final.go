@@ -1,4 +1,4 @@
-// Package final composes the FinalExport, which backs data up before it is deleted.
+// Package final composes the FinalExport, which backs up data before it is deleted.
 package final
 
 import (
@@ -22,19 +22,19 @@ type Export struct {
 	env *observed.Environment
 	// keepFor is empty if no deletion gets a backup.
 	keepFor steading.Period
-	// waiting is what waits for the export, or nil.
+	// waiting describes the deletion that is waiting for the export, or is nil.
 	waiting *backupv1.FinalExportParameters
-	// done is true in the run that lets the deletion go on.
+	// done is true in the run that allows the deletion to proceed.
 	done bool
 }
 
-// Emit holds a deletion back until its export is done, where the Tenant asks for that. Until then, it puts removed components back
-// into the spec, so they keep their share of the size.
+// Emit delays a deletion until its export is done, if the Tenant requires that. Until then, it adds removed components back to the spec, so
+// that they keep their share of the size.
 //
-// While nothing waits, the FinalExport is idle. It has to exist beforehand, because no function runs once the claim is deleted.
+// While no deletion is waiting, the FinalExport is idle. It must exist in advance, because no function runs once the claim is deleted.
 func Emit(e *observed.Environment, out *compose.Output) (Export, error) {
 	x := Export{env: e, keepFor: keepFor(e)}
-	// Crossplane deletes children one by one, so the Release can outlast the Boundary, which takes the data with it.
+	// Crossplane deletes children one by one, so the Release can outlive the Boundary, whose deletion removes the data.
 	gone := e.Release == nil || meta.WasDeleted(e.Release) || e.Boundary == nil || meta.WasDeleted(e.Boundary)
 	if gone || x.keepFor == "" || e.Annotations[names.AnnotationSkipFinalExport] == "true" {
 		return Export{env: e}, nil
@@ -70,7 +70,8 @@ func objectOf(e *observed.Environment, p backupv1.FinalExportParameters) *backup
 	}
 }
 
-// keepFor returns the Tenant's setting. While the Placement does not tell it, the FinalExport stays as it is.
+// keepFor returns the Tenant's retention period. While the Placement does not report the tenant's settings, it returns the FinalExport's
+// current value.
 func keepFor(e *observed.Environment) steading.Period {
 	if e.Admission().Tenant == nil && e.FinalExport != nil {
 		return e.FinalExport.Spec.ForProvider.KeepFor
@@ -78,7 +79,7 @@ func keepFor(e *observed.Environment) steading.Period {
 	return e.Tenant().KeepDeleted
 }
 
-// removed returns the components that are installed and no longer claimed, as they were claimed.
+// removed returns the components that are installed but no longer in the claim, with the specs that they had.
 func removed(e *observed.Environment) (all []steading.Component) {
 	if e.Planned() {
 		return nil
@@ -102,7 +103,7 @@ func removed(e *observed.Environment) (all []steading.Component) {
 	return all
 }
 
-// Holds reports whether a deletion waits. An expired environment is then only stopped.
+// Holds reports whether a deletion is waiting for the export. An expired environment is then only stopped.
 func (x Export) Holds() bool { return x.waiting != nil }
 
 // Conditions returns the condition DeletionSaved.
@@ -136,7 +137,7 @@ func (x Export) subject() string {
 	return "the removal of component " + strings.Join(all, " and ")
 }
 
-// Message says why an expired environment is still there, or is "".
+// Message explains why an expired environment has not been deleted yet, or returns "".
 func (x Export) Message() string {
 	if !x.Holds() || !x.waiting.Expired {
 		return ""
@@ -144,7 +145,7 @@ func (x Export) Message() string {
 	return x.Conditions()[0].Message
 }
 
-// Show says in the status whether a deletion gets a backup, and which components wait for one.
+// Show records in the status whether a deletion is backed up, and which components are waiting for a backup.
 func (x Export) Show(st *steading.EnvironmentStatus) {
 	st.KeepDeleted = x.keepFor
 	if !x.Holds() {
@@ -157,7 +158,7 @@ func (x Export) Show(st *steading.EnvironmentStatus) {
 	}
 }
 
-// Events tells where the data is once a deletion goes on.
+// Events returns an event that names the backup once a deletion proceeds.
 func (x Export) Events() []compose.Event {
 	export := x.env.FinalExport
 	if !x.done || export.Status.AtProvider.Export == "" {

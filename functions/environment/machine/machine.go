@@ -1,4 +1,4 @@
-// Package machine composes the Workload, which is all that an environment on a machine has beside its Placement.
+// Package machine composes the Workload, which replaces the Boundary, the Releases and the Edge for an environment on a machine.
 package machine
 
 import (
@@ -25,8 +25,8 @@ type Container struct {
 	Power     steading.Power
 }
 
-// Emit adds the Workload as granted. While the claim's runtime is not granted, or only planned, the Workload stays as it is. It can
-// still be stopped and its ports closed.
+// Emit adds the Workload as granted. While the claim's runtime is not granted, or is only planned, the Workload keeps its parameters,
+// except that it can still be stopped and its ports unpublished.
 func (c Container) Emit(out *compose.Output) error {
 	e := c.Env
 	_, known := c.Workspace.Granted()
@@ -59,13 +59,13 @@ func (c Container) Emit(out *compose.Output) error {
 	return e.Add(out, observed.ChildWorkload, desired, e.Workload, served)
 }
 
-// Sound reports whether there is a Workload that has not failed, and whose machine answers.
+// Sound reports whether the Workload exists, has not failed, and is on a machine that responds.
 func Sound(e *observed.Environment) bool {
 	return e.Workload != nil && !e.Workload.Failed() && e.Workload.Status.AtProvider.StaleSince == nil
 }
 
-// Resizes reports whether a ready environment is only changing its size, which interrupts nothing. Any other change makes the claim
-// unready in its first reconcile, and so in the later ones too.
+// Resizes reports whether a ready environment is only changing its size, which causes no interruption. Any other change makes the claim
+// unready in its first reconcile, so this function is also false in later reconciles.
 func Resizes(e *observed.Environment, out compose.Output) bool {
 	asked, _ := out.Children[observed.ChildPlacement].Object.(*runtimev1.Placement)
 	desired, _ := out.Children[observed.ChildWorkload].Object.(*enginev1.Workload)
@@ -80,7 +80,7 @@ func Resizes(e *observed.Environment, out compose.Output) bool {
 		equality.Semantic.DeepEqual(unsized(desired), unsized(e.Workload))
 }
 
-// unsized returns a Workload's parameters without those that never touch its container's processes.
+// unsized returns a Workload's parameters without those whose change never affects the container's processes.
 func unsized(w *enginev1.Workload) *enginev1.WorkloadParameters {
 	p := w.Spec.ForProvider.DeepCopy()
 	p.Resources = enginev1.Resources{}

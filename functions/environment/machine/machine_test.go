@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
-// containerOf returns the container of a claim that asks for a machine and was placed on it.
+// containerOf returns the container of a claim that requests a machine and was placed on it.
 func containerOf(spec steading.EnvironmentSpec, changes ...func(*runtimev1.PlacementObservation)) Container {
 	spec.Type = steading.TypeRuntime
 	spec.ContextRef = &steading.ContextReference{Name: "forge"}

@@ -8,14 +8,14 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// ClusterOnly lists the claim's settings that admission must refuse on a machine and cannot see elsewhere in the request.
+// ClusterOnly lists the claim's settings that admission must reject on a machine, and that do not appear elsewhere in the request.
 func ClusterOnly(e *observed.Environment) (fields []string) {
 	spec := e.Spec
 	if spec.ContextRef == nil && !e.OnMachine() {
 		return nil
 	}
 	r := cmp.Or(spec.Runtime, &steading.Runtime{})
-	// The list is part of the Placement's spec, so another order would make admission decide again.
+	// The list is part of the Placement's spec, so changing the order would trigger a new admission decision.
 	for _, field := range []struct {
 		name string
 		set  bool

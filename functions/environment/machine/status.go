@@ -47,7 +47,7 @@ var claimReasons = map[xpv2.ConditionReason]xpv2.ConditionReason{
 	enginev1.ReasonUnsupported:   steading.ReasonDeployFailed,
 }
 
-// Exposed says whether the exposed ports have addresses.
+// Exposed returns the condition Exposed, which reports whether the exposed ports are published.
 func (c Container) Exposed() xpv2.Condition {
 	const t = steading.ConditionExposed
 	ports, unknown := c.published()
@@ -67,7 +67,7 @@ func (c Container) Exposed() xpv2.Condition {
 	}
 }
 
-// Show adds the container's phase, version and addresses to the status.
+// Show adds the container's phase, version and published ports to the status.
 func (c Container) Show(st *steading.EnvironmentStatus) {
 	if g := c.Env.Grant(); g != nil {
 		d := c.Env.Admission().Deployed

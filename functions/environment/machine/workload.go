@@ -19,7 +19,7 @@ const (
 	metricsPort = 9100
 )
 
-// parameters describe the container that the runtime chart would make on a cluster.
+// parameters returns the Workload parameters for a container equivalent to the one that the runtime chart creates on a cluster.
 func (c Container) parameters() enginev1.WorkloadParameters {
 	e, g, r := c.Env, c.Env.Grant(), c.Workspace.Runtime()
 	p := enginev1.WorkloadParameters{

@@ -12,7 +12,7 @@ import (
 
 // TestNoFieldOfTheRuntimeIsDroppedOnAMachine sets each field in turn, including those that are added later.
 func TestNoFieldOfTheRuntimeIsDroppedOnAMachine(t *testing.T) {
-	// Admission decides on these, and its grant says what the Workload gets.
+	// Admission decides on these fields, and its grant determines the Workload's values.
 	granted := map[string]bool{"Image": true, "Home.Size": true}
 	effect := func(r steading.Runtime) (carried, asked any) {
 		c := containerOf(steading.EnvironmentSpec{Runtime: &r})

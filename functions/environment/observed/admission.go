@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Admission returns what admission has said. It is zero without a Placement.
+// Admission returns admission's decision. It is the zero value if there is no Placement.
 func (e *Environment) Admission() *runtimev1.PlacementObservation {
 	if e.Placement == nil {
 		return &runtimev1.PlacementObservation{}
@@ -28,7 +28,7 @@ func (e *Environment) Refusal() *runtimev1.Refusal { return e.Admission().Refusa
 // Schedule returns admission's decision on the schedule, or nil.
 func (e *Environment) Schedule() *steading.ScheduleStatus { return e.Admission().Schedule }
 
-// Tenant returns the tenant's settings. They are zero until admission has told them.
+// Tenant returns the tenant's settings. They are the zero value until admission has reported them.
 func (e *Environment) Tenant() *runtimev1.TenantSettings {
 	return cmp.Or(e.Admission().Tenant, &runtimev1.TenantSettings{})
 }

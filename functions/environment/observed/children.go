@@ -30,13 +30,13 @@ func TypeMeta(group schema.GroupVersion, kind string) metav1.TypeMeta {
 	return metav1.TypeMeta{APIVersion: group.String(), Kind: kind}
 }
 
-// ChildMeta returns the metadata of a child that the environment has only one of.
+// ChildMeta returns the metadata for a kind of child that exists once per environment.
 func (e *Environment) ChildMeta() metav1.ObjectMeta {
 	return compose.ObjectMeta(names.Environment(e.ID.Tenant, e.ID.Environment), e.ID)
 }
 
-// Add emits a child. The child is ready if good is true and the existing object is ready with the desired spec. Existing is a typed
-// nil if there is none.
+// Add emits a child. The child is ready if good is true and the existing object is ready with the desired spec. existing is a typed nil if
+// the child does not exist.
 func (e *Environment) Add(out *compose.Output, name string, desired, existing compose.Conditioned, good bool) (err error) {
 	child := compose.Child{Object: desired}
 	if _, exists := e.Input.Children[name]; exists && good {

@@ -12,7 +12,8 @@ import (
 // Had reports whether the composite has a condition already. Crossplane never removes one.
 func (e *Environment) Had(t xpv2.ConditionType) bool { return e.Status.GetCondition(t).Reason != "" }
 
-// Note returns a condition that is false while there is a problem. A claim that never had the problem does not get it.
+// Note returns a condition that is False while there is a problem, and True afterward. It returns no condition for a claim that never had
+// the problem.
 func (e *Environment) Note(t xpv2.ConditionType, reason xpv2.ConditionReason, problem string) []xpv2.Condition {
 	switch {
 	case problem != "":
@@ -24,7 +25,7 @@ func (e *Environment) Note(t xpv2.ConditionType, reason xpv2.ConditionReason, pr
 	}
 }
 
-// InProgress reports whether a child's reason only says that its provider is at work.
+// InProgress reports whether a child's reason only indicates that its provider is still working.
 func InProgress(reason string) bool {
 	return slices.Contains([]xpv2.ConditionReason{steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonRollingOut}, xpv2.ConditionReason(reason))
 }

@@ -1,4 +1,4 @@
-// Package observed reads an environment's composite and its children. Every other package of the composer starts from that.
+// Package observed decodes an environment's composite and its children. The result is the input of all other packages of the composer.
 package observed
 
 import (
@@ -16,7 +16,7 @@ import (
 
 // An Environment is a composite with its children. A child that does not exist is nil.
 type Environment struct {
-	// Environment has the claim's spec, and the status from before this run.
+	// Environment contains the claim's spec, and the status from before this run.
 	*steading.Environment
 
 	Input compose.Input
@@ -31,7 +31,7 @@ type Environment struct {
 	Edge        *runtimev1.Edge
 	Updater     *runtimev1.Updater
 	Workload    *enginev1.Workload
-	// Components has the Release of each component, by the component's name.
+	// Components contains the Release of each component, by the component's name.
 	Components map[string]*runtimev1.Release
 }
 
@@ -86,7 +86,7 @@ func (e *Environment) readChild(child string) (err error) {
 	return err
 }
 
-// Planned reports whether the claim only plans, so that nothing may change.
+// Planned reports whether the claim's state is Planned, in which nothing may change.
 func (e *Environment) Planned() bool { return e.Spec.State == steading.StatePlanned }
 
 // ClaimsComponent reports whether the spec lists a component.

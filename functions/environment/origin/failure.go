@@ -12,10 +12,10 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// A restore that has failed has two ways out. It starts again once the claim has changed, or a person accepts the data as it is.
+// A failed restore is resolved in one of two ways: it is retried after the claim changes, or a user accepts the data as it is.
 
-// Revise tells an unfinished Origin that the claim has changed. It waits until the children that deploy the change have answered, so
-// that the next attempt does not run on the old ones.
+// Revise updates the revision of an unfinished Origin after the claim has changed. It waits until the children that deploy the change have
+// reported on it, so that the next attempt does not run against the old deployment.
 func Revise(e *observed.Environment, out compose.Output, deploying []string) error {
 	desired, ok := out.Children[observed.ChildOrigin].Object.(*backupv1.Origin)
 	if !ok || progress(e).Phase == backupv1.Complete {
@@ -28,10 +28,11 @@ func Revise(e *observed.Environment, out compose.Output, deploying []string) err
 	return err
 }
 
-// revision changes with what may mend a restore. A restart counts, for causes outside the claim.
+// revision returns a digest of the settings whose change may fix a failed restore. It includes the restart annotation, for causes outside
+// the claim.
 func revision(e *observed.Environment) string {
 	spec := e.Spec
-	from := source(e) // Its options count. The bundle stays the one that was accepted.
+	from := source(e) // Only its options count; the bundle is fixed.
 	spec.From = &steading.BackupSource{
 		KeySecretRef: from.KeySecretRef, SkipVersionCheck: from.SkipVersionCheck, SkipSafetyCopy: from.SkipSafetyCopy,
 	}
@@ -42,7 +43,7 @@ func revision(e *observed.Environment) string {
 	return fmt.Sprintf("%.8x", sha256.Sum256(raw))
 }
 
-// failed reports whether the restore has failed, and does not start again.
+// failed reports whether the restore has failed and will not be retried.
 func failed(e *observed.Environment) bool {
 	return progress(e).Phase == backupv1.Failed && (!canStartAgain(e) || e.Origin.Status.Tried.Revision == revision(e))
 }
@@ -52,17 +53,18 @@ func canStartAgain(e *observed.Environment) bool {
 	return e.Origin != nil && e.Origin.Status.Tried.Revision != ""
 }
 
-// consent is the value of the annotation that accepts a failure. No manifest can have it beforehand, since it comes from the composite's UID.
+// consent returns the annotation value that accepts a failed restore. It is derived from the composite's UID, so no manifest can contain it
+// in advance.
 func consent(e *observed.Environment) string { return fmt.Sprintf("failed-%.8s", e.ID.UID) }
 
 func accepted(e *observed.Environment) bool {
 	return e.Annotations[names.AnnotationAcceptRestore] == consent(e) && (e.Origin == nil || failed(e))
 }
 
-// failure says why the restore has failed, and what to do.
+// failure returns a message with the cause of a failed restore and the remedies.
 func failure(e *observed.Environment) string {
 	why := progress(e).Message
-	if e.Labels[names.LabelRehearsal] != "" { // Nobody mends a scratch environment.
+	if e.Labels[names.LabelRehearsal] != "" { // A scratch environment is never repaired.
 		return why
 	}
 	again := backupv1.RetryAdvice

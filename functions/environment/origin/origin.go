@@ -35,12 +35,13 @@ func AwaitsBundle(e *observed.Environment) bool {
 	return restores(e) && e.Boundary == nil && progress(e).Bundle == ""
 }
 
-// AwaitsData reports whether the environment has to stay stopped, since it would start empty, or on data that its hooks have not seen.
+// AwaitsData reports whether the environment must stay stopped, because it would otherwise start empty, or with data that its hooks have
+// not processed.
 func AwaitsData(e *observed.Environment) bool {
 	return restores(e) && progress(e).Phase != backupv1.Complete
 }
 
-// Phase is that of an environment that is deployed and awaits its data.
+// Phase returns the phase of an environment that is deployed and is waiting for its data.
 func Phase(e *observed.Environment) steading.EnvironmentPhase {
 	if failed(e) {
 		return steading.EnvironmentFailed
@@ -48,7 +49,8 @@ func Phase(e *observed.Environment) steading.EnvironmentPhase {
 	return steading.EnvironmentProvisioning
 }
 
-// Conditions returns the condition Restored, which says whether the data of spec.from is in place, and then SourceDiffers.
+// Conditions returns the condition Restored, which reports whether the data of spec.from is restored, followed by SourceDiffers if it
+// applies.
 func Conditions(e *observed.Environment) []xpv2.Condition {
 	const t = steading.ConditionRestored
 	p := progress(e)
@@ -76,8 +78,8 @@ func Conditions(e *observed.Environment) []xpv2.Condition {
 	}
 }
 
-// restores reports whether the environment starts from a backup. It is false on a machine, and if the environment had a namespace
-// before spec.from was set. Once the restore may have written data, removing spec.from does not end it.
+// restores reports whether the environment starts from a backup. It is false on a machine, and if the environment had a namespace before
+// spec.from was set. Once the restore may have written data, removing spec.from does not cancel it.
 func restores(e *observed.Environment) bool {
 	c := restored(e)
 	unfinished := c.Status == corev1.ConditionFalse
@@ -91,7 +93,7 @@ func restores(e *observed.Environment) bool {
 	}
 }
 
-// source is spec.from, or what that was before it was removed.
+// source returns spec.from, or its last value if it was removed.
 func source(e *observed.Environment) steading.BackupSource {
 	if e.Spec.From == nil && e.Origin != nil {
 		return e.Origin.Spec.ForProvider.From

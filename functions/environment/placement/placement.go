@@ -1,4 +1,4 @@
-// Package placement composes the Placement, which passes a claim's request to admission, and tells admission's answer.
+// Package placement composes the Placement, which passes a claim's request to admission, and reports admission's decision.
 package placement
 
 import (
@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// Parts are what the other packages have to say to admission.
+// Parts are the parts of the admission request that other packages compute.
 type Parts struct {
 	Version     string
 	Power       steading.Power
@@ -91,7 +91,7 @@ func Placed(e *observed.Environment) xpv2.Condition {
 	}
 }
 
-// Show adds the plan, and the place and size that were granted, to the status.
+// Show adds the plan, and the granted context and size, to the status.
 func Show(e *observed.Environment, st *steading.EnvironmentStatus) {
 	st.Plan = e.Admission().Plan
 	st.PlanVerdict = e.Admission().PlanVerdict
@@ -105,7 +105,7 @@ func Show(e *observed.Environment, st *steading.EnvironmentStatus) {
 	st.ExtendedResources = g.Class.GetExtendedResources()
 }
 
-// Events tells of a place or a refusal that the previous status did not have.
+// Events returns events for a placement or a refusal that the previous status did not have.
 func Events(e *observed.Environment) (events []compose.Event) {
 	before, g := e.Status, e.Grant()
 	if e.HasPlace() && (before.Context == nil || before.Context.Name != g.Context) {

@@ -1,4 +1,4 @@
-// Package power says whether an environment should run, and carries a restart out.
+// Package power computes whether an environment should be running or stopped, and implements restarts.
 package power
 
 import (
@@ -37,14 +37,15 @@ func Claimed(e *observed.Environment) steading.Power {
 	}
 }
 
-// restarts reports whether the annotation steading.dev/restart keeps the environment stopped. Admission does not hear of a restart, so
-// the environment keeps its CPU and memory meanwhile.
+// restarts reports whether the annotation steading.dev/restart currently keeps the environment stopped. A restart is not passed to
+// admission, so the environment keeps its CPU and memory during the restart.
 func restarts(e *observed.Environment) bool {
 	return e.AwaitsRestart() && !e.Planned() && !IsDown(e) && !isRecorded(e)
 }
 
-// RecordRestart repeats status.restart on the children that run, so that the write which starts them also ends the restart. The status
-// alone would not do: Crossplane may fail to write it, or read an older one, and the environment would then be stopped again.
+// RecordRestart copies status.restart to the Releases or the Workload, so that the write that starts them also completes the restart. The
+// status alone is not enough: Crossplane may fail to write it, or may read an older status, and the environment would then be stopped
+// again.
 func RecordRestart(e *observed.Environment, out *compose.Output) {
 	last := LastRestart(e)
 	if last == "" {
@@ -58,7 +59,7 @@ func RecordRestart(e *observed.Environment, out *compose.Output) {
 	}
 }
 
-// isRecorded reports whether a child was started again after the restart that is asked for.
+// isRecorded reports whether any child was started again after the requested restart.
 func isRecorded(e *observed.Environment) bool {
 	has := func(m metav1.ObjectMeta) bool { return m.Annotations[names.AnnotationRestart] == e.AskedRestart() }
 	for _, r := range e.Components {
@@ -77,7 +78,8 @@ func LastRestart(e *observed.Environment) string {
 	return e.AskedRestart()
 }
 
-// IsDown reports whether everything that can be stopped has stopped. A component whose change was refused is not asked to.
+// IsDown reports whether everything that can be stopped has stopped. A component whose change was rejected is not requested to stop, and is
+// ignored.
 func IsDown(e *observed.Environment) bool {
 	if w := e.Workload; w != nil {
 		d := e.Admission().Deployed
@@ -91,7 +93,8 @@ func IsDown(e *observed.Environment) bool {
 	return e.Release == nil || e.Release.Spec.ForProvider.Power == steading.PowerStopped && stopIsOver(e.Release)
 }
 
-// stopIsOver reports whether a Release has stopped, or has failed to. A failure must not keep the rest of the environment down.
+// stopIsOver reports whether a Release has stopped, or has failed to stop. Such a failure must not keep the rest of the environment
+// stopped.
 func stopIsOver(r *runtimev1.Release) bool {
 	switch o := r.Status.AtProvider; o.State {
 	case runtimev1.ReleaseDeployed:

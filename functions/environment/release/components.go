@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// RequestComponents returns what admission needs to know of the components.
+// RequestComponents returns the components' part of the admission request.
 func RequestComponents(e *observed.Environment) (all []runtimev1.ComponentRequest) {
 	for _, c := range e.Spec.Components {
 		all = append(all, requestOf(c))

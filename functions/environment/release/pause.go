@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/origin"
 )
 
-// Pause returns why a backup or a restore holds the environment, or "". The restore of spec.from does not count.
+// Pause returns why a backup or a restore has paused the environment, or "". The restore of spec.from does not count.
 func Pause(e *observed.Environment) string {
 	if e.Release == nil || origin.AwaitsData(e) {
 		return ""

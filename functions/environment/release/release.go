@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
-// Releases are what an environment deploys with Helm.
+// Releases composes the Helm releases of an environment.
 type Releases struct {
 	Env       *observed.Environment
 	Workspace workspace.Workspace
@@ -51,7 +51,7 @@ func (r Releases) shared(name string, chart runtimev1.Chart) runtimev1.ReleasePa
 	}
 }
 
-// withVolumes stops a Release while a volume of the environment is lost, and tells it that its own loss is accepted.
+// withVolumes stops a Release while any volume of the environment is lost, and passes on the acceptance of the Release's own loss.
 func (r Releases) withVolumes(p *runtimev1.ReleaseParameters, existing *runtimev1.Release) {
 	p.Power = volumes.Power(r.Env, existing, p.Power)
 	p.AcceptLoss = volumes.Accepted(r.Env, existing)
@@ -65,7 +65,8 @@ func object(meta metav1.ObjectMeta, p runtimev1.ReleaseParameters) *runtimev1.Re
 	}
 }
 
-// keep emits an existing Release with only its login changed, unless it has lost a volume.
+// keep emits an existing Release, and updates only its BehindLogin setting. If the Release has lost a volume, it also updates the power
+// state and the accepted loss.
 func (r Releases) keep(out *compose.Output, child string, existing *runtimev1.Release) error {
 	kept := existing.DeepCopy()
 	if kept != nil {
@@ -94,7 +95,7 @@ func Sound(e *observed.Environment) bool {
 	})
 }
 
-// Show adds what is deployed to the status.
+// Show adds the deployed version, image, power state and components to the status.
 func Show(e *observed.Environment, out compose.Output, st *steading.EnvironmentStatus) {
 	st.Components = componentStatuses(e, out)
 	st.UnlistedImages = unlistedImages(e)
@@ -114,8 +115,8 @@ func Show(e *observed.Environment, out compose.Output, st *steading.EnvironmentS
 	}
 }
 
-// unlistedImages returns the repositories that allowedImages does not cover, of the containers' images and of those in the
-// components' charts. It does not wait until they run.
+// unlistedImages returns the image repositories of the containers and of the components' charts that allowedImages does not cover. It
+// includes images that are not running yet.
 func unlistedImages(e *observed.Environment) (all []string) {
 	if len(e.Tenant().AllowedImages) == 0 {
 		return nil

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// restartsOf returns what a claim's annotations ask of its containers, or nil.
+// restartsOf returns the restarts, holds and stops that a claim's annotations request for its containers, or nil.
 func restartsOf(annotations map[string]string, containers []steading.Container) *runtimev1.Restarts {
 	r := &runtimev1.Restarts{Asked: map[string]string{}, Held: map[string]string{}}
 	for _, c := range containers {
@@ -32,7 +32,7 @@ func restartsOf(annotations map[string]string, containers []steading.Container) 
 	return r
 }
 
-// rollbackNotBefore is nil unless the annotation is a time.
+// rollbackNotBefore returns the time in the annotation, or nil if it is not a valid time.
 func rollbackNotBefore(annotations map[string]string) *metav1.Time {
 	at, err := time.Parse(time.RFC3339, annotations[names.AnnotationRollbackNotBefore])
 	if err != nil {

@@ -41,7 +41,8 @@ func (r Releases) emitRuntime(out *compose.Output) error {
 	p.Addresses = edge.Variables(e, r.Exposure, p.Chart)
 	if p.Workspace != nil {
 		p.Workspace.Exposed = r.Exposure.Ports
-		// A restart that comes with a change waits for its admission. Otherwise the previous command would run once more.
+		// A restart that is requested together with a change waits until the change is admitted. Otherwise the previous command would run
+		// once more.
 		if !r.Workspace.Undecided() || e.Refusal() != nil {
 			p.Restarts = restartsOf(e.Annotations, p.Workspace.Containers())
 		}
@@ -95,23 +96,26 @@ func (r Releases) Version() string {
 	return r.Workspace.Version()
 }
 
-// awaitsGrant reports whether admission has yet to decide on a change of a workspace that is deployed. The claim then already says what
-// it will say once the Release has the change. Admission answers within moments, and a state of its own would cost three writes.
+// awaitsGrant reports whether admission has not yet decided on a change to a deployed workspace. The claim then already shows the status
+// that it will have once the Release receives the change, because admission decides within moments, and a separate state would cost three
+// writes.
 func (r Releases) awaitsGrant() bool {
 	e := r.Env
 	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && atRest(e.Release)
 }
 
-// atRest reports whether the last word of a Release is that it is deployed. The provider may be at work on a later spec.
+// atRest reports whether a Release's last reported state is Deployed, without a pause or a reconcile error. The provider may be working on
+// a later spec.
 func atRest(r *runtimev1.Release) bool {
 	_, failed := compose.Failure(r)
 	return r.Status.AtProvider.State == runtimev1.ReleaseDeployed && r.Status.AtProvider.Paused == "" && !failed
 }
 
-// RollsOutSilently reports whether the provider is deploying a change, of which it reports nothing unless it lasts or fails.
+// RollsOutSilently reports whether the provider is deploying a change without having reported it. The provider reports a rollout only if it
+// takes long or fails.
 func RollsOutSilently(r *runtimev1.Release) bool { return atRest(r) && compose.Behind(r) }
 
-// Phase is that of an environment that is placed on a cluster and has its data.
+// Phase returns the phase of an environment that is placed on a cluster and is not waiting for a restore.
 func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	existing := cmp.Or(r.Env.Release, &runtimev1.Release{})
 	switch state := existing.Status.AtProvider.State; {
@@ -128,8 +132,8 @@ func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	}
 }
 
-// Unseen explains why the status may be stale, for example because the cluster is unreachable. It is "" otherwise. Plugins up to
-// v0.3.0 look for its first words.
+// Unseen returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "". Plugins up to
+// v0.3.0 match the message's first words.
 func Unseen(e *observed.Environment) string {
 	if e.Release == nil {
 		return ""

@@ -1,4 +1,4 @@
-// Package schedule passes an environment's hours, idleness and expiry to admission, and tells what admission has made of them.
+// Package schedule passes an environment's hours, idle period and expiry to admission, and reports admission's result.
 package schedule
 
 import (
@@ -24,15 +24,15 @@ func Request(e *observed.Environment) *runtimev1.ScheduleRequest {
 	return &runtimev1.ScheduleRequest{Schedule: spec.Schedule, ExpireAt: spec.ExpireAt, AwakeUntil: awake}
 }
 
-// StaysReady reports whether an environment with a schedule was ready for its present spec, and is still admitted. Unless something
-// fails, it then stays ready while it stops and starts: Argo CD would otherwise hold later sync waves up.
+// StaysReady reports whether an environment with a schedule was ready for its current spec, and is still admitted. Unless something fails,
+// it then stays ready while it stops and starts, because Argo CD would otherwise delay later sync waves.
 func StaysReady(e *observed.Environment) bool {
 	was := e.Status.GetCondition(xpv2.TypeReady)
 	return e.Schedule() != nil && was.Status == "True" && was.ObservedGeneration == e.Generation && e.Refusal() == nil
 }
 
-// Conditions returns the condition Scheduled, which is False if hours or stopAfterIdle cannot be honoured. Unmeasured says why use
-// cannot be seen, or is "".
+// Conditions returns the condition Scheduled, which is False if hours or stopAfterIdle cannot be applied. unmeasured explains why activity
+// cannot be measured, or is "".
 func Conditions(e *observed.Environment, unmeasured string) []xpv2.Condition {
 	const t = steading.ConditionScheduled
 	switch s := e.Schedule(); {
@@ -45,7 +45,7 @@ func Conditions(e *observed.Environment, unmeasured string) []xpv2.Condition {
 	}
 }
 
-// Message says why the schedule has stopped the environment, and warns during its last day.
+// Message returns why the schedule has stopped the environment, or a warning during the last day before its expiry.
 func Message(e *observed.Environment) string {
 	switch s := e.Schedule(); {
 	case s == nil:
@@ -57,7 +57,7 @@ func Message(e *observed.Environment) string {
 	}
 }
 
-// Events announce an expiry when it is set and again a day before, and tell why the environment stops.
+// Events returns events that announce an expiry, when it is set and again a day before, and that explain why the environment stops.
 func Events(e *observed.Environment) (events []compose.Event) {
 	now, before := e.Schedule(), e.Status.Schedule
 	if now == nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/functions/environment/power"
 )
 
-// A trial is the Updater's attempt, with what the environment should be meanwhile.
+// A trial is the Updater's current attempt, with the version and the power state that the environment should have during it.
 type trial struct {
 	env *observed.Environment
 	// attempt may be nil.
@@ -23,14 +23,14 @@ type trial struct {
 	power   steading.Power
 }
 
-// report tells the Updater what has become of its attempt's step. It is nil while that is open, and for the steps that wait for
-// provider-backup.
+// report returns the outcome of the attempt's current step, for the Updater. It returns nil while the outcome is unknown, and for the steps
+// that wait for provider-backup.
 func (t trial) report(step string, out compose.Output) (report *runtimev1.UpdateReport, _ error) {
 	a := t.attempt
 	if a == nil || a.Step == runtimev1.StepExporting || a.Step == runtimev1.StepRestoring {
 		return report, nil
 	}
-	// What a child says about an earlier spec must not be taken for its verdict on this one.
+	// A child's status for an earlier spec must not be mistaken for its result for this spec.
 	answered, err := t.env.Answered(out, observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload, observed.ChildOf(a.Component))
 	if err != nil || !answered {
 		return report, err
@@ -61,7 +61,7 @@ func (t trial) outcome() (runtimev1.UpdateOutcome, string) {
 	if outcome != runtimev1.OutcomeServes || a.Component == "" {
 		return outcome, message
 	}
-	// A runtime that was rolled back for a reason of its own serves, and says nothing against the component.
+	// A runtime that was rolled back for an unrelated reason still serves, and does not indicate a problem with the component.
 	outcome, message = outcomeOf(e.Release)
 	if outcome == runtimev1.OutcomeFailed || outcome == runtimev1.OutcomeRefused {
 		return runtimev1.OutcomeServes, ""
@@ -77,8 +77,8 @@ func (t trial) release() *runtimev1.Release {
 	return t.env.Components[t.attempt.Component]
 }
 
-// handedOver reports whether admission has let the build that is wanted through to the target's Release or Workload. That holds for
-// a component that the claim no longer has.
+// handedOver reports whether the desired build has passed admission and reached the target's Release or Workload. It is also true for a
+// component that is no longer in the claim.
 func (t trial) handedOver() bool {
 	spec, r := t.env.Spec, t.release()
 	switch {
@@ -96,7 +96,7 @@ func (t trial) handedOver() bool {
 
 func sameImage(a, b steading.Container) bool { return a.Name == b.Name && a.Image == b.Image }
 
-// outcomeOfStop is Stopped once the old build is in place and nothing runs.
+// outcomeOfStop returns Stopped once the old build is deployed again and nothing is running.
 func (t trial) outcomeOfStop() (runtimev1.UpdateOutcome, string) {
 	if !power.IsDown(t.env) {
 		return "", ""
@@ -127,7 +127,8 @@ func outcomeOf(r *runtimev1.Release) (runtimev1.UpdateOutcome, string) {
 	}
 }
 
-// causeOfRollback is the failure without versions and remedy, which the Updater adds itself. An earlier provider left only the message.
+// causeOfRollback returns the failure without the versions and the remedy, which the Updater adds itself. Earlier provider versions
+// recorded only the message.
 func causeOfRollback(o runtimev1.ReleaseObservation) string {
 	if o.Rollback.Reason == "" {
 		return o.Message

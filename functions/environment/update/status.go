@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// show adds status.updates, the condition Updated, and an event for each change of that.
+// show adds status.updates, the condition Updated, and an event for each change of that condition.
 func (u *Updates) show(out *compose.Output, st *steading.EnvironmentStatus) {
 	st.Updates = &steading.UpdatesStatus{Request: u.status.Request}
 	for _, t := range u.targets {
@@ -35,7 +35,7 @@ func (u *Updates) show(out *compose.Output, st *steading.EnvironmentStatus) {
 	out.Events = append(out.Events, events(u.env.Status, c, st.Updates.Parts)...)
 }
 
-// withGrantedDigest gives a component the digest that admission has pinned, which is the one that runs.
+// withGrantedDigest sets a component's digest to the one that admission has pinned, which is the digest that runs.
 func withGrantedDigest(p steading.PartUpdate, grant *runtimev1.Grant) steading.PartUpdate {
 	if g := grant.Component(p.Component); g != nil && g.Chart.Version == p.Version && p.State != steading.UpdateUpdating {
 		p.Digest = g.Chart.Digest
@@ -43,7 +43,7 @@ func withGrantedDigest(p steading.PartUpdate, grant *runtimev1.Grant) steading.P
 	return p
 }
 
-// condition returns the condition Updated, which tells of the part that matters most.
+// condition returns the condition Updated, which describes the part whose state has the highest priority.
 func (u *Updates) condition(st *steading.UpdatesStatus) xpv2.Condition {
 	const t = steading.ConditionUpdated
 	if o := u.env.Updater; o != nil {

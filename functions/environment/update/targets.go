@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// targetsOf returns the parts in the order of their updates. Each comes after what it may need a newer version of: first the
-// components, then the containers in the order of their start.
+// targetsOf returns the parts in the order in which they are updated. Each part follows those that it may need a newer version of: first
+// the components, then the containers in their start order.
 func targetsOf(e *observed.Environment, status runtimev1.UpdaterObservation) (all []runtimev1.UpdateTarget) {
 	for _, c := range e.Spec.Components {
 		if c.Update != nil {
@@ -28,7 +28,7 @@ func targetsOf(e *observed.Environment, status runtimev1.UpdaterObservation) (al
 	return all
 }
 
-// inStartOrder puts each container after those that it depends on, and otherwise keeps the order. Admission refuses a circle.
+// inStartOrder sorts each container after its dependencies, and otherwise preserves the order. Admission rejects dependency cycles.
 func inStartOrder(containers []steading.Container) (ordered []steading.Container) {
 	seen := map[string]bool{}
 	var visit func(name string)
@@ -55,7 +55,7 @@ func containerTarget(e *observed.Environment, c steading.Container) (_ runtimev1
 	switch {
 	case c.IsRuntime() && spec.Update != nil:
 		return runtimev1.UpdateTarget{Claimed: spec.Claimed(""), Settings: settingsOf(spec.Runtime, spec.Size), Policy: *spec.Update}, true
-	case c.Update == nil, e.ClaimsComponent(c.Name): // Admission refuses a service with a component's name.
+	case c.Update == nil, e.ClaimsComponent(c.Name): // Admission rejects a service with a component's name.
 		return runtimev1.UpdateTarget{}, false
 	}
 	settings := c.Service
@@ -63,7 +63,7 @@ func containerTarget(e *observed.Environment, c steading.Container) (_ runtimev1
 	return runtimev1.UpdateTarget{Service: c.Name, Claimed: spec.Claimed(c.Name), Settings: settingsOf(settings, spec.Size), Policy: *c.Update}, true
 }
 
-// withSource adds to a container's target where its builds come from. Without an image of its own, that is the default image.
+// withSource adds the source of the builds to a container's target. For a container without its own image, the source is the default image.
 func withSource(e *observed.Environment, t runtimev1.UpdateTarget, image string, status runtimev1.UpdaterObservation) runtimev1.UpdateTarget {
 	if image == "" {
 		t.Source = runtimev1.SourceDefaultImage
@@ -98,13 +98,15 @@ func componentTarget(e *observed.Environment, c steading.Component) runtimev1.Up
 	return t
 }
 
-// settingsOf is given what may mend a build that has failed. The policy cannot, so a new window brings no second failure.
+// settingsOf returns a digest of the settings whose change may fix a failed build. Callers omit the update policy, so that a new window
+// does not retry a build that would fail again.
 func settingsOf(settings ...any) string {
 	raw, _ := json.Marshal(settings) //nolint:errchkjson // They were read from JSON.
 	return fmt.Sprintf("%.8x", sha256.Sum256(raw))
 }
 
-// allowedRepository returns "" unless the operator allows the image, so that no claim has the provider ask another host.
+// allowedRepository returns the image's repository if the operator allows it, and otherwise "", so that no claim can cause the provider to
+// contact another host.
 func allowedRepository(e *observed.Environment, image string) string {
 	if repository := observed.RepositoryOf(image); e.Allows(repository) {
 		return repository
@@ -112,7 +114,8 @@ func allowedRepository(e *observed.Environment, image string) string {
 	return ""
 }
 
-// defaultRepository returns where the default image was chosen from. A Release forgets its choice while the version changes.
+// defaultRepository returns the repository from which the default image was chosen. A Release clears its choice while the version changes,
+// so the Updater's last target is the fallback.
 func defaultRepository(e *observed.Environment) string {
 	var chosen *steading.ChosenImage
 	if g := e.Grant(); g.OnMachine() {
@@ -133,7 +136,8 @@ func defaultRepository(e *observed.Environment) string {
 	return ""
 }
 
-// runningDigest returns the digest with which a node runs a tag, or "". Pinning that one changes nothing but the name.
+// runningDigest returns the digest with which a node runs a tag, or "". Pinning that digest changes only the image reference, not the
+// image.
 func runningDigest(e *observed.Environment, name, tag string) string {
 	if e.Workload != nil {
 		if pinned, b := steading.SplitImage(e.Workload.Status.AtProvider.PinnedImage); observed.RepositoryOf(pinned) == observed.RepositoryOf(name) && b.Version == tag {

@@ -1,5 +1,5 @@
-// Package update composes the Updater. It puts the builds that the Updater asks for in place of the claim's, and reports to it what
-// has become of them.
+// Package update composes the Updater. It replaces the builds in the claim with those that the Updater requests, and reports the outcome of
+// their deployment to the Updater.
 package update
 
 import (
@@ -14,16 +14,17 @@ import (
 	"github.com/steading-dev/steading/functions/environment/workspace"
 )
 
-// Updates are what is known of an environment's updates. They are empty for a claim without a policy.
+// Updates is the state of an environment's updates. It is empty for a claim without an update policy.
 type Updates struct {
 	env     *observed.Environment
 	status  runtimev1.UpdaterObservation
 	targets []runtimev1.UpdateTarget
-	// Unpinned is true until the registry was asked for the digest of each image. Deploying the tag would cost a second restart.
+	// Unpinned is true until the digest of each image has been resolved in the registry. Deploying the tag first would cause a second
+	// restart.
 	Unpinned bool
 }
 
-// Take puts the builds that the Updater asks for into the spec. All other packages then treat them as claimed.
+// Take writes the builds that the Updater requests into the spec. All other packages then treat them as part of the claim.
 func Take(e *observed.Environment) *Updates {
 	u := &Updates{env: e}
 	if !e.Spec.Updates() {
@@ -40,17 +41,18 @@ func Take(e *observed.Environment) *Updates {
 			u.Unpinned = true
 		}
 	}
-	// The services go into the Release as they are, and another policy is no reason to deploy them again.
+	// Clear the update policy, because the services are copied into the Release, and changing the policy must not redeploy them.
 	for i := range e.Spec.Services {
 		e.Spec.Services[i].Update = nil
 	}
 	return u
 }
 
-// GoesBack reports whether an update has failed, and the environment has to stay stopped until it has its data back.
+// GoesBack reports whether an update has failed, so that the environment must stay stopped until its data is restored.
 func (u *Updates) GoesBack() bool { return u.status.Attempt.GoesBack() }
 
-// Emit completes an output that has all other children and the status. An environment that is only planned gets no Updater.
+// Emit adds the Updater to an output that already has all other children and the status. An environment that is only planned gets no
+// Updater.
 func (u *Updates) Emit(w workspace.Workspace, wanted steading.Power, out *compose.Output, st *steading.EnvironmentStatus) error {
 	e := u.env
 	if len(u.targets) == 0 || st.Phase == steading.EnvironmentExpired || e.Updater == nil && !e.HasPlace() {
@@ -81,7 +83,8 @@ func (u *Updates) Emit(w workspace.Workspace, wanted steading.Power, out *compos
 			ObjectMeta: e.ChildMeta(),
 			Spec:       runtimev1.UpdaterSpec{ForProvider: p},
 		},
-		// Each change of the child would make the claim unready for a moment, so it counts as ready once it has answered at all.
+		// Each change of the child would briefly make the claim unready, so the child counts as ready once it has reported Ready for any
+		// generation.
 		Ready: e.Updater != nil && e.Updater.GetCondition(xpv2.TypeReady).Status == "True",
 	})
 	u.show(out, st)

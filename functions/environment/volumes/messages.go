@@ -12,10 +12,11 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// mostNamed is how many volumes a message names.
+// mostNamed is the maximum number of volumes that a message names.
 const mostNamed = 6
 
-// Problem says which volumes are lost or being deleted, and how to go on. The message is "" if there are none, or all were given up.
+// Problem returns a reason and a message that describe which volumes are lost or being deleted, and how to proceed. The message is "" if
+// there are none, or if all losses were accepted.
 func Problem(e *observed.Environment) (reason xpv2.ConditionReason, message string) {
 	open := unaccepted(e)
 	if len(open) == 0 {
@@ -44,7 +45,7 @@ func Problem(e *observed.Environment) (reason xpv2.ConditionReason, message stri
 		strings.Join(causes, "; "), remedy, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptLoss, losses(e))
 }
 
-// losses is the value of the annotation that accepts all losses.
+// losses returns the annotation value that accepts all losses.
 func losses(e *observed.Environment) string {
 	var all []string
 	for _, r := range releases(e) {
@@ -55,7 +56,7 @@ func losses(e *observed.Environment) string {
 	return strings.Join(all, ",")
 }
 
-// notGrown describes the first volume that has failed to grow, or else the first that has yet to.
+// notGrown describes the first volume whose resize has failed, or else the first whose resize is pending.
 func notGrown(e *observed.Environment) (reason xpv2.ConditionReason, message string) {
 	for _, r := range releases(e) {
 		for _, v := range r.Status.AtProvider.Volumes.With("") {
@@ -68,7 +69,7 @@ func notGrown(e *observed.Environment) (reason xpv2.ConditionReason, message str
 	return reason, message
 }
 
-// subject begins a sentence about volumes, with the verb that fits their number.
+// subject returns the beginning of a sentence about volumes, with the singular or the plural verb.
 func subject(all []string, singular, plural string) string {
 	if len(all) == 1 {
 		return "volume " + all[0] + " " + singular
@@ -87,7 +88,7 @@ func namesOf(e *observed.Environment, volumes []runtimev1.RecordedVolume) (all [
 	return all
 }
 
-// nameOf returns what the claim calls a volume. A component's volume has the name of its volume claim.
+// nameOf returns the name of a volume in the claim. A component's volume has the name of its volume claim.
 func nameOf(e *observed.Environment, v runtimev1.RecordedVolume) string {
 	if v.Name == names.HomeClaim(e.ID.Tenant) {
 		return "home"

@@ -1,7 +1,7 @@
-// Package volumes keeps an environment from starting on an empty volume, and tells what has become of its volumes.
+// Package volumes prevents an environment from starting with an empty volume after a loss, and reports the state of its volumes.
 //
-// Each Release records its own volumes, and deploys nothing but a stop while one is not intact. This package asks for that stop, and
-// passes on that the loss is accepted.
+// Each Release records its own volumes, and deploys only a stop while any of them is not intact. This package requests that stop, and
+// passes the user's acceptance of the loss to the Release.
 package volumes
 
 import (
@@ -30,7 +30,8 @@ func Accepted(e *observed.Environment, r *runtimev1.Release) string {
 	return ""
 }
 
-// Stops reports whether the environment has to stay stopped: a volume is lost, or one that is being deleted was given up.
+// Stops reports whether the environment must stay stopped, because a volume is lost, or the loss of a volume that is being deleted was
+// accepted.
 func Stops(e *observed.Environment) bool {
 	return slices.ContainsFunc(releases(e), func(r *runtimev1.Release) bool {
 		return len(r.Status.AtProvider.Volumes.Lost()) > 0 || Accepted(e, r) != ""
@@ -47,7 +48,7 @@ func Power(e *observed.Environment, r *runtimev1.Release, wanted steading.Power)
 	return wanted
 }
 
-// Phase is that of an environment that should run, and that [Stops] keeps stopped.
+// Phase returns the phase of an environment that should run, but for which [Stops] is true.
 func Phase(e *observed.Environment) steading.EnvironmentPhase {
 	if len(unaccepted(e)) > 0 {
 		return steading.EnvironmentFailed
@@ -55,7 +56,7 @@ func Phase(e *observed.Environment) steading.EnvironmentPhase {
 	return steading.EnvironmentProvisioning
 }
 
-// Deployed is the condition of an environment that should run, and that [Stops] keeps stopped.
+// Deployed returns the condition Deployed of an environment that should run, but for which [Stops] is true.
 func Deployed(e *observed.Environment) xpv2.Condition {
 	if reason, message := Problem(e); message != "" {
 		return compose.False(steading.ConditionDeployed, reason, message)
@@ -63,7 +64,7 @@ func Deployed(e *observed.Environment) xpv2.Condition {
 	return compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, "starting with empty volumes")
 }
 
-// Conditions adds those of the volumes to an environment's others. A loss takes the place of whatever else DataKept says.
+// Conditions adds the volumes' conditions to an environment's other conditions. A loss replaces any other DataKept condition.
 func Conditions(e *observed.Environment, others []xpv2.Condition) []xpv2.Condition {
 	if reason, message := Problem(e); message != "" {
 		others = slices.DeleteFunc(others, func(c xpv2.Condition) bool { return c.Type == steading.ConditionDataKept })
@@ -73,7 +74,7 @@ func Conditions(e *observed.Environment, others []xpv2.Condition) []xpv2.Conditi
 	return append(others, e.Note(steading.ConditionVolumesGrown, reason, message)...)
 }
 
-// Events warns of a volume when it begins to be deleted, and when it is lost.
+// Events returns a warning event when a volume begins to be deleted, and when it is lost.
 func Events(e *observed.Environment) []compose.Event {
 	reason, message := Problem(e)
 	if message == "" || e.Status.GetCondition(steading.ConditionDataKept).Reason == reason {
@@ -82,7 +83,8 @@ func Events(e *observed.Environment) []compose.Event {
 	return []compose.Event{{Warning: true, Reason: string(reason), Message: message}}
 }
 
-// releases returns the runtime's Release and then those of the claim's components, by name. A removed component has no loss.
+// releases returns the runtime's Release, followed by those of the claim's components in order of name. Removed components are omitted,
+// because their volumes do not count as lost.
 func releases(e *observed.Environment) (all []*runtimev1.Release) {
 	if e.Release != nil {
 		all = append(all, e.Release)
@@ -95,7 +97,7 @@ func releases(e *observed.Environment) (all []*runtimev1.Release) {
 	return all
 }
 
-// unaccepted returns the Releases whose loss waits for a person.
+// unaccepted returns the Releases with a loss that no user has accepted yet.
 func unaccepted(e *observed.Environment) []*runtimev1.Release {
 	return slices.DeleteFunc(releases(e), func(r *runtimev1.Release) bool { return r.Status.AtProvider.Volumes.GetLoss() == Accepted(e, r) })
 }

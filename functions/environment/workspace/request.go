@@ -14,10 +14,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// maxProblems keeps a refusal readable.
+// maxProblems limits the number of problems in a refusal, to keep it readable.
 const maxProblems = 8
 
-// Request returns what admission needs to know of the workspace, or nil.
+// Request returns the workspace's part of the admission request, or nil.
 func (w Workspace) Request() *runtimev1.WorkspaceRequest {
 	if w.digest == "" {
 		return nil
@@ -50,7 +50,7 @@ func (w Workspace) Request() *runtimev1.WorkspaceRequest {
 	return request
 }
 
-// needsDockerLike reports whether the claim uses a setting that runtime charts before 0.3.0 lack.
+// needsDockerLike reports whether the claim uses a setting that runtime charts before 0.3.0 do not support.
 func needsDockerLike(spec steading.EnvironmentSpec) bool {
 	if r := spec.Runtime; r != nil && (r.Ready != nil || r.Init != nil || r.StopTimeoutSeconds != 0 || r.ShmSize != nil || len(r.Setup) > 0) {
 		return true
@@ -59,10 +59,10 @@ func needsDockerLike(spec steading.EnvironmentSpec) bool {
 	return r != nil && !plainURL.MatchString(r.URL)
 }
 
-// plainURL is the one spelling of a repository that runtime charts before 0.3.0 know.
+// plainURL matches the only form of repository URL that runtime charts before 0.3.0 support.
 var plainURL = regexp.MustCompile(`^https?://[A-Za-z0-9.-]+(:[0-9]+)?(/[A-Za-z0-9_.~%+-]+)*/[A-Za-z0-9_][A-Za-z0-9_.-]*$`)
 
-// requestServices returns what admission needs to know of the services, or nil.
+// requestServices returns the services' part of the admission request, or nil.
 func requestServices(spec steading.EnvironmentSpec, tenant string) *runtimev1.ServicesRequest {
 	problems, containers := spec.ServiceProblems(tenant), spec.Containers()
 	if !hasStack(spec) && len(problems) == 0 {

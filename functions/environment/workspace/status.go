@@ -35,7 +35,7 @@ func seenOnMachine(workload *enginev1.Workload) runtimev1.WorkspaceObservation {
 	return seen
 }
 
-// Show adds the services, the runtime's share and the signs of use to the status.
+// Show adds the services, the runtime's share and the observed activity to the status.
 func (w Workspace) Show(st *steading.EnvironmentStatus) {
 	e := w.env
 	st.Services = w.serviceStatuses()
@@ -53,7 +53,7 @@ func (w Workspace) Show(st *steading.EnvironmentStatus) {
 	}
 }
 
-// serviceStatuses lists the claim's services, each as the provider has seen it.
+// serviceStatuses returns the claim's services, each with the status that the provider observed.
 func (w Workspace) serviceStatuses() (all []steading.ServiceStatus) {
 	seen := *cmp.Or(w.Seen().Services, new([]steading.ServiceStatus))
 	shares := cmp.Or(w.env.Grant(), &runtimev1.Grant{}).Workspace.GetServices()
@@ -73,7 +73,8 @@ func (w Workspace) serviceStatuses() (all []steading.ServiceStatus) {
 	return all
 }
 
-// Message returns what the owner should know while nothing is wrong: why nothing runs, a silent port, or files that are not kept.
+// Message returns a notice for the owner when nothing has failed: why nothing runs, a port without a listener, or files that do not
+// persist.
 func (w Workspace) Message() string {
 	switch seen := w.Seen(); {
 	case w.env.Release == nil && w.Version() == "" && w.digest != "":
@@ -100,7 +101,7 @@ func (w Workspace) Pending() []xpv2.Condition {
 	)
 }
 
-// Findings returns the conditions DataKept and Listening, as far as the claim has them. They do not affect readiness.
+// Findings returns the conditions DataKept and Listening, if they apply to the claim. They do not affect readiness.
 func (w Workspace) Findings() (cs []xpv2.Condition) {
 	seen := w.Seen()
 	switch {

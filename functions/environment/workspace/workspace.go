@@ -1,5 +1,4 @@
-// Package workspace says which runtime, repository and services an environment asks for, which of them may be deployed, and what the
-// providers have seen of them.
+// Package workspace computes the runtime, repository and services to deploy for an environment, and their status.
 package workspace
 
 import (
@@ -21,13 +20,13 @@ import (
 // A Workspace is an environment's runtime, repository, services and volumes.
 type Workspace struct {
 	env *observed.Environment
-	// digest identifies them. It is empty if the claim has none.
+	// digest identifies the runtime, repository, services and volumes. It is empty if the claim has none.
 	digest string
 	// unpinned is true while an image waits for its digest, and must not be deployed.
 	unpinned bool
 }
 
-// Of returns the workspace of the spec as it is now. An unpinned one does not count as granted.
+// Of returns the workspace of the current spec. An unpinned workspace does not count as granted.
 func Of(e *observed.Environment, unpinned bool) Workspace {
 	return Workspace{env: e, digest: digestOf(e.Spec), unpinned: unpinned}
 }
@@ -66,7 +65,7 @@ func (w Workspace) Version() string {
 	return cmp.Or(tag, fmt.Sprintf("%.12s", digest), "latest")
 }
 
-// Deploys reports whether the environment is deployed or only recorded.
+// Deploys reports whether the environment is deployed, rather than only recorded.
 func (w Workspace) Deploys() bool {
 	g := w.env.Grant()
 	return w.env.Spec.Type == steading.TypeRuntime && (w.Version() != "" || g != nil && g.Version != "")
@@ -86,7 +85,7 @@ func (w Workspace) Granted() (_ *runtimev1.Workspace, known bool) {
 	}
 }
 
-// Undecided reports whether the claim has another workspace than the granted one, and admission has yet to answer.
+// Undecided reports whether the claim's workspace differs from the granted one, and admission has not decided on it yet.
 func (w Workspace) Undecided() bool {
 	g := w.env.Grant()
 	if g == nil || g.Workspace == nil || g.Workspace.Digest == w.digest || w.digest == "" || w.unpinned {
