@@ -36,7 +36,8 @@ var (
 	signIns  = v1alpha1.GroupVersion.WithResource("signins") //nolint:misspell // The plural of SignIn.
 )
 
-// limits keep one user from occupying provider-runtime. The burst is for the jobs of CI, which share a name.
+// limits are per-user rate limits, which prevent one user from overloading provider-runtime. The burst allows for CI jobs, which share a
+// user name.
 type limits struct {
 	mu     sync.Mutex
 	byUser map[string]*rate.Limiter
@@ -65,7 +66,7 @@ func (p *platform) watchAccounts(ctx context.Context) (err error) {
 	return err
 }
 
-// Tenants returns those that name a user or one of the groups, and the groups that they name. Both are sorted.
+// Tenants returns the Tenants that list the user or one of the groups, and the groups that those Tenants list. Both are sorted.
 func (p *platform) Tenants(user string, groups []string) (naming, named []string) {
 	for _, name := range p.tenants.ListKeys() {
 		var t tenant
@@ -81,7 +82,7 @@ func (p *platform) Tenants(user string, groups []string) (naming, named []string
 	return naming, slices.Compact(named)
 }
 
-// Account returns a user's, or nil.
+// Account returns a user's Account from the cache, or nil.
 func (p *platform) Account(user string) *v1alpha1.Account {
 	a := &v1alpha1.Account{}
 	if !read(p.accounts, names.Account(user), a) || a.Spec.User != user || a.DeletionTimestamp != nil {
@@ -105,7 +106,7 @@ func (p *platform) Current(ctx context.Context, user string) (*v1alpha1.Account,
 	return a, err
 }
 
-// Invited returns the account whose invitation has a digest, or nil.
+// Invited returns the Account whose invitation has the given digest, or nil.
 func (p *platform) Invited(digest string) *v1alpha1.Account {
 	for _, obj := range p.accounts.List() {
 		u, ok := obj.(*unstructured.Unstructured)
@@ -183,7 +184,8 @@ func (p *platform) ask(ctx context.Context, who v1alpha1.SignInSpec) (v1alpha1.S
 	return q.Status, errors.Join(errors.New("the watch has ended"), ctx.Err())
 }
 
-// Record names the version that it read, so that only one replica spends an invitation or a link.
+// Record updates an Account's status. The update includes the resourceVersion that was read, so that only one replica can redeem an
+// invitation or a link.
 func (p *platform) Record(ctx context.Context, of *v1alpha1.Account, change func(*v1alpha1.Account) error) error {
 	ctx, cancel := context.WithTimeout(ctx, signInTimeout)
 	defer cancel()

@@ -30,14 +30,15 @@ var (
 	tenants = schema.GroupVersionResource{Group: "steading.dev", Version: "v1alpha1", Resource: "tenants"}
 )
 
-// A Login is the platform's login. Only Config, Listener and Options are required.
+// A Login is the platform's login service. Only Config, Listener and Options are required.
 type Login struct {
 	Config   *rest.Config
 	Listener net.Listener
 	Options  login.Options
-	// Page makes the handler of all paths that are not the login's own. It is used only with Options.APIServer.
+	// Page returns the handler of the web UI, which serves all paths that the login service does not. It is used only with
+	// Options.APIServer.
 	Page func(Sessions) http.Handler
-	// Drain is how long open requests may take after the end.
+	// Drain is how long open requests may take to finish during shutdown.
 	Drain time.Duration
 	// Ready is called once the hosts and owners are read.
 	Ready func()
@@ -90,15 +91,15 @@ func (l Login) handler(ctx context.Context, p *platform, log *slog.Logger) (http
 	return signer.Handler(l.Page(sessions{signer, rest.AnonymousClientConfig(l.Config)})), nil
 }
 
-// A platform answers from watches, so that strangers cause no requests to the API server.
+// A platform answers lookups from watch caches, so that unauthenticated clients cause no requests to the API server.
 type platform struct {
 	client                   dynamic.Interface
 	edges, tenants, accounts cache.Store
-	// limits applies to SignIns, and writes to updates of Accounts.
+	// limits rate-limits SignIns, and writes rate-limits updates of Accounts.
 	limits, writes limits
 }
 
-// An edge and a tenant repeat the parts of those kinds that the login keeps in memory.
+// edge and tenant declare the fields of those kinds that the login service caches.
 type edge struct {
 	Spec struct {
 		ForProvider struct {
@@ -143,7 +144,7 @@ func (p *platform) watch(ctx context.Context, r schema.GroupVersionResource, fie
 	})
 }
 
-// Environment finds the Edge by the name in the host. A tenant chooses the zone of its Context, but never that name.
+// Environment finds the Edge by the environment name in the hostname. A tenant can choose the zone of its Context, but never that name.
 func (p *platform) Environment(host string) (login.Environment, bool) {
 	for _, name := range p.edges.ListKeys() {
 		if !names.IsFlatHostOf(host, name) {
@@ -158,7 +159,7 @@ func (p *platform) Environment(host string) (login.Environment, bool) {
 	return p.exposes(name, host)
 }
 
-// exposes returns the environment of an Edge, if that has the host.
+// exposes returns the environment of the named Edge, if that Edge exposes the host.
 func (p *platform) exposes(name, host string) (login.Environment, bool) {
 	var (
 		e edge

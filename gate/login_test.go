@@ -41,7 +41,7 @@ func TestTheLoginFindsAHostsEnvironmentByItsName(t *testing.T) {
 		}
 	}
 
-	// A ticket needs the groups by which the gate lets the team in, and has none of a stranger's.
+	// A ticket must contain the groups by which the gate admits the team, and no groups of a user outside the team.
 	env, _ := p.Environment("web.acme-old.dev-apps.example")
 	for who, want := range map[string]string{"ben developers pair chess": "developers pair", "vic pair": "pair", "oscar pair": ""} {
 		user, groups, _ := strings.Cut(who, " ")

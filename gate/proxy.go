@@ -19,15 +19,15 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// A Proxy is the gate of one cluster. Only Config and Listener are required.
+// A Proxy is the gate, the auth proxy of one cluster. Only Config and Listener are required.
 type Proxy struct {
 	Config   *rest.Config
 	Listener net.Listener
 	// Hold is how long a request waits for a start. Default: [proxy.DefaultHold].
 	Hold time.Duration
-	// Drain is how long open requests may take after the end.
+	// Drain is how long open requests may take to finish during shutdown.
 	Drain time.Duration
-	// Dial connects to a backend in place of the network, as for simulated pods.
+	// Dial replaces the network dialer for backends, for example for simulated pods.
 	Dial proxy.DialFunc
 	// Metrics registers the metrics. Optional.
 	Metrics prometheus.Registerer
@@ -36,7 +36,7 @@ type Proxy struct {
 	Log   *slog.Logger
 }
 
-// Run serves until ctx is done. While the API server is away, the last routes hold.
+// Run serves until ctx is done. While the API server is unavailable, the last known routes stay in effect.
 func (p Proxy) Run(ctx context.Context) error {
 	defer func() { _ = p.Listener.Close() }()
 	log := cmp.Or(p.Log, slog.Default())
@@ -48,7 +48,7 @@ func (p Proxy) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// Requests that drain may still wait for a start, so routes and reports outlast ctx.
+	// Draining requests may still be waiting for a start, so the watches and the reports must outlive ctx.
 	behind, stop := context.WithCancel(context.WithoutCancel(ctx))
 	defer stop()
 	starting := context.AfterFunc(ctx, stop)
@@ -90,7 +90,7 @@ func awaitCookieKey(ctx context.Context, client dynamic.Interface, log *slog.Log
 	}
 }
 
-// originsOf gives a gate the valid sessions and Accounts from an informer.
+// originsOf returns an informer handler that passes the valid sessions and Accounts to a gate.
 func originsOf(g *proxy.Gate) cache.ResourceEventHandler {
 	set := func(obj any) {
 		var entries map[string]string
@@ -102,7 +102,7 @@ func originsOf(g *proxy.Gate) cache.ResourceEventHandler {
 	return cache.ResourceEventHandlerFuncs{AddFunc: set, UpdateFunc: func(_, obj any) { set(obj) }, DeleteFunc: func(any) { set(nil) }}
 }
 
-// A follower gives a gate the routes from an informer.
+// A follower is an informer handler that passes route changes to a gate.
 type follower struct {
 	gate *proxy.Gate
 	log  *slog.Logger
@@ -116,7 +116,7 @@ func routeText(obj any) (name, text string) {
 	return name, text
 }
 
-// OnAdd closes the hosts of a route that it cannot read.
+// OnAdd sets a route. If the route cannot be decoded, its hosts are no longer served.
 func (f follower) OnAdd(obj any, _ bool) {
 	name, text := routeText(obj)
 	var r route.Route
@@ -127,7 +127,7 @@ func (f follower) OnAdd(obj any, _ bool) {
 	f.gate.Set(name, r)
 }
 
-// OnUpdate ignores the gate's own annotations.
+// OnUpdate sets a route that has changed. It ignores changes of the gate's own annotations.
 func (f follower) OnUpdate(before, after any) {
 	_, old := routeText(before)
 	if _, text := routeText(after); text != old {

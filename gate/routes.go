@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// maxSpent bounds the links that are used within a few minutes for one environment, and so the size of their record.
+// maxSpent limits the number of links that can be used for one environment within a few minutes, and therefore the size of their record.
 const maxSpent = 1000
 
 var configMaps = schema.GroupVersionResource{Version: "v1", Resource: "configmaps"}
@@ -30,7 +30,7 @@ func (m routeMaps) Annotate(ctx context.Context, name string, annotations map[st
 	return m.patch(ctx, name, metav1.ObjectMeta{Annotations: annotations})
 }
 
-// Spend names the version that it read, so of two replicas only one records a ticket.
+// Spend records the use of a ticket. The patch includes the resourceVersion that was read, so that only one of two replicas can record it.
 func (m routeMaps) Spend(ctx context.Context, name, id string, expires int64) (first bool, _ error) {
 	err := retry.RetryOnConflict(retry.DefaultRetry, func() error {
 		have, err := m.client.Get(ctx, name, metav1.GetOptions{})

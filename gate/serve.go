@@ -24,20 +24,20 @@ import (
 )
 
 const (
-	// idleTimeout is above that of ingress controllers, so that they close a connection first and lose no request.
+	// idleTimeout is longer than that of ingress controllers, so that they close a connection first and lose no request.
 	idleTimeout = 15 * time.Minute
-	// linger is how long a server that ends still accepts connections. Ingress controllers and kube-proxy learn of the end seconds
-	// later on a busy cluster.
+	// linger is how long a server still accepts connections after shutdown begins. On a busy cluster, ingress controllers and kube-proxy
+	// notice the shutdown only seconds later.
 	linger  = 15 * time.Second
 	keySize = 32
 )
 
 var secrets = schema.GroupVersionResource{Version: "v1", Resource: "secrets"}
 
-// serve answers HTTP/1.1 and HTTP/2 without TLS until ctx is done. Open requests then get the time to drain.
+// serve serves HTTP/1.1 and HTTP/2 without TLS until ctx is done. Open requests then have the drain period to finish.
 func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Duration, log *slog.Logger) error {
 	base, end := context.WithCancel(context.WithoutCancel(ctx))
-	defer end() // It ends WebSockets, which the server no longer knows.
+	defer end() // This closes WebSockets, which the server no longer tracks.
 	s := &http.Server{
 		Handler: frontOf(ctx, h), ReadHeaderTimeout: time.Minute, IdleTimeout: idleTimeout, MaxHeaderBytes: 128 << 10, Protocols: &http.Protocols{},
 		ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn), BaseContext: func(net.Listener) context.Context { return base },
@@ -54,12 +54,13 @@ func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Durat
 	draining, cancel := context.WithTimeout(base, drain)
 	defer cancel()
 	time.Sleep(min(drain, linger))
-	_ = s.Shutdown(draining) // Close ends what is left.
+	_ = s.Shutdown(draining) // Close terminates the remaining connections.
 	return s.Close()
 }
 
-// frontOf answers the health checks of load balancers such as GKE's, which ask a pod's address for / and know nothing of its probes. Once
-// ctx is done it has clients close their connections, so that none sends a request just as the server does that.
+// frontOf wraps h to answer the health checks of load balancers such as GKE's, which request / at a pod's IP address and ignore its probes.
+// Once ctx is done, it tells clients to close their connections, so that no client sends a request just as the server closes the
+// connection.
 func frontOf(ctx context.Context, h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if ctx.Err() != nil && r.Header.Get("Upgrade") == "" {
@@ -72,7 +73,8 @@ func frontOf(ctx context.Context, h http.Handler) http.Handler {
 	})
 }
 
-// newClient returns a client without a rate limit, so that no start waits behind reports of use. The typed clients would double the program.
+// newClient returns a dynamic client without a rate limit, so that no start request waits behind activity reports. The typed clients would
+// double the size of the binary.
 func newClient(config *rest.Config) (*dynamic.DynamicClient, error) {
 	config = rest.CopyConfig(config)
 	config.QPS = -1
@@ -82,7 +84,7 @@ func newClient(config *rest.Config) (*dynamic.DynamicClient, error) {
 // selectors limit a watch. The zero value selects all objects.
 type selectors struct{ labels, fields string }
 
-// watch keeps a store of the objects that the selectors select, until ctx is done. It returns once they are read.
+// watch maintains a store of the selected objects until ctx is done. It returns once the store has synced.
 func watch(ctx context.Context, from dynamic.ResourceInterface, which selectors, o cache.InformerOptions) (cache.Store, error) {
 	o.ObjectType = &unstructured.Unstructured{}
 	o.ListerWatcher = &cache.ListWatch{
@@ -124,7 +126,7 @@ func only(paths ...[]string) cache.TransformFunc {
 	}
 }
 
-// readKey reads one of the Secrets that provider-runtime makes.
+// readKey reads the key from one of the Secrets that provider-runtime creates.
 func readKey(ctx context.Context, c dynamic.Interface, namespace, name string) ([]byte, error) {
 	secret, err := c.Resource(secrets).Namespace(namespace).Get(ctx, name, metav1.GetOptions{})
 	if err != nil {

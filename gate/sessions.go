@@ -9,20 +9,21 @@ import (
 	"github.com/steading-dev/steading/gate/login"
 )
 
-// ErrNoTenant means that no Tenant names a person or one of their groups.
+// ErrNoTenant means that no Tenant lists a user or one of the user's groups.
 const ErrNoTenant = login.ErrNoTenant
 
 // ErrSignedOut means that a request has no valid session.
 const ErrSignedOut = login.ErrSignedOut
 
-// A Person has signed in at the login's own host.
+// A Person is a user who is signed in at the login service's own host.
 type Person = login.Person
 
-// Sessions tell the hosted page who asks, and let it act as them.
+// Sessions lets the hosted web UI identify the user of a request, and act as that user.
 type Sessions interface {
-	// Of returns who has sent a request. It returns [ErrSignedOut] without a valid session, and another error if that cannot be checked now.
+	// Of returns the user who sent a request. It returns [ErrSignedOut] if there is no valid session, and another error if the session
+	// cannot be checked now.
 	Of(r *http.Request) (Person, error)
-	// Config reaches the API server as a person that Of has returned. It renews its own token.
+	// Config returns a client configuration that accesses the API server as a user whom Of has returned. It renews its own token.
 	Config(ctx context.Context, p Person) (*rest.Config, error)
 }
 

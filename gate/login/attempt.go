@@ -12,10 +12,10 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// attemptLife is the time that somebody has at the OIDC provider.
+// attemptLife is how long a user has to sign in at the OIDC provider.
 const attemptLife = 15 * time.Minute
 
-// maxOrigin is the longest scheme, host and port.
+// maxOrigin is the maximum length of a URL's scheme, host and port.
 const maxOrigin = 270
 
 var (
@@ -24,7 +24,7 @@ var (
 	port      = regexp.MustCompile(`^[1-9][0-9]{0,4}$`)
 )
 
-// A purpose says what an attempt signs in.
+// A purpose is the target of a sign-in attempt: an environment's URL, the web UI or a terminal.
 type purpose string
 
 const (
@@ -33,14 +33,14 @@ const (
 	forTerminal purpose = "terminal"
 )
 
-// An attempt is a login in progress. It waits in a cookie that is named after OAuth's state, so each tab has its own.
+// An attempt is a sign-in in progress. It is stored in a cookie that is named after the OAuth state, so that each tab has its own.
 type attempt struct {
 	purpose purpose
-	// back is the URL of the address, the path of the page, or the port of the terminal.
+	// back is where to return to: the environment's URL, the path in the web UI, or the terminal's port.
 	back string
-	// client is what the gate knows the browser by, or the terminal's challenge.
+	// client is the digest by which the gate identifies the browser, or the terminal's PKCE challenge.
 	client string
-	// verifier is PKCE's. A terminal keeps its own until the end.
+	// verifier is the PKCE verifier. A terminal keeps its own verifier until it redeems the code.
 	verifier string
 }
 
@@ -48,7 +48,7 @@ func (a attempt) String() string {
 	return strings.Join([]string{string(a.purpose), a.verifier, a.client, base64.RawURLEncoding.EncodeToString([]byte(a.back))}, ".")
 }
 
-// parseAttempt returns the zero value for a damaged cookie.
+// parseAttempt decodes an attempt from its cookie. It returns the zero value for a malformed cookie.
 func parseAttempt(cookie string) attempt {
 	parts := strings.Split(cookie, ".")
 	if len(parts) != 4 {
@@ -61,7 +61,8 @@ func parseAttempt(cookie string) attempt {
 	return attempt{purpose: purpose(parts[0]), verifier: parts[1], client: parts[2], back: string(back)}
 }
 
-// wellFormed requires the browser's digest for an address: a ticket without one would work in any browser.
+// wellFormed reports whether the attempt's fields are valid for its purpose. An attempt for an environment's URL must have the browser's
+// digest, because a ticket without one would work in any browser.
 func (a attempt) wellFormed() bool {
 	switch a.purpose {
 	case forAddress:
@@ -81,10 +82,10 @@ func (a attempt) challenge() string {
 	return oauth2.S256ChallengeFromVerifier(a.verifier)
 }
 
-// nonce ties the ID token to this attempt, also at a provider that ignores PKCE.
+// nonce returns the OIDC nonce that binds the ID token to this attempt, even at a provider that ignores PKCE.
 func (a attempt) nonce() string { return ticket.Digest(string(a.purpose) + " " + a.challenge()) }
 
-// retry is where a browser can begin the attempt again, or "".
+// retry returns the URL at which a browser can restart the attempt, or "".
 func (a attempt) retry() string {
 	if a.purpose == forTerminal {
 		return ""

@@ -16,19 +16,20 @@ import (
 )
 
 const (
-	// sessionCookie is in lower case, which no attempt's cookie is.
+	// sessionCookie is in lower case, so that it cannot collide with an attempt's cookie.
 	sessionCookie = "login"
-	// invitedCookieLife is the longest that browsers keep a cookie. An invited person has no provider to sign in at again.
+	// invitedCookieLife is the maximum lifetime that browsers allow for a cookie. An invited user has no identity provider at which to sign
+	// in again.
 	invitedCookieLife = 400 * 24 * time.Hour
 	maxCookie         = 4000
 )
 
-// A Person has signed a browser in at the login's own host.
+// A Person is a user whose browser is signed in at the login service's own host.
 type Person struct {
-	// Name and Groups are those at the API server. Only groups that Tenants name are among them.
+	// Name and Groups identify the user at the API server. Groups contains only the groups that Tenants list.
 	Name   string
 	Groups []string
-	// Session tells this sign-in from others. It is no secret.
+	// Session is the ID of this sign-in. It is not secret.
 	Session string
 
 	session session
@@ -37,7 +38,8 @@ type Person struct {
 // ErrSignedOut means that a request has no valid session.
 const ErrSignedOut signin.RefusedError = "you are not signed in"
 
-// Of returns who has sent a request. It returns [ErrSignedOut] without a valid session, and another error if that cannot be checked now.
+// Of returns the user who sent a request. It returns [ErrSignedOut] if there is no valid session, and another error if the session cannot
+// be checked now.
 func (l *Login) Of(r *http.Request) (Person, error) {
 	s, err := l.sessionOf(r)
 	return Person{Name: s.User, Groups: s.Groups, Session: s.ID, session: s}, err
@@ -68,7 +70,7 @@ func (l *Login) checkCookie(ctx context.Context, s session) error {
 	return l.check(ctx, s, v1alpha1.SessionBrowser)
 }
 
-// Source returns a person's tokens, for as long as the session lasts.
+// Source returns a source of API tokens for a user, which works as long as the session is valid.
 func (l *Login) Source(p Person) signin.Source {
 	var (
 		mu      sync.Mutex
@@ -92,7 +94,7 @@ func (l *Login) Source(p Person) signin.Source {
 	}
 }
 
-// signIn signs a browser in at the login's own host.
+// signIn signs a browser in at the login service's own host.
 func (l *Login) signIn(w http.ResponseWriter, r *http.Request) {
 	back := ownPath(r.URL.Query().Get(site.ParamReturn))
 	switch _, err := l.sessionOf(r); {
@@ -105,7 +107,7 @@ func (l *Login) signIn(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// ownPath returns a path that no browser takes for another host.
+// ownPath returns path if no browser could interpret it as another host, and otherwise "/".
 func ownPath(path string) string {
 	unsafe := func(r rune) bool { return r <= ' ' || r == '\\' }
 	if !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") || strings.ContainsFunc(path, unsafe) || len(path) > site.MaxReturn {
@@ -114,7 +116,7 @@ func ownPath(path string) string {
 	return path
 }
 
-// enter gives a browser the cookie of a listed session.
+// enter sets the cookie of a session that is recorded in the Account, and redirects the browser to back.
 func (l *Login) enter(w http.ResponseWriter, r *http.Request, s session, back string) {
 	s.Refresh = ""
 	_, s.Groups = l.platform.Tenants(s.User, s.Groups)
@@ -137,7 +139,7 @@ func (l *Login) enter(w http.ResponseWriter, r *http.Request, s session, back st
 	page.Redirect(w, back)
 }
 
-// home stands in where no page is hosted.
+// home serves the root path if no web UI is hosted.
 func (l *Login) home(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
 	if err != nil && !refused(err) {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// maxName keeps a session within the size of a cookie.
+// maxName limits the length of a name, so that a session fits in a cookie.
 const maxName = 512
 
 const claimEmail, claimEmailVerified = "email", "email_verified"
@@ -20,7 +20,7 @@ const claimEmail, claimEmailVerified = "email", "email_verified"
 // otherUsernameClaim is the remedy if the configured claim cannot name a user.
 const otherUsernameClaim = "choose another claim with kubectl steading install --username-claim"
 
-// Claims turn an ID token into a user and groups. The fields mean what kube-apiserver's --oidc-* flags mean, defaults included.
+// Claims map an ID token to a user and groups. The fields have the same meanings and defaults as kube-apiserver's --oidc-* flags.
 type Claims struct {
 	// Username is the claim with the user's name. Default: sub.
 	Username string
@@ -29,7 +29,7 @@ type Claims struct {
 	// Groups is the claim with the user's groups. Default: none.
 	Groups       string
 	GroupsPrefix string
-	// Required are claims that have to have these values.
+	// Required lists claims that must have these values.
 	Required map[string]string
 }
 
@@ -59,7 +59,7 @@ func (c Claims) visitor(issuer string, claims map[string]any) (ticket.Visitor, e
 		return who, signin.RefusedError("the identity provider sent no claim " + claim + ": ask the platform's operator to check the scopes, or to " + otherUsernameClaim)
 	case claim == claimEmail && !trusted:
 		return who, signin.RefusedError("your email address is not verified: verify it at the identity provider, or ask the platform's operator to " + otherUsernameClaim)
-	// An owner may be a ServiceAccount, whose name no provider may give out.
+	// An owner may be a ServiceAccount, so an identity provider must not be able to issue such a name.
 	case !printable(who.User), strings.HasPrefix(who.User, "system:"):
 		return who, signin.RefusedError("your account's name cannot be used here")
 	}

@@ -6,13 +6,13 @@ import (
 )
 
 const (
-	// destinationCookie holds the URL that a browser asked for before it had signed in. The name is in lower case, like sessionCookie.
+	// destinationCookie stores the URL that a browser requested before it had signed in. The name is in lower case, like sessionCookie.
 	destinationCookie = "destination"
 	// destinationLife leaves the user time to find the invitation.
 	destinationLife = time.Hour
 )
 
-// rememberDestination lets an invitation that the browser opens later return to the attempt's URL.
+// rememberDestination stores the attempt's URL in a cookie, so that the browser returns there if it later opens an invitation.
 func (l *Login) rememberDestination(w http.ResponseWriter, a attempt) {
 	if a.purpose != forTerminal && l.o.APIServer != nil {
 		l.cookies.Set(w, destinationCookie, attempt{purpose: a.purpose, back: a.back, client: a.client}.String(), destinationLife)

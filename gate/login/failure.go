@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/gate/signin"
 )
 
-// errUnavailable marks a failure of the API server or of provider-runtime. It says nothing about the user's session.
+// errUnavailable marks a failure of the API server or of provider-runtime. It does not mean that the user's session is invalid.
 var errUnavailable = errors.New("the platform is unavailable")
 
 // unavailable marks an error of the platform. It returns nil and refusals unchanged.

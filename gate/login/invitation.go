@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// Causes for which an invitation or a link is refused.
+// Reasons for rejecting an invitation or a link.
 const (
 	errUnknown signin.RefusedError = "this invitation is incomplete or was revoked: copy the whole link, or ask the platform's operator for a new one"
 	errExpired signin.RefusedError = "this invitation has expired: ask the platform's operator for a new one"
@@ -26,7 +26,7 @@ const (
 
 func forCI(a *v1alpha1.Account) bool { return a.Spec.Invitation != nil && a.Spec.Invitation.CI }
 
-// invitation returns the account that a code would open.
+// invitation returns the Account that a code belongs to, and an error if the code cannot be used.
 func (l *Login) invitation(code string) (*v1alpha1.Account, error) {
 	switch a := l.platform.Invited(ticket.Digest(code)); {
 	case a == nil:
@@ -40,7 +40,7 @@ func (l *Login) invitation(code string) (*v1alpha1.Account, error) {
 	}
 }
 
-// accept spends an invitation. The token comes first, so that a failure leaves the invitation usable.
+// accept redeems an invitation. It obtains the token first, so that a failure leaves the invitation usable.
 func (l *Login) accept(ctx context.Context, a *v1alpha1.Account, t v1alpha1.SessionType) (session, signin.Grant, error) {
 	s := invitedSession(a)
 	g, err := l.open(ctx, &s, t)
@@ -98,11 +98,11 @@ func asOldLink(err error) error {
 	return err
 }
 
-// showInvitation asks before it signs a browser in, so that nobody becomes somebody else by following a link.
+// showInvitation asks for confirmation before it signs a browser in, so that following a link cannot sign a user in as someone else.
 func (l *Login) showInvitation(w http.ResponseWriter, r *http.Request) {
 	o, err := l.offer(r.Context(), r.URL.Query())
 	if s, signedOut := l.sessionOf(r); signedOut == nil && err != nil && s.User == o.user {
-		page.Redirect(w, "/") // People return by the link that they were sent.
+		page.Redirect(w, "/") // Users often reopen the link that they were sent.
 		return
 	}
 	if err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// handOver returns a sealed link or code that signs another device in as the same invited user, once and within minutes.
+// handOver returns a sealed, single-use link or code that signs another device in as the same invited user. It expires within minutes.
 func (l *Login) handOver(ctx context.Context, parent session, u use) (string, error) {
 	now := time.Now()
 	link := session{Visitor: parent.Visitor, ID: rand.Text(), Account: parent.Account, Listed: now.Unix(), Until: now.Add(attemptLife).Unix()}

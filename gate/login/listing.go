@@ -12,10 +12,10 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// cacheLag is how long a replica's cache may be missing a session that another replica has listed.
+// cacheLag is how long a replica's cache may be missing a session that another replica has recorded.
 const cacheLag = time.Minute
 
-// check returns why the Account no longer accepts a session. It lists a session of v0.5.0 at its first use.
+// check returns an error if the Account no longer accepts a session. It adds a session of v0.5.0 to the Account at its first use.
 func (l *Login) check(ctx context.Context, s session, t v1alpha1.SessionType) error {
 	if s.Account == "" {
 		return nil
@@ -96,7 +96,7 @@ func (l *Login) record(ctx context.Context, s session, change func(*v1alpha1.Acc
 	return unavailable(err)
 }
 
-// entryOf returns the entry that lists a session.
+// entryOf returns the entry for a session in the Account's status.
 func (l *Login) entryOf(a *v1alpha1.Account, s session, t v1alpha1.SessionType) v1alpha1.AccountSession {
 	entry := v1alpha1.AccountSession{ID: s.ID, Type: t, ExpiresAt: validity.Expiry(a)}
 	expire := func(at time.Time) { entry.ExpiresAt = new(metav1.NewTime(at)) }
@@ -113,7 +113,7 @@ func (l *Login) entryOf(a *v1alpha1.Account, s session, t v1alpha1.SessionType) 
 	return entry
 }
 
-// list adds a new session to its Account. Users without an Account have no list.
+// list adds a new session to its Account. It does nothing for a user without an Account.
 func (l *Login) list(ctx context.Context, s *session, t v1alpha1.SessionType) error {
 	if s.Account == "" {
 		return nil
@@ -145,7 +145,7 @@ func (l *Login) unlist(ctx context.Context, s session) error {
 	})
 }
 
-// open lists a new session, and returns its first token.
+// open adds a new session to its Account, and returns its first token.
 func (l *Login) open(ctx context.Context, s *session, t v1alpha1.SessionType) (signin.Grant, error) {
 	if tenants, _ := l.platform.Tenants(s.User, s.Groups); len(tenants) == 0 && s.IDToken == "" {
 		return signin.Grant{}, noTenant(*s) // A user without a role causes no write.
@@ -156,7 +156,7 @@ func (l *Login) open(ctx context.Context, s *session, t v1alpha1.SessionType) (s
 	return l.firstGrant(ctx, s)
 }
 
-// firstGrant returns the first token of a session that has just been listed. After a failure, it revokes that session.
+// firstGrant returns the first token of a session that was just added to its Account. After a failure, it revokes that session.
 func (l *Login) firstGrant(ctx context.Context, s *session) (signin.Grant, error) {
 	g, err := l.grant(ctx, s)
 	if err != nil {

@@ -1,7 +1,8 @@
-// Package login signs people in, at the platform's OIDC provider or by an invitation. It sends a browser back to a gate with a ticket
-// for one host, and gives terminals and its own page tokens for the API server. People keep their own sessions, sealed.
+// Package login implements the login service, which signs users in through the platform's OIDC provider or an invitation. It redirects a
+// browser back to a gate with a ticket for one host, and issues API server tokens to terminals and to the web UI. Clients store their own
+// sessions, in encrypted form.
 //
-// It only says who somebody is. The gate decides who may pass, and provider-runtime who gets a token.
+// The login service only authenticates. The gate decides who may open a URL, and provider-runtime decides who gets a token.
 package login
 
 import (
@@ -27,29 +28,29 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// CallbackPath follows the login's URL in the redirect URI that the OIDC provider has to know.
+// CallbackPath is the path of the redirect URI below the login service's URL. That URI must be registered at the OIDC provider.
 const CallbackPath = "/callback"
 
-// A Platform knows the exposed hosts and the people, and has the key for tickets.
+// A Platform provides the exposed hosts, the users and the keys.
 type Platform interface {
 	// Accounts are used only with [Options.APIServer].
 	Accounts
 	// Environment returns the environment that exposes a host.
 	Environment(host string) (Environment, bool)
-	// Key signs tickets.
+	// Key returns the key that signs tickets.
 	Key(ctx context.Context) (ed25519.PrivateKey, error)
-	// SessionKey encrypts sessions. It returns [ErrNoKey] if the key does not exist.
+	// SessionKey returns the key that encrypts sessions. It returns [ErrNoKey] if the key does not exist.
 	SessionKey(ctx context.Context) ([]byte, error)
 }
 
-// An Environment is what a ticket is issued for.
+// An Environment is the environment that a ticket is issued for.
 type Environment struct {
 	UID    string
 	Owners route.Subjects
 	Team   route.Team
 }
 
-// A Login signs people in.
+// A Login is the HTTP service that signs users in.
 type Login struct {
 	o        Options
 	address  *url.URL
@@ -61,7 +62,8 @@ type Login struct {
 	log      *slog.Logger
 }
 
-// New returns a login. It first asks the OIDC provider when somebody signs in, so it starts during the provider's outage.
+// New returns a login service. It does not contact the OIDC provider until a user signs in, so it can start during an outage of the
+// provider.
 func New(o Options, p Platform, log *slog.Logger) (*Login, error) {
 	address, err := o.address()
 	if err != nil {
@@ -76,10 +78,10 @@ func New(o Options, p Platform, log *slog.Logger) (*Login, error) {
 	}, nil
 }
 
-// Handler serves the login's paths. The hosted page gets all others, and may be nil.
+// Handler serves the login service's paths. hosted, the web UI, serves all other paths, and may be nil.
 func (l *Login) Handler(hosted http.Handler) http.Handler {
 	mux := http.NewServeMux()
-	// Environments share the login's site. No page of theirs may send its forms, or show its buttons in a frame.
+	// Environments are same-site with the login service. Their pages must not submit its forms, or show its buttons in a frame.
 	handle := func(pattern string, h http.HandlerFunc) {
 		mux.Handle(pattern, http.NewCrossOriginProtection().Handler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("X-Frame-Options", "DENY")
@@ -112,7 +114,7 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 	return mux
 }
 
-// start signs a browser in for an environment's address.
+// start begins a browser's sign-in for an environment's URL.
 func (l *Login) start(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
 	a := attempt{purpose: forAddress, back: query.Get(site.ParamReturn), client: query.Get(site.ParamBrowser), verifier: oauth2.GenerateVerifier()}
@@ -157,7 +159,7 @@ func (l *Login) toProvider(w http.ResponseWriter, r *http.Request, a attempt) {
 	page.Redirect(w, client.config.AuthCodeURL(state, options...))
 }
 
-// callback finishes an attempt when the browser is back from the provider.
+// callback completes an attempt when the browser returns from the OIDC provider.
 func (l *Login) callback(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
 	cookie, err := r.Cookie(l.cookies.Name(query.Get("state")))
@@ -226,7 +228,7 @@ func (l *Login) originOf(r *http.Request, s session) (string, error) {
 	return validity.AccountID(a), nil
 }
 
-// toAddress sends the browser back to the host that asked, with a ticket.
+// toAddress redirects the browser back to the host that requested the sign-in, with a ticket.
 func (l *Login) toAddress(w http.ResponseWriter, r *http.Request, a attempt, who ticket.Visitor, origin string) {
 	back, env, ok := l.wayBack(a)
 	if !ok {
@@ -247,7 +249,8 @@ func (l *Login) toAddress(w http.ResponseWriter, r *http.Request, a attempt, who
 	page.Redirect(w, site.Link(back, signed))
 }
 
-// wayBack accepts only a host that an environment exposes. It accepts no port but the login's own, since somebody else may listen there.
+// wayBack validates an attempt's return URL, and returns it with its environment. It accepts only a host that an environment exposes, and
+// no port other than the login service's own, because another party may listen there.
 func (l *Login) wayBack(a attempt) (*url.URL, Environment, bool) {
 	u, err := url.Parse(a.back)
 	if err != nil || !a.wellFormed() || !secure(u) || u.User != nil || u.Port() != "" && u.Port() != l.address.Port() && !site.Local(u.Hostname()) {
@@ -257,7 +260,7 @@ func (l *Login) wayBack(a attempt) (*url.URL, Environment, bool) {
 	return u, env, ok
 }
 
-// identify returns the session that the provider's code is worth.
+// identify exchanges the provider's authorization code for a session.
 func (l *Login) identify(ctx context.Context, a attempt, code string) (session, error) {
 	client, err := l.provider.client(ctx)
 	if err != nil {

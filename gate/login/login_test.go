@@ -41,7 +41,8 @@ func (h oneHost) SessionKey(context.Context) ([]byte, error) {
 	return make([]byte, 32), nil
 }
 
-// A user keeps cookies, and reaches only this machine. Redirects are followed up to the one to a path that begins with stop.
+// A user is a test client that stores cookies, and connects only to this machine. It follows redirects until one leads to a path that
+// begins with stop.
 type user struct {
 	*testing.T
 	client *http.Client

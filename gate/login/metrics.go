@@ -2,7 +2,7 @@ package login
 
 import "github.com/prometheus/client_golang/prometheus"
 
-// signIns counts the attempts to sign in by how they have ended.
+// signIns counts sign-in attempts by outcome.
 type signIns struct{ ok, refused, failed prometheus.Counter }
 
 func newSignIns(r prometheus.Registerer) signIns {

@@ -13,36 +13,38 @@ import (
 	"github.com/steading-dev/steading/gate/site"
 )
 
-// Options of a login.
+// Options configure the login service.
 type Options struct {
-	// URL at which browsers reach the login, without a path.
+	// URL at which browsers reach the login service, without a path.
 	URL string
 	// Provider is optional with an APIServer.
 	Provider Provider
 	Claims   Claims
-	// APIServer turns on invitations, terminals and the login's own page. Optional.
+	// APIServer enables invitations, terminal sign-in and the web UI. Optional.
 	APIServer *APIServer
-	// Session is how long a browser stays signed in at a host, and how long the provider's word counts for a terminal.
+	// Session is how long a browser stays signed in at a host, and how long a terminal's authentication at the provider stays valid before
+	// it is refreshed.
 	Session time.Duration
 	// Metrics registers the metrics. Optional.
 	Metrics prometheus.Registerer
 }
 
-// An APIServer is the platform's, as people's computers reach it.
+// An APIServer describes the platform's API server, as users' computers reach it.
 type APIServer struct {
 	URL string
-	// CA verifies it, in PEM. Empty: the public authorities do.
+	// CA contains the PEM certificates that verify the server. If it is empty, the public certificate authorities are used.
 	CA string
 	// ServerName is the name in its certificate. Default: the URL's host.
 	ServerName string
-	// TrustsProvider is true if it accepts the provider's ID tokens. Otherwise the platform issues names and tokens of its own.
+	// TrustsProvider is true if the API server accepts the provider's ID tokens. Otherwise the platform issues its own user names and
+	// tokens.
 	TrustsProvider bool
 }
 
-// issuesAccounts reports whether the provider's people get names and tokens from the platform.
+// issuesAccounts reports whether the platform issues names and tokens to the provider's users.
 func (o Options) issuesAccounts() bool { return o.APIServer != nil && !o.APIServer.TrustsProvider }
 
-// Check says what is wrong with the options.
+// Check returns an error if the options are invalid.
 func (o Options) Check() error {
 	_, err := o.address()
 	switch {

@@ -19,7 +19,7 @@ import (
 
 const providerTimeout = 15 * time.Second
 
-// A Provider is an OIDC provider, and the login's registration there.
+// A Provider is an OIDC provider, and the login service's client registration there.
 type Provider struct {
 	Issuer, ClientID string
 	// ClientSecret is empty for a public client.
@@ -30,7 +30,7 @@ type Provider struct {
 	Roots *x509.CertPool
 }
 
-// A discovery reads the provider's configuration until that has worked once.
+// A discovery fetches the provider's configuration on demand, and caches it after the first success.
 type discovery struct {
 	Provider
 	redirect string
@@ -62,13 +62,13 @@ type offers struct {
 	Revocation string   `json:"revocation_endpoint"`
 }
 
-// vouched is the provider's word on a person.
+// vouched is the result of a user's authentication at the provider.
 type vouched struct {
 	claims           map[string]any
 	idToken, refresh string
-	// expires is when the ID token does.
+	// expires is when the ID token expires.
 	expires time.Time
-	// userInfo is whether UserInfo has answered.
+	// userInfo is true if the UserInfo endpoint has responded.
 	userInfo bool
 }
 
@@ -84,7 +84,7 @@ func (d *discovery) client(ctx context.Context) (*client, error) {
 		return nil, fmt.Errorf("cannot read the configuration of the OIDC provider %s: %w", d.Issuer, err)
 	}
 	c.provider = p
-	_ = p.Claims(&c.offers) // A provider that garbles them offers none.
+	_ = p.Claims(&c.offers) // Malformed values are treated as absent.
 	c.verifier = p.Verifier(&oidc.Config{ClientID: d.ClientID})
 	c.config = oauth2.Config{
 		ClientID: d.ClientID, ClientSecret: d.ClientSecret, Endpoint: p.Endpoint(), RedirectURL: d.redirect, Scopes: d.scopes(c.offers.Scopes, d.claims),
@@ -113,7 +113,7 @@ func (c *client) exchange(ctx context.Context, code string, a attempt) (vouched,
 	return v, nil
 }
 
-// refresh asks whether the provider still vouches for a person. The new refresh token is returned beside an error too.
+// refresh checks with the provider that a user is still authenticated. It returns the new refresh token even together with an error.
 func (c *client) refresh(ctx context.Context, s session) (vouched, error) {
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := c.config.TokenSource(ctx, &oauth2.Token{RefreshToken: s.Refresh}).Token()
@@ -125,7 +125,7 @@ func (c *client) refresh(ctx context.Context, s session) (vouched, error) {
 	}
 	v, info := vouched{refresh: token.RefreshToken}, c.userInfo(ctx, token, s.Subject)
 	switch raw, _ := token.Extra("id_token").(string); {
-	// Gitea refreshes the tokens of somebody who may no longer sign in, and only refuses their use.
+	// Gitea refreshes the tokens of a user who may no longer sign in, and only rejects them when they are used.
 	case info == nil && (s.UserInfo || raw == ""):
 		return v, errEnded
 	case raw == "":
@@ -156,8 +156,8 @@ func (c *client) verify(ctx context.Context, token *oauth2.Token) (vouched, *oid
 
 func (v *vouched) missing(claim string) bool { return v.claims[claim] == nil || v.claims[claim] == "" }
 
-// add copies the wanted claims that are missing from UserInfo's claims. email_verified is only copied together with email, because it
-// says nothing about another address.
+// add copies the wanted claims that the ID token does not have from UserInfo's claims. email_verified is copied only together with email,
+// because it does not apply to a different email address.
 func (v *vouched) add(info map[string]any, wanted []string) {
 	v.userInfo = info != nil
 	for _, claim := range wanted {
@@ -171,13 +171,13 @@ func (v *vouched) add(info map[string]any, wanted []string) {
 	}
 }
 
-// invalidGrant reports whether the provider has refused a code or a refresh token. Providers differ in the error's name.
+// invalidGrant reports whether the provider has rejected a code or a refresh token. Providers use different error names for this.
 func invalidGrant(err error) bool {
 	answer, ok := errors.AsType[*oauth2.RetrieveError](err)
 	return ok && answer.Response.StatusCode == http.StatusBadRequest && answer.ErrorCode != "invalid_client"
 }
 
-// revoke ends a refresh token, if the provider has a way to.
+// revoke revokes a refresh token, if the provider has a revocation endpoint.
 func (c *client) revoke(ctx context.Context, token string) error {
 	if c.offers.Revocation == "" {
 		return nil
@@ -205,7 +205,8 @@ func (c *client) revoke(ctx context.Context, token string) error {
 	return nil
 }
 
-// userInfo returns nothing if the provider does not tell, since an owner may be one by name.
+// userInfo returns the claims from the UserInfo endpoint, or nil if the request fails. A failure is not an error, because an owner may be
+// listed by name and need no groups.
 func (c *client) userInfo(ctx context.Context, token *oauth2.Token, subject string) (claims map[string]any) {
 	info, err := c.provider.UserInfo(ctx, oauth2.StaticTokenSource(token))
 	if err != nil || info.Subject != subject || info.Claims(&claims) != nil {

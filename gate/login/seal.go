@@ -11,13 +11,14 @@ import (
 	"time"
 )
 
-// keyLife is how long the key is kept, so that strangers cause few requests to the API server.
+// keyLife is how long the key is cached, so that unauthenticated clients cause few requests to the API server.
 const keyLife = 10 * time.Second
 
 // keyTimeout is how long requests wait for an API server that does not respond.
 const keyTimeout = 3 * time.Second
 
-// A use says what a sealed session is for. One that was sealed for one use opens for no other, and no ticket opens at all.
+// A use is the purpose of a sealed session. A session that was sealed for one use cannot be opened for another, and a ticket cannot be
+// opened at all.
 type use string
 
 const (
@@ -26,7 +27,7 @@ const (
 	inLink     use = "link"
 )
 
-// inCode ties an invited person's code to the terminal that has the challenge's verifier.
+// inCode returns the use that binds an invited user's code to the terminal that has the challenge's verifier.
 func inCode(challenge string) use { return use("code " + challenge) }
 
 // ErrNoKey means that the Secret with the session key does not exist.
@@ -51,7 +52,7 @@ func (s *sealer) seal(ctx context.Context, u use, what session) (string, error) 
 	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err //nolint:gosec // This cipher draws its own nonce.
 }
 
-// open fails with errEnded for any text that this platform has not sealed for the use.
+// open decrypts a session. It returns errEnded for any text that this platform has not sealed for the given use.
 func (s *sealer) open(ctx context.Context, u use, text string) (what session, _ error) {
 	c, err := s.current(ctx, false)
 	if err != nil {
@@ -68,13 +69,13 @@ func (s *sealer) open(ctx context.Context, u use, text string) (what session, _ 
 	return what, nil
 }
 
-// current returns the cipher. Only a user who has signed in makes it read the key at once. While the API server is unavailable, it
-// keeps the last key. A key that was deleted is dropped, because that is how an operator ends all sessions.
+// current returns the cipher. Only an authenticated user can cause the key to be read immediately. While the API server is unavailable, it
+// keeps the last key. A deleted key is dropped, because deleting it is how an operator revokes all sessions.
 func (s *sealer) current(ctx context.Context, fresh bool) (cipher.AEAD, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if age := time.Since(s.read); fresh || age > keyLife || s.cipher == nil && age > time.Second {
-		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout) // Others wait for this answer too.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), keyTimeout) // Other requests also wait for this result.
 		defer cancel()
 		next, err := s.load(ctx)
 		if err == nil || errors.Is(err, ErrNoKey) {

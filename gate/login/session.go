@@ -15,38 +15,38 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// tokenLife is how long a token of an account lasts.
+// tokenLife is the lifetime of an Account's token.
 const tokenLife = 10 * time.Minute
 
-// Accounts are the platform's people. The methods without a context ask no server, so strangers cause no requests.
+// Accounts provides the platform's users. The methods without a context query no server, so that unauthenticated clients cause no requests.
 type Accounts interface {
-	// Tenants returns those that name a user or one of the groups, and the groups that they name.
+	// Tenants returns the Tenants that list the user or one of the groups, and the groups that those Tenants list.
 	Tenants(user string, groups []string) (tenants, named []string)
-	// Account returns a user's, or nil.
+	// Account returns a user's Account, or nil.
 	Account(user string) *v1alpha1.Account
 	// Current reads a user's Account from the API server. It returns nil if there is none.
 	Current(ctx context.Context, user string) (*v1alpha1.Account, error)
-	// Invited returns the account whose invitation has a digest, or nil.
+	// Invited returns the Account whose invitation has the given digest, or nil.
 	Invited(digest string) *v1alpha1.Account
-	// SignIn asks provider-runtime for a token. Account knows the user afterwards.
+	// SignIn requests a token from provider-runtime. After it succeeds, Account returns the user's Account.
 	SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.Grant, error)
-	// Record changes an account's status. Of two replicas, the second sees what the first wrote. It returns [ErrRevoked] if the
-	// Account was deleted or replaced.
+	// Record changes an Account's status. If two replicas write concurrently, the second sees the first one's change. It returns
+	// [ErrRevoked] if the Account was deleted or replaced.
 	Record(ctx context.Context, a *v1alpha1.Account, change func(*v1alpha1.Account) error) error
 }
 
-// Causes for which a session gets no token.
+// Reasons why a session gets no token.
 const (
-	// ErrNoTenant is for somebody whom no Tenant names, by name or by a group.
+	// ErrNoTenant means that no Tenant lists the user, either by name or through a group.
 	ErrNoTenant signin.RefusedError = "no Tenant names you"
-	// ErrRevoked is for a user whose Account was deleted or replaced.
+	// ErrRevoked means that the user's Account was deleted or replaced.
 	ErrRevoked signin.RefusedError = "your invitation was revoked: ask the platform's operator for a new one"
 
 	errEnded signin.RefusedError = "your session has ended"
 	errTaken signin.RefusedError = "your name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to free it"
 )
 
-// A session says who has signed in. The person keeps it, sealed.
+// A session identifies a signed-in user. The client stores it in encrypted form.
 type session struct {
 	ticket.Visitor
 	ID string `json:"id"`
@@ -55,15 +55,15 @@ type session struct {
 	// Listed is when the session was added to the Account, in seconds since 1970. It stays zero in a session that v0.5.0 issued.
 	Listed int64 `json:"listed,omitempty"`
 
-	// Subject is the person at the provider. It is empty after an invitation.
+	// Subject identifies the user at the provider. It is empty for an invited user.
 	Subject string `json:"subject,omitempty"`
-	// Until is when the provider has to be asked again, in seconds since 1970.
+	// Until is when the session must be revalidated with the provider, in seconds since 1970.
 	Until int64 `json:"until,omitempty"`
 	// Refresh is the provider's refresh token. Only terminals have it.
 	Refresh string `json:"refresh,omitempty"`
-	// UserInfo is whether the provider's UserInfo has answered for this person.
+	// UserInfo is true if the provider's UserInfo endpoint has responded for this user.
 	UserInfo bool `json:"userInfo,omitempty"`
-	// IDToken is kept where the API server accepts it.
+	// IDToken is stored if the API server accepts it.
 	IDToken string `json:"idToken,omitempty"`
 }
 
@@ -71,7 +71,8 @@ func (s session) invited() bool { return s.Subject == "" }
 
 func (s session) left() time.Duration { return time.Until(time.Unix(s.Until, 0)) }
 
-// bindingOf changes when a name passes to somebody else. That of an invitation is what a SignIn names.
+// bindingOf returns a value that changes when an Account's name is reassigned to someone else. For an invitation, it is the digest that a
+// SignIn references.
 func bindingOf(a *v1alpha1.Account) string {
 	if a.Spec.Invitation != nil {
 		return a.Spec.Invitation.Digest
@@ -83,7 +84,7 @@ func invitedSession(a *v1alpha1.Account) session {
 	return session{Visitor: ticket.Visitor{User: a.Spec.User}, ID: rand.Text(), Account: bindingOf(a)}
 }
 
-// providerSession returns the session of somebody for whom the provider has just vouched.
+// providerSession returns the session of a user whom the provider has just authenticated.
 func (l *Login) providerSession(v vouched) (session, error) {
 	who, err := l.o.Claims.visitor(l.o.Provider.Issuer, v.claims)
 	subject, _ := v.claims["sub"].(string)
@@ -137,7 +138,7 @@ func (l *Login) subject(s session) *v1alpha1.ProviderSubject {
 	return &v1alpha1.ProviderSubject{Issuer: l.o.Provider.Issuer, Subject: s.Subject}
 }
 
-// bind holds a name from the provider to the person who first used it. Somebody whom no Tenant names binds none.
+// bind binds a user name from the provider to the first identity that used it. No name is bound for a user whom no Tenant lists.
 func (l *Login) bind(ctx context.Context, s *session) error {
 	if !l.o.issuesAccounts() {
 		return nil
@@ -165,7 +166,7 @@ func (l *Login) bind(ctx context.Context, s *session) error {
 	})
 }
 
-// renew asks the provider again if a new token would outlast its word.
+// renew revalidates a session with the provider if a new token would outlive the provider's last confirmation.
 func (l *Login) renew(ctx context.Context, s session) (session, error) {
 	switch {
 	case s.invited(), s.left() > tokenLife, s.Refresh == "" && s.left() > 0:
@@ -196,12 +197,12 @@ func (l *Login) renew(ctx context.Context, s session) (session, error) {
 	return next, nil
 }
 
-// end revokes a session, with all its copies and derived credentials. A session that has ended before is no error.
+// end revokes a session, with all its copies and derived credentials. A session that is already invalid is not an error.
 func (l *Login) end(ctx context.Context, s session) error {
 	if err := l.unlist(ctx, s); err != nil && !refused(err) {
 		return err
 	}
-	if s.Refresh == "" || s.Account != "" { // Some providers revoke all of a person's refresh tokens with one.
+	if s.Refresh == "" || s.Account != "" { // Some providers revoke all of a user's refresh tokens together.
 		return nil
 	}
 	client, err := l.provider.client(ctx)

@@ -30,12 +30,12 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// A team is one tenant, with a provider-runtime that answers at once.
+// A team is one tenant, with a fake provider-runtime that responds immediately.
 type team struct {
 	mu       sync.Mutex
 	people   route.Subjects
 	accounts map[string]*v1alpha1.Account
-	// outage is that of provider-runtime, and apiOutage that of the API server.
+	// outage simulates an outage of provider-runtime, and apiOutage one of the API server.
 	outage, apiOutage error
 }
 
@@ -97,7 +97,8 @@ func (m *team) invite(user string, life time.Duration, ci bool) (code string) {
 
 const ada, jane = "login:ada", "login:jane@example.com"
 
-// A world has a login whose provider is asked at each renewal. Jane is at that provider, and Ada can be invited.
+// A world is a test fixture with a login service that queries its provider at each renewal. Jane has an account at that provider, and Ada
+// can be invited.
 type world struct {
 	*user
 	team  *team
@@ -134,7 +135,7 @@ func asIs(*Options) {}
 
 func withoutProvider(o *Options) { o.Provider = Provider{} }
 
-// ask expects a problem with the phrase, or none if the phrase is empty.
+// ask sends a request, and expects a problem that contains the phrase, or no problem if the phrase is empty.
 func (u *user) ask(path string, q signin.Request, phrase string) (a signin.Answer) {
 	u.Helper()
 	body, _ := json.Marshal(q)                                                            //nolint:errchkjson // Strings cannot fail.
@@ -160,7 +161,7 @@ func (u *user) want(a answer, phrase string) {
 	}
 }
 
-// code has the browser sign a terminal in, as Jane if the provider asks.
+// code signs a terminal in through the browser, as Jane if the provider prompts for a user.
 func (u *user) code() signin.Request {
 	u.Helper()
 	verifier := oauth2.GenerateVerifier()
@@ -191,7 +192,7 @@ func TestATerminalIsRenewedWhileTheProviderAgrees(t *testing.T) {
 	if !slices.Equal(a.Grant.Groups, []string{"login:leads"}) {
 		t.Errorf("the groups are %v after a change", a.Grant.Groups)
 	}
-	// The provider accepts each refresh token once, so a failure has to return the next.
+	// The provider accepts each refresh token once, so even a failure must return the next one.
 	w.team.outage = errors.New("the cause")
 	renew("does not work now")
 	w.team.outage = nil

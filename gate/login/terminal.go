@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/gate/signin"
 )
 
-// A code for a terminal begins with where it is from. That of a provider is passed on as it is, and only the terminal has its verifier.
+// A code for a terminal has a prefix that identifies its source. A provider's code is passed on unchanged, and only the terminal has its
+// verifier.
 const providerCode, invitedCode = "p.", "i."
 
 // maxRequest leaves room for a session with thousands of groups.
@@ -48,7 +49,8 @@ func (l *Login) terminal(w http.ResponseWriter, r *http.Request) {
 	codePage(a, invitedCode+sealed, s.User).Write(w, r)
 }
 
-// codePage waits for a click. Any site can begin this sign-in, and a local port may be forwarded to somebody's environment.
+// codePage returns the page that gives a code to the terminal. It requires a click, because any site can begin this sign-in, and a local
+// port may be forwarded to someone's environment.
 func codePage(a attempt, code, user string) page.Page {
 	return page.Page{
 		Status: http.StatusOK, Tone: page.Locked, Title: "Sign in your terminal", User: user,
@@ -63,10 +65,10 @@ func (l *Login) describe(w http.ResponseWriter, _ *http.Request) {
 	writeJSON(w, http.StatusOK, signin.Platform{Server: s.URL, CA: s.CA, ServerName: s.ServerName, Provider: l.o.Provider.Issuer != ""})
 }
 
-// An operation answers the plugin.
+// An operation handles one kind of request from the plugin.
 type operation func(context.Context, signin.Request, *signin.Answer) error
 
-// serve sends the cause of a refusal to the plugin, and any other only to the log.
+// serve returns the HTTP handler for an operation. It sends the cause of a refusal to the plugin, and only logs any other error.
 func (l *Login) serve(do operation) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		var (
@@ -106,7 +108,7 @@ func writeJSON(w http.ResponseWriter, status int, value any) {
 	_ = json.NewEncoder(w).Encode(value) //nolint:errchkjson // It fails only if the client has left.
 }
 
-// begin answers an invitation or a code with a session and its first token.
+// begin exchanges an invitation or a code for a session and its first token.
 func (l *Login) begin(ctx context.Context, q signin.Request, a *signin.Answer) error {
 	s, g, err := l.redeem(ctx, q)
 	if err != nil {
@@ -175,7 +177,7 @@ func (l *Login) redeemProviderCode(ctx context.Context, a attempt, code string) 
 	return s, g, err
 }
 
-// token answers a session with a new token.
+// token issues a new token for a session.
 func (l *Login) token(ctx context.Context, q signin.Request, a *signin.Answer) error {
 	s, err := l.sealer.open(ctx, inTerminal, q.Session)
 	if err != nil {

@@ -1,4 +1,5 @@
-// Package page answers in place of an app: with a page for a browser, and with plain text for other clients.
+// Package page writes the responses that the gate and the login service serve themselves: HTML for browsers, and plain text for other
+// clients.
 package page
 
 import (
@@ -24,7 +25,8 @@ var (
 		"script": func() template.JS { return template.JS(script) },  //nolint:gosec // An embedded file.
 	}).Parse(markup))
 
-	// The page loads nothing, since every other path of its host belongs to the app. The origins of its calls follow.
+	// The page loads no resources, because every other path of its host belongs to the app. The origins of its calls are appended to the
+	// policy.
 	policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; img-src data:; base-uri 'none'; connect-src 'self'",
 		hash(style), hash(script))
 )
@@ -34,7 +36,7 @@ func hash(source string) string {
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 
-// A Tone chooses a page's sign and colour.
+// A Tone selects a page's icon and color.
 type Tone string
 
 // Tones.
@@ -46,37 +48,38 @@ const (
 	Done   Tone = "done"
 )
 
-// A Page is an answer. Only Status, Tone and Title are required.
+// A Page is a response to a request. Only Status, Tone and Title are required.
 type Page struct {
 	Status int
 	Tone   Tone
 	Title  string
-	// Text says what happened, and Detail is the platform's own message.
+	// Text describes what happened, and Detail is the platform's own message.
 	Text, Detail string
-	// Step is how far a start has come, from 1 to 3.
+	// Step is the progress of an environment's start, from 1 to 3.
 	Step int
 	// Advice introduces Command, which is typed in a terminal.
 	Advice, Command string
 	// Link is a button.
 	Link Link
-	// Submit is the label of a button that sends a POST to the page's own address.
+	// Submit is the label of a button that sends a POST to the page's own URL.
 	Submit string
-	// Watch is a URL that answers when the page is out of date. The browser then loads its address again.
+	// Watch is a URL that responds when the page is out of date. The browser then reloads the page.
 	Watch string
-	// Calls are made at once. With Reload, the browser then loads its address again.
+	// Calls are sent immediately. If Reload is true, the browser then reloads the page.
 	Calls  []Call
 	Reload bool
-	// User has signed in.
+	// User is the name of the signed-in user.
 	User string
 }
 
-// A Call is a POST that the browser sends to another host, with its cookies. Its answer can set one.
+// A Call is a POST that the browser sends to another host, with its cookies. The response can set a cookie.
 type Call struct{ Origin, Path, Body string }
 
-// A Link has a label.
+// A Link is a URL with a label.
 type Link struct{ Label, URL string }
 
-// Navigation reports whether a browser will show the answer to a request, and can repeat the request without harm.
+// Navigation reports whether a request is a browser navigation, so that the browser displays the response and can safely repeat the
+// request.
 func Navigation(r *http.Request) bool {
 	if r.Method != http.MethodGet {
 		return false
@@ -106,7 +109,7 @@ func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if r.Method != http.MethodGet {
-		p.Watch = "" // Loading again would send the form again.
+		p.Watch = "" // A reload would resubmit the form.
 	}
 	h.Set("Content-Type", "text/html; charset=utf-8")
 	sources := []string{policy}
@@ -122,7 +125,7 @@ func (p Page) Write(w http.ResponseWriter, r *http.Request) {
 	}{p, r.Host})
 }
 
-// Redirect sends a browser to a URL as it is. http.Redirect would clean its path.
+// Redirect redirects a browser to a URL without modifying it. http.Redirect would clean its path.
 func Redirect(w http.ResponseWriter, to string) {
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Location", to)

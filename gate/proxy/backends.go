@@ -17,16 +17,16 @@ import (
 const (
 	dialTimeout = 2 * time.Second
 	probeEvery  = 50 * time.Millisecond
-	// keepIdle is short, because an open connection counts as use of an environment. It is also below the time after which any common
-	// server closes one, so no request is lost to that.
+	// keepIdle is the idle timeout of backend connections. It is short, because an open connection counts as activity of an environment. It
+	// is also below the idle timeout of any common server, so that no request is lost when a server closes a connection.
 	keepIdle   = time.Second
 	bufferSize = 32 << 10
 )
 
-// errNotSent marks a failure before any byte of the request has left.
+// errNotSent marks a failure that occurred before any byte of the request was sent.
 var errNotSent = errors.New("cannot connect")
 
-// backends has the connections to apps.
+// backends manages the connections to apps.
 type backends struct {
 	connect      DialFunc
 	http1, http2 *http.Transport
@@ -54,7 +54,7 @@ func newBackends(connect DialFunc) *backends {
 	return b
 }
 
-// transport speaks HTTP/2 only for gRPC, since few other servers speak it without TLS.
+// transport returns the transport for a request. It uses HTTP/2 only for gRPC, because few other servers support HTTP/2 without TLS.
 func (b *backends) transport(r *http.Request) *http.Transport {
 	if kind := r.Header.Get("Content-Type"); r.ProtoMajor == 2 && (kind == "application/grpc" || strings.HasPrefix(kind, "application/grpc+")) {
 		return b.http2
@@ -62,7 +62,7 @@ func (b *backends) transport(r *http.Request) *http.Transport {
 	return b.http1
 }
 
-// dial resolves no name, since a tenant might control what it leads to.
+// dial connects to an IP address and port. It resolves no hostnames, because a tenant might control what they resolve to.
 func (b *backends) dial(ctx context.Context, network, address string) (net.Conn, error) {
 	if _, err := netip.ParseAddrPort(address); err != nil {
 		return nil, fmt.Errorf("%w: %w", errNotSent, err)
@@ -74,8 +74,8 @@ func (b *backends) dial(ctx context.Context, network, address string) (net.Conn,
 	return c, nil
 }
 
-// probe tries after a pause whether any of the addresses accepts a connection. All who wait share one try. Without an address it
-// never answers.
+// probe checks, after a short delay, whether any of the addresses accepts a connection. Concurrent callers share one attempt. If there are
+// no addresses, the channel never delivers a result.
 func (b *backends) probe(ctx context.Context, addresses []string) <-chan singleflight.Result {
 	if len(addresses) == 0 {
 		return nil
@@ -92,7 +92,7 @@ func (b *backends) probe(ctx context.Context, addresses []string) <-chan singlef
 	})
 }
 
-// Get and Put make backends an httputil.BufferPool.
+// Get and Put implement httputil.BufferPool.
 func (b *backends) Get() []byte {
 	if buffer, ok := b.buffers.Get().(*[bufferSize]byte); ok {
 		return buffer[:]

@@ -12,29 +12,29 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// maxVerified bounds the passes that are remembered for one environment.
+// maxVerified limits the number of verified credentials that are cached for one environment.
 const maxVerified = 128
 
-// An environment is what outlives the changes of a route.
+// An environment is the gate's state for one environment, which persists across changes of its route.
 type environment struct {
 	name  string
 	route atomic.Pointer[version]
 
 	mu sync.Mutex
-	// open has the requests that are held or passing, with the function that ends each.
+	// open contains the requests that are held or being forwarded, each with its cancel function.
 	open map[*visit]context.CancelFunc
 	held int
 	reports
 }
 
-// A version of a route. Its route never changes.
+// A version is an immutable snapshot of a route.
 type version struct {
 	route.Route
 	// replaced is closed when there is a newer version.
 	replaced chan struct{}
 
 	mu sync.Mutex
-	// verified saves checking a signature at each request.
+	// verified caches verified credentials, to avoid checking a signature on each request.
 	verified map[string]*ticket.Pass
 }
 
@@ -60,7 +60,8 @@ func (e *environment) replace(r route.Route) {
 	}
 }
 
-// enter registers a request until leave is called. Its context ends when a new route would refuse it, or its pass is revoked.
+// enter registers a request until leave is called. The returned context is canceled when a new route would reject the request, or its
+// credential is revoked.
 func (e *environment) enter(ctx context.Context, v *visit) (_ context.Context, leave func()) {
 	ctx, end := context.WithCancel(ctx)
 	e.mu.Lock()
@@ -77,7 +78,7 @@ func (e *environment) enter(ctx context.Context, v *visit) (_ context.Context, l
 	}
 }
 
-// hold counts a request that waits, until release is called. It returns nil if too many wait.
+// hold counts a waiting request until release is called. It returns nil if too many requests are waiting.
 func (g *Gate) hold(e *environment) (release func()) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -97,7 +98,7 @@ func (g *Gate) hold(e *environment) (release func()) {
 	}
 }
 
-// admits reports whether a visitor may open a path of a host. Nil has not signed in.
+// admits reports whether a visitor may open a path of a host. A nil visitor is not signed in.
 func (r *version) admits(host, path string, who *ticket.Visitor) bool {
 	switch way, _ := r.Match(host, path); way.Access {
 	case route.AccessPublic:
@@ -111,10 +112,11 @@ func (r *version) admits(host, path string, who *ticket.Visitor) bool {
 	}
 }
 
-// secret signs the route's sessions. With the public key in it, a new key of the platform ends all sessions.
+// secret returns the key that signs the route's sessions. It includes the platform's public key, so that a new platform key invalidates all
+// sessions.
 func (r *version) secret(cookieKey []byte) []byte { return slices.Concat(cookieKey, r.PublicKey) }
 
-// verify returns the pass in a session or a token, if it is valid for the host.
+// verify returns the credential in a session or a token, if it is valid for the host.
 func (r *version) verify(kind ticket.Kind, text, host string, cookieKey []byte) (*ticket.Pass, error) {
 	r.mu.Lock()
 	p := r.verified[text]

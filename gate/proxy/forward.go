@@ -18,13 +18,14 @@ import (
 	"github.com/steading-dev/steading/gate/site"
 )
 
-// quiet drops the complaints about apps and clients that hang up. Tenants could fill the gate's log with them.
+// quiet discards the log messages about apps and clients that disconnect, because tenants could fill the gate's log with them.
 var quiet = log.New(io.Discard, "", 0)
 
 // fromIngress are the headers that the ingress controller sets. The app gets them as it would without a gate.
 var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto"}
 
-// tunnelsHTTP matches the upgrades after which a client would send requests that the gate does not see, with any user in their headers.
+// tunnelsHTTP matches the protocol upgrades after which a client could send requests that the gate does not inspect, with any user name in
+// their headers.
 var tunnelsHTTP = regexp.MustCompile(`(?i)h2|http|tls`)
 
 var hungUp = page.Page{
@@ -39,7 +40,7 @@ func (v *visit) forward(ctx context.Context) bool {
 		return false
 	}
 	r := v.r.WithContext(ctx)
-	r.Body = io.NopCloser(v.r.Body) // A failed try would close the body.
+	r.Body = io.NopCloser(v.r.Body) // A failed attempt would close the body.
 	first := rand.IntN(len(all))    //nolint:gosec // It only spreads the load.
 	for i := range all {
 		err := v.send(r, all[(first+i)%len(all)])
@@ -56,7 +57,7 @@ func (v *visit) forward(ctx context.Context) bool {
 	return false
 }
 
-// send returns an error if there was no response to pass back.
+// send proxies the request to one backend. It returns an error if there was no response to pass back.
 func (v *visit) send(r *http.Request, backend string) (failure error) {
 	p := httputil.ReverseProxy{
 		Transport: v.gate.backends.transport(r), BufferPool: v.gate.backends, ErrorLog: quiet,
@@ -101,7 +102,7 @@ func (v *visit) rewrite(p *httputil.ProxyRequest, backend string) {
 // identityHeaders are the gate's own, and those that an app written for oauth2-proxy also trusts.
 var identityHeaders = []string{site.HeaderToken, site.HeaderUser, site.HeaderEmail, "X-Forwarded-Groups", "X-Forwarded-Preferred-Username"}
 
-// urlHeaders make some servers and frameworks serve another URL than that of the request.
+// urlHeaders cause some servers and frameworks to serve a different URL than that of the request.
 var urlHeaders = []string{
 	"Destination", "Forwarded", "Proxy-URL", "Request-URI", "X-Envoy-Original-Path", "X-Forwarded-Host", "X-Forwarded-Path", "X-Forwarded-Port",
 	"X-Forwarded-Prefix", "X-Forwarded-Proto", "X-Forwarded-Scheme", "X-Forwarded-URI", "X-Forwarded-URL", "X-Host", "X-Invoke-Path",
@@ -109,7 +110,8 @@ var urlHeaders = []string{
 	"X-Rewrite-URL", "X-Script-Name",
 }
 
-// pinURL keeps a stranger's request on the public host or path that it names. The app may also serve others that have a login.
+// pinURL removes the headers with which an unauthenticated request could leave the public host or path that it names. The app may also
+// serve hosts or paths that require sign-in.
 func (v *visit) pinURL(h http.Header) {
 	scheme := "http"
 	if h.Get("X-Forwarded-Proto") == "https" {
@@ -120,7 +122,8 @@ func (v *visit) pinURL(h http.Header) {
 	h.Set("X-Forwarded-Proto", scheme)
 }
 
-// removeHeaders ignores the kind of separator, since CGI, PHP and WSGI read X_Forwarded.User as X-Forwarded-User.
+// removeHeaders deletes the unwanted headers. It treats all separators alike, because CGI, PHP and WSGI read X_Forwarded.User as
+// X-Forwarded-User.
 func removeHeaders(h http.Header, unwanted []string) {
 	for header := range h {
 		plain := strings.Map(func(r rune) rune {
@@ -135,7 +138,7 @@ func removeHeaders(h http.Header, unwanted []string) {
 	}
 }
 
-// appCookies returns the cookies that are not the gate's, each exactly as it came.
+// appCookies returns the cookies that do not belong to the gate, each exactly as it was received.
 func appCookies(lines []string) string {
 	var kept []string
 	for _, line := range lines {
@@ -157,7 +160,7 @@ func (v *visit) prepareResponse(res *http.Response) error {
 		v.w.Header()["Content-Type"] = nil // Otherwise the server guesses one.
 	}
 	if v.r.ContentLength != 0 {
-		_ = http.NewResponseController(v.w).EnableFullDuplex() // An app may answer while it still reads. HTTP/2 always allows that.
+		_ = http.NewResponseController(v.w).EnableFullDuplex() // An app may respond while it is still reading. HTTP/2 always allows that.
 	}
 	return nil
 }

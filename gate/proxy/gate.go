@@ -1,5 +1,5 @@
-// Package proxy is the gate: it lets visitors in, holds their requests while an environment starts, and passes them on. It knows
-// Kubernetes only as a [Cluster].
+// Package proxy implements the gate, an auth proxy. It authenticates visitors, holds their requests while an environment starts, and
+// forwards them. It accesses Kubernetes only through a [Cluster].
 package proxy
 
 import (
@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/gate/site"
 )
 
-// DefaultHold ends before the minute after which many load balancers give up.
+// DefaultHold is the default time that a request waits for a start. It is below the one-minute timeout of many load balancers.
 const DefaultHold = 55 * time.Second
 
 // Limits of the requests that wait for a start.
@@ -27,7 +27,7 @@ const (
 	maxHeldAll  = 4000
 )
 
-// A Cluster keeps what a gate writes. Routes are named as their ConfigMaps.
+// A Cluster stores the data that a gate writes. A route has the name of its ConfigMap.
 type Cluster interface {
 	// Annotate sets annotations on a route.
 	Annotate(ctx context.Context, name string, annotations map[string]string) error
@@ -38,11 +38,11 @@ type Cluster interface {
 // Options of a gate.
 type Options struct {
 	Cluster Cluster
-	// CookieKey signs sessions. All replicas have the same.
+	// CookieKey signs sessions. All replicas use the same key.
 	CookieKey []byte
 	// Hold is how long a request waits for a start. Default: [DefaultHold].
 	Hold time.Duration
-	// Dial connects to a backend. Default: by the network.
+	// Dial connects to a backend. Default: a net.Dialer.
 	Dial DialFunc
 	// Metrics registers the metrics. Optional.
 	Metrics prometheus.Registerer
@@ -57,9 +57,9 @@ type Gate struct {
 	spent    spent
 	held     atomic.Int32
 	origins  atomic.Pointer[route.Origins]
-	// replica tells this gate's confirmations from those of others.
+	// replica distinguishes this replica's confirmations from those of other replicas.
 	replica string
-	// urgent tells Report that something is due before its next tick.
+	// urgent signals to Report that a write is due before its next tick.
 	urgent chan struct{}
 
 	mu     sync.RWMutex
@@ -76,7 +76,7 @@ func New(o Options) *Gate {
 	}
 }
 
-// Set adds or replaces a route. Open requests go on, unless the new route would refuse them.
+// Set adds or replaces a route. Open requests continue, unless the new route would reject them.
 func (g *Gate) Set(name string, r route.Route) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -101,10 +101,11 @@ func (g *Gate) Set(name string, r route.Route) {
 	}
 }
 
-// Remove removes a route, and ends its requests.
+// Remove removes a route, and cancels its requests.
 func (g *Gate) Remove(name string) { g.Set(name, route.Route{}) }
 
-// ServeHTTP signs the visitor in before anything else, so that strangers start nothing and learn nothing.
+// ServeHTTP authenticates the visitor before anything else, so that unauthenticated clients can neither start an environment nor learn
+// anything about it.
 func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	host := site.Hostname(r.Host)
 	g.mu.RLock()
@@ -123,7 +124,7 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case r.URL.Path == site.WaitPath:
 		v.watch(r.Context())
 	case r.URL.Path == site.EnterPath, r.URL.Path == site.JoinPath, r.URL.Path == site.SignInPath, r.URL.Path == site.SignOutPath:
-		v.redirect("/") // The host has no login, or no longer.
+		v.redirect("/") // The host does not require sign-in, or no longer does.
 	default:
 		v.pass(r.Context())
 	}

@@ -13,13 +13,14 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// maxReferral is the size in bytes of the largest referral that is read. Its session has to fit into a cookie.
+// maxReferral is the maximum size of a referral in bytes. The session in it must fit in a cookie.
 const maxReferral = 8 << 10
 
-// refer signs a browser in at the environment's other hosts, and reports whether it has answered the request for that. No cookie may be
-// set for a domain above the hosts, which other environments can share. So a page takes a referral to each host, and loads again.
+// refer signs a browser in at the environment's other hosts, and reports whether it has written a response for that. A cookie must not be
+// set for a parent domain, which other environments can share. The response is therefore a page that posts a referral to each host, and
+// then reloads.
 //
-// That happens at the first navigation of a session, and again when the environment has other hosts.
+// This happens at the first navigation of a session, and again when the environment's hosts change.
 func (v *visit) refer(session ticket.Pass) bool {
 	if v.r.Method != http.MethodGet || v.r.Header.Get("Sec-Fetch-Dest") != "document" {
 		return false
@@ -42,20 +43,20 @@ func (v *visit) refer(session ticket.Pass) bool {
 		}
 	}
 	if v.setSession(session) != nil {
-		return false // The page would come again and again.
+		return false // Otherwise the page would reload forever.
 	}
 	v.show(p)
 	return true
 }
 
-// join exchanges a referral for a session. Only the environment's own pages may bring one, or a stranger could sign a browser in as
-// somebody else.
+// join exchanges a referral for a session. Only the environment's own pages may send a referral, because an attacker could otherwise sign a
+// browser in as another user.
 func (v *visit) join() {
 	if v.r.Method != http.MethodPost || !v.isOwn(v.r.Header.Get("Origin")+"/") {
 		v.show(foreign)
 		return
 	}
-	text, _ := io.ReadAll(io.LimitReader(v.r.Body, maxReferral)) // A part of one is invalid.
+	text, _ := io.ReadAll(io.LimitReader(v.r.Body, maxReferral)) // A truncated referral is invalid.
 	p, err := ticket.Unseal(string(text), v.secret())
 	if err == nil {
 		err = p.Check(ticket.Referral, v.route.UID, v.host)
@@ -70,7 +71,7 @@ func (v *visit) join() {
 	v.w.WriteHeader(http.StatusNoContent)
 }
 
-// signOut ends the sessions at all hosts of the environment.
+// signOut deletes the session cookies at all hosts of the environment.
 func (v *visit) signOut() {
 	v.cookies().Set(v.w, sessionCookie, "", 0)
 	p := v.signedOut()
@@ -82,7 +83,7 @@ func (v *visit) signOut() {
 	v.show(p)
 }
 
-// closedHosts returns the hosts that have a login.
+// closedHosts returns the hosts that require sign-in.
 func (r *version) closedHosts() (hosts []string) {
 	for _, h := range r.Hosts {
 		if root, _ := r.Match(h.Name, "/"); root.Access != route.AccessPublic {

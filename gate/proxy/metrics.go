@@ -6,7 +6,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 )
 
-// An outcome is how the gate has dealt with a request.
+// An outcome is the result of a request at the gate.
 type outcome string
 
 const (
@@ -17,20 +17,20 @@ const (
 	outcomeUnanswered  outcome = "unanswered"
 )
 
-// outcomes are those of the gate's own pages, by their status.
+// outcomes maps the status of each of the gate's own pages to an outcome.
 var outcomes = map[int]outcome{
 	http.StatusUnauthorized: outcomeRefused, http.StatusForbidden: outcomeRefused, http.StatusNotFound: outcomeUnknown,
 	http.StatusServiceUnavailable: outcomeUnavailable, http.StatusBadGateway: outcomeUnanswered,
 }
 
-// metrics name no tenant and no host, since any pod that reaches the gate can read them.
+// metrics are the gate's metrics. They contain no tenant or host names, because any pod that can reach the gate can read them.
 type metrics struct {
 	requests                       *prometheus.CounterVec
 	held                           prometheus.Gauge
 	overflows, wakes, failedWrites prometheus.Counter
 }
 
-// newMetrics starts each series at zero, since Prometheus sees no increase in a first value.
+// newMetrics creates the metrics and starts each series at zero, because Prometheus does not count a series' first value as an increase.
 func newMetrics(r prometheus.Registerer) metrics {
 	m := metrics{
 		requests: prometheus.NewCounterVec(prometheus.CounterOpts{

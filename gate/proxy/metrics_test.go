@@ -22,7 +22,7 @@ func TestEachRequestIsCountedOnceByItsOutcome(t *testing.T) {
 		if r.URL.Path == "/drop" {
 			panic(http.ErrAbortHandler)
 		}
-		out.WriteHeader(http.StatusForbidden) // The app's own refusal is not the gate's.
+		out.WriteHeader(http.StatusForbidden) // A 403 from the app does not count as a refusal by the gate.
 	}, 0)
 	all, requests := []outcome{outcomePassed, outcomeRefused, outcomeUnknown, outcomeUnavailable, outcomeUnanswered}, w.gate.metrics.requests
 	if n := testutil.CollectAndCount(requests); n != len(all) {

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// fromElsewhere reports whether a page outside this environment made the browser send the request. All environments share a site, so
-// SameSite lets the cookie go along. Following a link is allowed, as with SameSite=Lax.
+// fromElsewhere reports whether a page outside this environment caused the browser to send the request. All environments are same-site, so
+// SameSite does not block the cookie. Following a link is allowed, as with SameSite=Lax.
 func (v *visit) fromElsewhere() bool {
 	h := v.r.Header
 	site, origin := h.Get("Sec-Fetch-Site"), h.Get("Origin")
@@ -21,7 +21,7 @@ func (v *visit) fromElsewhere() bool {
 	case origin != "":
 		return !v.isOwn(origin + "/")
 	case site == "":
-		return false // It is no browser, or one that sends Origin with all but plain reads.
+		return false // Not a browser, or one that sends Origin with all but plain reads.
 	default:
 		return !v.isOwn(h.Get("Referer"))
 	}
@@ -36,7 +36,8 @@ func (v *visit) isOwnPreflight() bool {
 	return v.r.Method == http.MethodOptions && v.r.Header.Get("Access-Control-Request-Method") != "" && v.isOwn(v.r.Header.Get("Origin")+"/")
 }
 
-// allowPreflight answers for the app. A preflight has no cookie, so passing it on would let strangers reach and wake the app.
+// allowPreflight responds to a CORS preflight on behalf of the app. A preflight has no cookie, so forwarding it would let unauthenticated
+// clients reach and wake the app.
 func (v *visit) allowPreflight() {
 	in, out := v.r.Header, v.w.Header()
 	out.Set("Access-Control-Allow-Origin", in.Get("Origin"))

@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// originGrace is how long a new pass is accepted although its origin is not listed. A browser can arrive before the list does.
+// originGrace is how long a new credential is accepted although its origin is not listed yet. A browser can arrive before the updated list
+// does.
 const originGrace = 30 * time.Second
 
 // SetOrigins replaces the set of valid sessions and Accounts, and closes the open requests of all others. Nil means that
@@ -23,7 +24,7 @@ func (g *Gate) SetOrigins(origins route.Origins) {
 	}
 }
 
-// checkOrigin returns [ticket.ErrRevoked] if the session or the Account that a pass depends on is no longer valid.
+// checkOrigin returns [ticket.ErrRevoked] if the session or the Account that a credential depends on is no longer valid.
 func (g *Gate) checkOrigin(p *ticket.Pass) error {
 	var (
 		origins route.Origins
@@ -47,7 +48,7 @@ func (g *Gate) checkOrigin(p *ticket.Pass) error {
 	return nil
 }
 
-// revoked reports whether the request came with a pass that has been revoked since.
+// revoked reports whether the request's credential has been revoked since the request began.
 func (v *visit) revoked() bool { return v.credential != nil && v.gate.checkOrigin(v.credential) != nil }
 
 func (e *environment) endRevoked() {

@@ -39,7 +39,7 @@ func crowded() page.Page {
 	}
 }
 
-// late is the answer to a request that was held in vain.
+// late returns the page for a held request that timed out before the environment was ready.
 func (v *visit) late() page.Page {
 	p := v.waiting()
 	p.Tone, p.Title = page.Paused, v.route.Environment+" is not ready yet"
@@ -84,7 +84,8 @@ func (v *visit) waiting() page.Page {
 	return p
 }
 
-// needsToken is for a client that cannot follow a login. The problem is that of the token that it sent, if any.
+// needsToken returns the page for a client that cannot follow a sign-in redirect. problem describes why the client's token was rejected, if
+// it sent one.
 func needsToken(r *version, problem string) page.Page {
 	return page.Page{
 		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login", Text: problem,
@@ -92,7 +93,7 @@ func needsToken(r *version, problem string) page.Page {
 	}
 }
 
-// needsPlugin is for a browser on a platform without an OIDC provider.
+// needsPlugin returns the page for a browser on a platform without an OIDC provider.
 func needsPlugin(r *version) page.Page {
 	return page.Page{
 		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login",

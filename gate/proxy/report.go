@@ -11,16 +11,16 @@ import (
 )
 
 const (
-	// askEvery is how often a start is asked for while somebody waits.
+	// askEvery is how often a start is requested while a request is waiting.
 	askEvery     = 10 * time.Second
 	writeTimeout = 10 * time.Second
 )
 
-// reports is what an environment has yet to tell its cluster, and when it last did.
+// reports tracks the pending writes of an environment to its cluster, and the times of the last ones.
 type reports struct {
 	wanted, used    bool
 	askedAt, usedAt time.Time
-	// confirmed is the last restore that the gate has closed for.
+	// confirmed is the last restore for which the gate has confirmed that it blocks requests.
 	confirmed string
 	writing   bool
 }
@@ -34,7 +34,7 @@ func (r *reports) follow(s route.State) {
 	}
 }
 
-// askForStart has a start asked for, if the environment sleeps.
+// askForStart queues a start request if the environment is asleep or its start is blocked.
 func (g *Gate) askForStart(e *environment) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -51,7 +51,8 @@ func (g *Gate) hurry() {
 	}
 }
 
-// Report writes requests for starts, use, and confirmations of restores to the cluster, until ctx is done. No request waits for a write.
+// Report writes start requests, activity reports and confirmations of restores to the cluster, until ctx is done. No HTTP request waits for
+// these writes.
 func (g *Gate) Report(ctx context.Context) {
 	var writes sync.WaitGroup
 	defer writes.Wait()
@@ -106,7 +107,7 @@ func (e *environment) due(now time.Time, replica string) map[string]string {
 	return due
 }
 
-// write makes the annotations due again if it fails.
+// write writes the annotations to the route. If that fails, it marks them as due again.
 func (g *Gate) write(ctx context.Context, e *environment, due map[string]string) {
 	limited, cancel := context.WithTimeout(ctx, writeTimeout)
 	defer cancel()

@@ -21,7 +21,7 @@ import (
 // Cookies of a gate.
 const (
 	sessionCookie = "session"
-	// browserCookie is a random value. A ticket from the login names it, and is worthless in any other browser.
+	// browserCookie contains a random value. A ticket from the login service is bound to it, and is invalid in any other browser.
 	browserCookie = "browser"
 	browserLife   = time.Hour
 )
@@ -31,7 +31,7 @@ var (
 	errOtherBrowser = errors.New("the login began in another browser, or this browser keeps no cookies")
 )
 
-// signIn finds out who visits a host with a login. It returns false if it has answered the request itself.
+// signIn authenticates the visitor of a host that requires sign-in. It returns false if it has already written the response.
 func (v *visit) signIn(ctx context.Context) bool {
 	switch path := v.r.URL.Path; {
 	case !site.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") == "http":
@@ -52,7 +52,8 @@ func (v *visit) signIn(ctx context.Context) bool {
 	return false
 }
 
-// withoutTLS takes no cookie and no token. It links to https, because a redirect would loop behind a balancer that ends TLS unannounced.
+// withoutTLS responds to a plain HTTP request, without accepting a cookie or a token. It shows a link to https, because a redirect would
+// loop behind a load balancer that terminates TLS without reporting it.
 func (v *visit) withoutTLS() {
 	p := needsTLS
 	p.Link = page.Link{Label: "Open with https", URL: "https://" + v.host + ownPath(v.r.URL.RequestURI())}
@@ -81,7 +82,8 @@ func (v *visit) identify() bool {
 	return false
 }
 
-// admit ends a session that the route refuses, so that the next visit reads the user's groups again.
+// admit reports whether the route admits the visitor. If not, it deletes the session cookie, so that the next visit reads the user's groups
+// again.
 func (v *visit) admit(p *ticket.Pass, path string) bool {
 	v.visitor = &p.Visitor
 	v.credential = p
@@ -95,7 +97,7 @@ func (v *visit) admit(p *ticket.Pass, path string) bool {
 	return false
 }
 
-// verify returns the pass in a cookie or a token, if it is valid for this host and not revoked.
+// verify returns the credential in a cookie or a token, if it is valid for this host and not revoked.
 func (v *visit) verify(kind ticket.Kind, text string) (*ticket.Pass, error) {
 	p, err := v.route.verify(kind, text, v.host, v.gate.o.CookieKey)
 	if err != nil {
@@ -114,7 +116,7 @@ func (v *visit) session() *ticket.Pass {
 	return nil
 }
 
-// toLogin sends the browser to the login, which sends it back with a ticket for the path.
+// toLogin redirects the browser to the login service, which redirects it back with a ticket for the path.
 func (v *visit) toLogin(path string, again bool) {
 	if v.route.Login == "" {
 		v.show(needsPlugin(v.route))
@@ -122,7 +124,7 @@ func (v *visit) toLogin(path string, again bool) {
 	}
 	browser := rand.Text()
 	if c, err := v.r.Cookie(v.cookies().Name(browserCookie)); err == nil && len(c.Value) == len(browser) {
-		browser = c.Value // Another tab may be in the middle of its login.
+		browser = c.Value // Another tab may be in the middle of signing in.
 	}
 	v.cookies().Set(v.w, browserCookie, browser, browserLife)
 	query := url.Values{site.ParamReturn: {v.origin(v.host) + ownPath(path)}, site.ParamBrowser: {ticket.Digest(browser)}}
@@ -174,7 +176,7 @@ func (v *visit) setSession(session ticket.Pass) error {
 
 func (v *visit) secret() []byte { return v.route.secret(v.gate.o.CookieKey) }
 
-// spend uses a ticket up. A link from the plugin works in any browser, so all replicas have to learn of its use.
+// spend marks a ticket as used. A link from the plugin works in any browser, so its use must be recorded for all replicas.
 func (v *visit) spend(ctx context.Context, p *ticket.Pass) error {
 	if p.Browser == "" {
 		first, err := v.gate.o.Cluster.Spend(ctx, v.env.name, p.ID, p.Expires)
@@ -197,7 +199,7 @@ func (v *visit) spend(ctx context.Context, p *ticket.Pass) error {
 	return nil
 }
 
-// spent has the IDs of the tickets that were used here, until they expire.
+// spent stores the IDs of the tickets that were used at this replica, until they expire.
 type spent struct {
 	mu      sync.Mutex
 	expires map[string]int64

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
-// watchFor is how long the waiting page's own request stays open.
+// watchFor is how long the waiting page's long-poll request stays open.
 const watchFor = 20 * time.Second
 
 // A visit is one request to a host that has a route.
@@ -22,18 +22,19 @@ type visit struct {
 	env   *environment
 	route *version
 	host  string
-	// path chooses the access and the backends.
+	// path determines the access and the backends.
 	path string
 	// visitor is nil on a public host or path.
 	visitor *ticket.Visitor
-	// credential is the pass that names the visitor.
+	// credential is the verified token or session that identifies the visitor.
 	credential *ticket.Pass
 
 	w http.ResponseWriter
 	r *http.Request
 }
 
-// pathOf returns a request's path as the app will get it. The waiting page's own request counts as the one that it waits for.
+// pathOf returns a request's path as the app will receive it. For the waiting page's long-poll request, it returns the path that the page
+// is waiting for.
 func pathOf(r *http.Request) string {
 	if r.URL.Path == site.WaitPath {
 		return r.URL.Query().Get(site.ParamPrefix)
@@ -41,7 +42,7 @@ func pathOf(r *http.Request) string {
 	return r.URL.EscapedPath()
 }
 
-// way says how the route serves the request. It lets nobody in if the route lacks the host.
+// way returns the route's settings for the request's host and path. The result admits nobody if the route does not have the host.
 func (v *visit) way() route.Path {
 	way, _ := v.route.Match(v.host, v.path)
 	return way
@@ -49,7 +50,7 @@ func (v *visit) way() route.Path {
 
 func (v *visit) admitted() bool { return v.route.admits(v.host, v.path, v.visitor) && !v.revoked() }
 
-// backends returns where the request may go now.
+// backends returns the backends to which the request may be forwarded now.
 func (v *visit) backends() []string {
 	if v.route.State != route.Running && v.route.State != route.Starting {
 		return nil
@@ -57,11 +58,12 @@ func (v *visit) backends() []string {
 	return v.way().Backends
 }
 
-// leavesAsleep reports whether the environment needs a start that this request may not ask for. It may not be held either, since
-// the gate keeps asking while any request is.
+// leavesAsleep reports whether the environment needs a start that this request may not trigger. Such a request must not be held either,
+// because the gate keeps requesting a start while any request is held.
 func (v *visit) leavesAsleep() bool { return wakes(v.route.State) && !v.way().Wake }
 
-// pass sends the request to the app, once. Until the app accepts connections, a browser gets the waiting page and other clients wait.
+// pass forwards the request to the app, at most once. Until the app accepts connections, a browser gets the waiting page, and other clients
+// are held.
 func (v *visit) pass(ctx context.Context) {
 	ctx, leave := v.env.enter(ctx, v)
 	defer leave()
@@ -95,7 +97,7 @@ func (v *visit) pass(ctx context.Context) {
 	}
 }
 
-// refuse takes the newest route, and answers the request if that route refuses it.
+// refuse loads the newest route. If that route rejects the request, it writes the response and returns true.
 func (v *visit) refuse() bool {
 	v.route = v.env.current()
 	_, routed := v.route.Match(v.host, v.path)
@@ -114,7 +116,8 @@ func (v *visit) refuse() bool {
 	return true
 }
 
-// await waits until the route changes or a backend accepts a connection. It returns false if the time or the request ends first.
+// await waits until the route changes or a backend accepts a connection. It returns false if the deadline passes or the request is canceled
+// first.
 func (v *visit) await(ctx context.Context, until time.Time) bool {
 	ctx, cancel := context.WithDeadline(ctx, until)
 	defer cancel()
@@ -132,7 +135,8 @@ func (v *visit) await(ctx context.Context, until time.Time) bool {
 	return false
 }
 
-// watch answers the waiting page: 200 when loading it again would show something else, and otherwise 204 after a while.
+// watch serves the waiting page's long-poll request. It responds with 200 when a reload would show something different, and otherwise with
+// 204 after a timeout.
 func (v *visit) watch(ctx context.Context) {
 	v.w.Header().Set("Cache-Control", "no-store")
 	if v.leavesAsleep() {
@@ -158,7 +162,7 @@ func (v *visit) watch(ctx context.Context) {
 	}
 }
 
-// progress names what the waiting page shows of a route.
+// progress returns a digest of the route's fields that the waiting page shows.
 func (r *version) progress() string { return ticket.Digest(string(r.State) + r.Message + r.Restore) }
 
 func (v *visit) show(p page.Page) {
@@ -171,12 +175,13 @@ func (v *visit) show(p page.Page) {
 	p.Write(v.w, v.r)
 }
 
-// cookies assumes TLS on all hosts but local ones. Whatever a client claims, it gets no other cookie there.
+// cookies returns the cookie settings of the host. It assumes TLS on all hosts except local ones, so a client cannot get an insecure cookie
+// there, regardless of its headers.
 func (v *visit) cookies() site.Cookies {
 	return site.Cookies{Plain: site.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") != "https"}
 }
 
-// origin returns the scheme, host and port by which the browser came, for a host of this environment.
+// origin returns the origin of a host of this environment, with the scheme and the port that the browser used.
 func (v *visit) origin(host string) string {
 	_, port, _ := net.SplitHostPort(v.r.Host)
 	if port != "" {
@@ -188,10 +193,10 @@ func (v *visit) origin(host string) string {
 	return "https://" + host
 }
 
-// redirect leads to a path of this host, and never to another host.
+// redirect redirects to a path on this host, and never to another host.
 func (v *visit) redirect(path string) { page.Redirect(v.w, v.origin(v.host)+ownPath(path)) }
 
-// ownPath returns a path that can follow an origin, or else the root.
+// ownPath returns path if it can safely be appended to an origin, and otherwise "/".
 func ownPath(path string) string {
 	if !strings.HasPrefix(path, "/") || strings.HasPrefix(path, site.Reserved) || len(path) > site.MaxReturn {
 		return "/"

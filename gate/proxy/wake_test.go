@@ -41,7 +41,7 @@ func TestTwoHundredRequestsAskForOneStartAndEachIsSentOnce(t *testing.T) {
 	}
 	w.eventually("all wait for a start", func() bool { return w.gate.held.Load() == requests && w.writes(route.AnnotationWake) > 0 })
 
-	// The pod has an address before its app listens.
+	// The pod has an IP address before its app listens.
 	late := closedPort(t)
 	w.set(func(r *route.Route) { r.State, r.Hosts[0].Backends = route.Starting, []string{late} })
 	if asked, most := w.writes(route.AnnotationWake), 1+int(time.Since(began)/askEvery); asked > most {

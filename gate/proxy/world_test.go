@@ -34,7 +34,7 @@ var (
 	browser   = []string{"Sec-Fetch-Mode", "navigate", "Sec-Fetch-Dest", "document"}
 )
 
-// A world is a gate in front of an app. Environment acme-dev has the hosts web and api, and the owner jane.
+// A world is a test fixture with a gate in front of an app. The environment acme-dev has the hosts web and api, and the owner jane.
 type world struct {
 	*testing.T
 	gate     *Gate
@@ -48,7 +48,7 @@ type world struct {
 	broken  int
 }
 
-// newWorld starts an app that answers with the request's headers, unless it is given another.
+// newWorld starts a gate and an app. Unless another app is given, the app responds with the request's headers.
 func newWorld(t *testing.T, app http.HandlerFunc, hold time.Duration) *world {
 	t.Helper()
 	t.Parallel()
@@ -135,7 +135,7 @@ func (w *world) eventually(what string, holds func() bool) {
 	}
 }
 
-// sign returns a pass for jane at the host web.
+// sign returns a signed credential for jane at the host web.
 func (w *world) sign(kind ticket.Kind, change func(*ticket.Pass)) string {
 	w.Helper()
 	later := time.Now().Add(time.Hour).Unix()
@@ -173,7 +173,7 @@ type answer struct {
 	body   string
 }
 
-// request takes lists of header names and values.
+// request builds a request. Each element of headers is a list of header names and values.
 func (w *world) request(method, host, path string, body io.Reader, headers ...[]string) *http.Request {
 	w.Helper()
 	r, err := http.NewRequestWithContext(w.Context(), method, "http://"+w.address+path, body)

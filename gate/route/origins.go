@@ -8,8 +8,8 @@ import (
 // originLength is how many characters of an ID are listed. IDs are random, and a ConfigMap holds only 1 MiB.
 const originLength = 12
 
-// Origins is the set of sessions and Accounts whose passes are valid. provider-runtime writes it to one ConfigMap on each cluster
-// that has a gate. Each platform that uses the gate has its own entry there.
+// Origins is the set of sessions and Accounts whose credentials are valid. provider-runtime writes it to one ConfigMap on each cluster that
+// has a gate. Each platform that uses the gate has its own entry there.
 type Origins map[string]struct{}
 
 // EncodeOrigins returns a platform's entry of the ConfigMap. Equal sets have equal entries.
@@ -33,7 +33,7 @@ func DecodeOrigins(entries map[string]string) Origins {
 	return origins
 }
 
-// Has reports whether the set has an ID.
+// Has reports whether the set contains an ID.
 func (o Origins) Has(id string) bool {
 	_, found := o[shorten(id)]
 	return found

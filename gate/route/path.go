@@ -2,20 +2,22 @@ package route
 
 import "strings"
 
-// A Path says how the requests below a prefix of a host are served.
+// A Path specifies how the requests below a prefix of a host are served.
 type Path struct {
 	// Prefix is / or whole segments, without a final slash.
 	Prefix string `json:"prefix"`
 	Access Access `json:"access"`
-	// Wake is whether a request may ask for a start.
+	// Wake is true if a request may trigger a start.
 	Wake bool `json:"wake,omitempty"`
-	// Backends are as those of a [Host].
+	// Backends have the same format as those of a [Host].
 	Backends []string `json:"backends,omitempty"`
 }
 
-// Match returns how a request for a host is served, and false if the route lacks the host. The path is escaped, as the app will get it.
+// Match returns the settings for a request to a host, and false if the route does not have the host. The path is escaped, as the app will
+// receive it.
 //
-// The longest prefix chooses the backends. It chooses the access only for a path that is [Canonical], and otherwise that of / holds.
+// The longest matching prefix selects the backends. It selects the access only if the path is [Canonical]; otherwise the access of /
+// applies.
 func (r *Route) Match(host, path string) (Path, bool) {
 	for _, h := range r.Hosts {
 		if h.Name == host {
@@ -44,17 +46,17 @@ func (h Host) match(root Path, path string) Path {
 	return best
 }
 
-// Covers reports whether a path is a prefix or lies below it, by whole segments.
+// Covers reports whether a path equals a prefix or is below it, comparing whole segments.
 func Covers(prefix, path string) bool {
 	rest, found := strings.CutPrefix(path, strings.TrimSuffix(prefix, "/"))
 	return found && (rest == "" || rest[0] == '/')
 }
 
-// plain are the characters that no server or framework reads as anything but a part of a name.
+// plain contains the characters that have no special meaning in a path segment for any server or framework.
 const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~@:,=+"
 
-// Canonical reports whether all servers take an escaped path as it is written. Servers differ in how they resolve dots, escapes, doubled
-// slashes, backslashes and parameters, so a path with any of them is not. It may end in a slash.
+// Canonical reports whether all servers interpret an escaped path literally. Servers differ in how they resolve dots, escapes, doubled
+// slashes, backslashes and parameters, so a path with any of them is not canonical. A trailing slash is allowed.
 func Canonical(path string) bool {
 	rest, absolute := strings.CutPrefix(path, "/")
 	if !absolute || rest == "" {

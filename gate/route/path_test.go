@@ -65,7 +65,7 @@ func TestAPathChoosesItsBackendAndAccess(t *testing.T) {
 	}
 }
 
-// readings are what servers do to a path before they look it up.
+// readings are the normalizations that servers apply to a path before they look it up.
 var readings = []func(string) string{
 	func(p string) string {
 		if plain, err := url.QueryUnescape(p); err == nil {

@@ -1,5 +1,5 @@
-// Package route is the contract between provider-runtime and a gate. The provider writes one ConfigMap for each environment behind
-// the gate. The gate answers with annotations on that ConfigMap, and needs nothing from outside its cluster.
+// Package route defines the contract between provider-runtime and a gate. The provider writes one ConfigMap for each environment behind the
+// gate. The gate responds with annotations on that ConfigMap, and needs nothing from outside its cluster.
 package route
 
 import (
@@ -7,24 +7,25 @@ import (
 	"slices"
 )
 
-// Field is the entry of the ConfigMap that has the [Route] as JSON. The ConfigMap has the name of the environment's namespace.
+// Field is the key in the ConfigMap that contains the [Route] as JSON. The ConfigMap has the name of the environment's namespace.
 const Field = "route.json"
 
 // Annotations that the gate writes on a route's ConfigMap. Times are in RFC 3339, by the gate's clock.
 const (
-	// AnnotationWake asks for a start. Each new value is a new request.
+	// AnnotationWake requests a start. Each new value is a new request.
 	AnnotationWake = "gate.steading.dev/wake"
-	// AnnotationUsed is when a request last passed, or was still open.
+	// AnnotationUsed is the last time at which a request was forwarded or was still open.
 	AnnotationUsed = "gate.steading.dev/used"
-	// AnnotationHeld repeats [Route.Restore] once the gate lets no request pass, and has ended the open ones.
+	// AnnotationHeld is set to [Route.Restore] once the gate blocks all requests, and has canceled the open ones.
 	AnnotationHeld = "gate.steading.dev/held"
-	// AnnotationHeldBy is followed by a name that each replica draws at its start. It says the same for that replica.
+	// AnnotationHeldBy is a prefix that is followed by a random name that each replica generates at startup. It has the meaning of
+	// [AnnotationHeld] for that replica.
 	AnnotationHeldBy = "gate.steading.dev/held-by-"
 	// AnnotationSpent is the gate's own record of the links that were used.
 	AnnotationSpent = "gate.steading.dev/spent"
 )
 
-// Ports that a gate and the login listen on by default.
+// Ports that a gate and the login service listen on by default.
 const (
 	// Port serves visitors, by HTTP/1.1 and by HTTP/2 without TLS.
 	Port = 8080
@@ -32,29 +33,29 @@ const (
 	HealthPort = 8081
 )
 
-// A Route is all that a gate knows of one environment.
+// A Route is the gate's complete configuration for one environment.
 type Route struct {
 	Tenant      string `json:"tenant"`
 	Environment string `json:"environment"`
-	// UID of the environment's composite. Tickets name it, so none opens a later environment of the same name.
+	// UID of the environment's composite. Tickets include it, so that no ticket is valid for a later environment of the same name.
 	UID   string `json:"uid"`
 	Hosts []Host `json:"hosts"`
 
-	// Access says who is let in where a host has no paths. An unknown value lets nobody in.
+	// Access specifies who is admitted to hosts that have no paths. An unknown value admits nobody.
 	Access Access   `json:"access"`
 	Owners Subjects `json:"owners,omitzero"`
 	Team   Team     `json:"team,omitzero"`
 	// PublicKey verifies tickets and tokens.
 	PublicKey ed25519.PublicKey `json:"publicKey,omitempty"`
-	// Login is the URL of the login. Without one, only the plugin signs people in.
+	// Login is the URL of the login service. If it is empty, users can sign in only through the plugin.
 	Login string `json:"login,omitempty"`
 
 	State State `json:"state"`
-	// Message is the progress, or why the environment does not start. Everybody who is let in can read it.
+	// Message describes the progress, or why the environment does not start. Every admitted visitor can read it.
 	Message string `json:"message,omitempty"`
 	// Restore names a restore in progress. While it is set, every request gets 503.
 	Restore string `json:"restore,omitempty"`
-	// ReportSeconds is the least time between two writes of [AnnotationUsed]. Zero asks for none.
+	// ReportSeconds is the minimum interval between two writes of [AnnotationUsed]. Zero disables them.
 	ReportSeconds int `json:"reportSeconds,omitempty"`
 }
 
@@ -64,14 +65,15 @@ type Host struct {
 	Name string `json:"name"`
 	// Backends are IP:PORT. The gate resolves no names. Requests wait while there is none, or none accepts a connection.
 	Backends []string `json:"backends,omitempty"`
-	// Paths replace the backends and the route's access. A gate that does not know them has the narrowest access everywhere.
+	// Paths override the backends and the route's access. A gate version that does not support paths applies the narrowest access to all of
+	// them.
 	Paths []Path `json:"paths,omitempty"`
 }
 
 // Access has the values of an Environment's spec.expose.access.
 type Access string
 
-// Who is let in.
+// Access levels.
 const (
 	AccessPublic   Access = "Public"
 	AccessSignedIn Access = "SignedIn"
@@ -79,20 +81,21 @@ const (
 	AccessOwners   Access = "Owners"
 )
 
-// State says what the gate does with a request that it has let in.
+// State determines how the gate handles a request that it has admitted.
 type State string
 
 // States of an environment.
 const (
-	// Running passes requests on.
+	// Running forwards requests.
 	Running State = "Running"
-	// Asleep holds requests, and asks for a start.
+	// Asleep holds requests, and requests a start.
 	Asleep State = "Asleep"
 	// Starting holds requests until a backend accepts a connection.
 	Starting State = "Starting"
-	// Blocked is a start that cannot go on now, as for want of quota. It holds requests, shows the cause, and keeps asking.
+	// Blocked means that a start cannot proceed now, for example because of the quota. The gate holds requests, shows the cause, and keeps
+	// requesting a start.
 	Blocked State = "Blocked"
-	// Stopped answers 503 at once, since no request can start the environment.
+	// Stopped responds with 503 immediately, because no request can start the environment.
 	Stopped State = "Stopped"
 )
 
@@ -114,12 +117,13 @@ func (s *Subjects) Add(kind, namespace, name string) {
 	}
 }
 
-// Include reports whether a user is among them, by name or by one of the groups.
+// Include reports whether a user is among the subjects, by name or through one of the groups.
 func (s Subjects) Include(user string, groups []string) bool {
 	return slices.Contains(s.Users, user) || slices.ContainsFunc(groups, func(g string) bool { return slices.Contains(s.Groups, g) })
 }
 
-// Among returns those of the groups that are subjects. Tickets name no others, so they stay small and tell a tenant nothing more.
+// Among returns the given groups that are subjects. Tickets contain no other groups, so that they stay small and disclose nothing more to a
+// tenant.
 func (s Subjects) Among(groups []string) []string {
 	return slices.DeleteFunc(slices.Clone(s.Groups), func(g string) bool { return !slices.Contains(groups, g) })
 }

@@ -9,16 +9,18 @@ import (
 // HeaderSession carries [Grant.Session] to a relay, which closes the connection when that session ends.
 const HeaderSession = "Steading-Session"
 
-// A Grant lets a person call the API server for some minutes.
+// A Grant is a credential that lets a user call the API server for a few minutes.
 type Grant struct {
 	User   string   `json:"user"`
 	Groups []string `json:"groups,omitempty"`
 	Token  string   `json:"token"`
-	// Impersonates is true for the token of a ServiceAccount that may act as the user and the groups. Any other is the provider's own.
+	// Impersonates is true for the token of a ServiceAccount that may impersonate the user and the groups. Otherwise the token is the
+	// identity provider's own.
 	Impersonates bool `json:"impersonates,omitempty"`
-	// Session is the ID under which the user's Account lists the session. It is empty without an Account, and at a login of v0.5.0.
+	// Session is the ID under which the user's Account lists the session. It is empty if there is no Account, and with a login service of
+	// v0.5.0.
 	Session string `json:"session,omitempty"`
-	// Seconds for which the token lasts. It is no time of day, since a laptop's clock may be wrong.
+	// Seconds is the token's remaining lifetime. It is not an absolute time, because a laptop's clock may be wrong.
 	Seconds int `json:"seconds"`
 }
 
@@ -28,10 +30,10 @@ func (g Grant) RenewAt() time.Time {
 	return time.Now().Add(life - min(life/2, time.Minute)).Round(0) // The wall clock also counts a laptop's sleep.
 }
 
-// A Source returns a valid grant. Its token is never the refused one, unless there is no other.
+// A Source returns a valid grant. Its token differs from the rejected token in refused, unless no other is available.
 type Source func(ctx context.Context, refused string) (Grant, error)
 
-// Wrap returns a transport that sends each request as the person.
+// Wrap returns a transport that authenticates each request as the user.
 func (s Source) Wrap(next http.RoundTripper) http.RoundTripper { return transport{s, next} }
 
 type transport struct {
@@ -39,7 +41,8 @@ type transport struct {
 	next   http.RoundTripper
 }
 
-// RoundTrip tries once more with a new token if the API server refuses one. Otherwise the login says why there is none.
+// RoundTrip retries once with a new token if the API server rejects the first. If no new token can be issued, it returns the login
+// service's error.
 func (t transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	response, token, err := t.send(r, "")
 	repeatable := r.Header.Get("Upgrade") == "" && (r.Body == nil || r.GetBody != nil)
@@ -71,7 +74,7 @@ func (t transport) send(r *http.Request, refused string) (_ *http.Response, toke
 	if g.Session != "" {
 		r.Header.Set(HeaderSession, g.Session)
 	}
-	// Another name, as from the flag --as, is for the API server to refuse.
+	// Leave any other name, such as one from --as, for the API server to reject.
 	if as := r.Header.Get("Impersonate-User"); g.Impersonates && (as == "" || as == g.User) {
 		r.Header.Set("Impersonate-User", g.User)
 		r.Header.Del("Impersonate-Group")

@@ -1,4 +1,5 @@
-// Package site has what the gate, the login and the plugin agree on in HTTP: paths, headers, and the rules for cookies.
+// Package site defines the HTTP conventions that the gate, the login service and the plugin share: paths, headers, and the rules for
+// cookies.
 package site
 
 import (
@@ -19,16 +20,16 @@ const (
 	WaitPath    = Reserved + "wait"
 )
 
-// StartPath is where a gate sends a browser on the login's host.
+// StartPath is the path on the login service's host to which a gate redirects a browser.
 const StartPath = "/start"
 
-// Paths of the login for the page that it hosts.
+// Paths of the login service for the web UI that it hosts.
 const (
-	// LoginSignInPath signs a browser in at the login's own host, and returns to the path in [ParamReturn].
+	// LoginSignInPath signs a browser in at the login service's own host, and returns to the path in [ParamReturn].
 	LoginSignInPath = "/sign-in"
-	// LoginSignOutPath ends that session. It takes a POST.
+	// LoginSignOutPath revokes that session. It requires a POST.
 	LoginSignOutPath = "/sign-out"
-	// LoginConfirmSignOutPath asks an invited user for confirmation, and ends the session on a POST.
+	// LoginConfirmSignOutPath asks an invited user for confirmation, and revokes the session on a POST.
 	LoginConfirmSignOutPath = "/sign-out/confirm"
 	// LoginDevicePath lets a signed-in browser sign in another device.
 	LoginDevicePath = "/device"
@@ -42,7 +43,7 @@ const (
 	ParamReturn = "return"
 	// ParamPrefix is the path whose backends the waiting page waits for, at [WaitPath].
 	ParamPrefix = "prefix"
-	// ParamBrowser ties a ticket to the browser that began the login.
+	// ParamBrowser binds a ticket to the browser that began the sign-in.
 	ParamBrowser = "browser"
 	// ParamAgain asks the OIDC provider to let the user choose an account.
 	ParamAgain = "again"
@@ -50,17 +51,17 @@ const (
 
 // Headers.
 const (
-	// HeaderToken carries a script's token, so that Authorization stays the app's.
+	// HeaderToken carries a script's token, so that the Authorization header remains available to the app.
 	HeaderToken = "Steading-Token"
 	// HeaderUser and HeaderEmail tell the app who has signed in. oauth2-proxy uses the same names.
 	HeaderUser  = "X-Forwarded-User"
 	HeaderEmail = "X-Forwarded-Email"
 )
 
-// MaxReturn is the length of the longest path that survives a login. The login keeps it in a cookie.
+// MaxReturn is the maximum length of a path that is preserved across a sign-in. The login service stores the path in a cookie.
 const MaxReturn = 2000
 
-// Link returns the URL at which a ticket is redeemed. Only the scheme and the host of the address count.
+// Link returns the URL at which a ticket is redeemed. Only the scheme and the host of address are used.
 func Link(address *url.URL, ticket string) string {
 	u := url.URL{Scheme: address.Scheme, Host: address.Host, Path: EnterPath, RawQuery: url.Values{ParamTicket: {ticket}}.Encode()}
 	return u.String()
@@ -74,7 +75,7 @@ func Hostname(host string) string {
 	return strings.ToLower(host)
 }
 
-// Local reports whether browsers resolve a name to their own machine. Only there does a login work without TLS.
+// Local reports whether browsers resolve a hostname to their own machine. Sign-in works without TLS only on such hosts.
 func Local(hostname string) bool {
 	return hostname == "localhost" || strings.HasSuffix(hostname, ".localhost")
 }
@@ -95,7 +96,7 @@ func (c Cookies) Name(short string) string {
 	return hostOnly + cookiePrefix + short
 }
 
-// Set sets a cookie for a time. Less than a second deletes it.
+// Set sets a cookie with a lifetime. A lifetime of less than a second deletes the cookie.
 func (c Cookies) Set(w http.ResponseWriter, short, value string, life time.Duration) {
 	seconds := int(life.Seconds())
 	if seconds <= 0 {

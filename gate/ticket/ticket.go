@@ -1,4 +1,4 @@
-// Package ticket signs and verifies what tells a gate who a visitor is. All kinds are JSON Web Tokens.
+// Package ticket signs and verifies the credentials that identify a visitor to a gate. All of them are JSON Web Tokens.
 package ticket
 
 import (
@@ -13,13 +13,13 @@ import (
 	"github.com/go-jose/go-jose/v4"
 )
 
-// Life is how long a ticket can be redeemed. It leaves time to click a link, and room for clocks that differ.
+// Life is how long a ticket can be redeemed. It allows time to click a link, and for clock skew.
 const Life = 2 * time.Minute
 
-// A Kind says what a pass is for. A pass of one kind is never accepted as another.
+// A Kind is the purpose of a [Pass]. A credential of one kind is never accepted as another.
 type Kind string
 
-// Kinds of passes.
+// Kinds of credentials.
 const (
 	// Ticket travels in a URL, and is exchanged once for a Session.
 	Ticket Kind = "ticket"
@@ -28,11 +28,11 @@ const (
 	// Referral travels in a request's body from one host of an environment to another, and is exchanged for a Session there. The gate
 	// signs it with its own key.
 	Referral Kind = "referral"
-	// Token travels in a header, and opens all hosts of one environment.
+	// Token is sent in a header, and is valid for all hosts of one environment.
 	Token Kind = "token"
 )
 
-// Reasons for which a pass is refused.
+// Reasons for rejecting a credential.
 var (
 	ErrInvalid   = errors.New("it was not issued by this platform, or was changed")
 	ErrExpired   = errors.New("it has expired")
@@ -40,29 +40,30 @@ var (
 	ErrRevoked   = errors.New("its user has signed out, or their access was revoked")
 )
 
-// A Visitor is somebody who has signed in.
+// A Visitor is a signed-in user.
 type Visitor struct {
-	// User has the name that the API server would give.
+	// User is the user's name at the API server.
 	User  string `json:"sub"`
 	Email string `json:"email,omitempty"`
-	// Groups has only those that own the tenant.
+	// Groups contains only the user's groups that give access to the environment, as an owner or as a team member.
 	Groups []string `json:"groups,omitempty"`
-	// Guest is true for somebody who is no owner, but whom RBAC lets into the environment, as an operator.
+	// Guest is true for a user who is not an owner, but whom RBAC gives access to the environment, such as an operator.
 	Guest bool `json:"guest,omitempty"`
 }
 
-// An Origin says what a pass depends on. A pass that is exchanged for another passes it on unchanged.
+// An Origin identifies the session or the Account that a credential depends on. It is copied unchanged when one credential is exchanged for
+// another.
 type Origin struct {
 	// OriginID is the ID of a session or of an Account. It is empty for a user without an Account.
 	OriginID string `json:"sid,omitempty"`
-	// IssuedAt is when the issuer checked that ID. It is zero in a pass that v0.5.0 issued.
+	// IssuedAt is when the issuer checked that ID. It is zero in a credential that v0.5.0 issued.
 	IssuedAt int64 `json:"iat,omitempty"`
 }
 
-// LegacyOrigin returns the origin that a gate assumes for a pass that v0.5.0 issued to a user with an Account.
+// LegacyOrigin returns the origin that a gate assumes for a credential that v0.5.0 issued to a user with an Account.
 func LegacyOrigin(user string) string { return Digest("v0.5.0 " + user) }
 
-// A Pass lets a visitor into one environment. Times are seconds since 1970.
+// A Pass is a credential that admits a visitor to one environment. Times are seconds since 1970.
 type Pass struct {
 	Visitor
 	Origin
@@ -73,9 +74,9 @@ type Pass struct {
 	Host    string `json:"host,omitempty"`
 	Expires int64  `json:"exp"`
 
-	// ID of a ticket, by which a gate refuses its second use.
+	// ID of a ticket, which a gate uses to reject a second use.
 	ID string `json:"jti,omitempty"`
-	// Browser is the [Digest] of a cookie of the browser that began the login. It is empty in a link from the plugin.
+	// Browser is the [Digest] of a cookie of the browser that began the sign-in. It is empty in a link from the plugin.
 	Browser string `json:"browser,omitempty"`
 	// Path, with its query, is where the browser goes next.
 	Path string `json:"path,omitempty"`
@@ -131,7 +132,7 @@ func verify(text string, algorithm jose.SignatureAlgorithm, key any) (*Pass, err
 	return p, nil
 }
 
-// Check says why a pass is not a valid one of that kind for a host of an environment.
+// Check returns an error unless the credential has the given kind, is for the environment and the host, and has not expired.
 func (p *Pass) Check(kind Kind, environment, host string) error {
 	switch {
 	case p.Kind != kind:
@@ -144,7 +145,7 @@ func (p *Pass) Check(kind Kind, environment, host string) error {
 	return nil
 }
 
-// Digest names a secret value in a URL without giving it away.
+// Digest returns a hash that identifies a secret value in a URL without revealing it.
 func Digest(value string) string {
 	sum := sha256.Sum256([]byte(value))
 	return base64.RawURLEncoding.EncodeToString(sum[:16])
