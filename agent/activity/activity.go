@@ -5,43 +5,45 @@ import "time"
 
 const program = "/.steading/bin/agent"
 
-// Command prints a [Sample] as JSON, in a container that has the agent.
+// Command returns the command that prints a [Sample] as JSON in a container that has the agent.
 func Command() []string { return []string{program, "sample"} }
 
 // A Sample is what a container's /proc shows at one moment.
 type Sample struct {
-	// Sessions are processes that were started from outside, as by kubectl exec, or that have a terminal which cannot be observed.
+	// Sessions counts the processes that were started from outside the container, such as by kubectl exec, or whose terminal cannot be
+	// observed.
 	Sessions int `json:"sessions"`
-	// Output is when any other terminal, as of tmux, last showed something, in seconds since 1970.
+	// Output is the Unix time, in seconds, of the last output on any other terminal, such as one of tmux.
 	Output int64 `json:"output,omitempty"`
-	// Written counts the bytes that the processes have written which somebody has started.
+	// Written counts the bytes written by processes that users started.
 	Written uint64 `json:"written,omitempty"`
 	// Connections to ports that the container listens on.
 	Connections int `json:"connections"`
-	// Traces are connections of the last minute that the kernel still remembers, and that cannot be those of a ready check.
+	// Traces counts the connections of the last minute that are still in TIME_WAIT and cannot come from a readiness probe.
 	Traces int `json:"traces,omitempty"`
 	// Accepted counts all connections ever accepted, so that short ones between two samples are seen.
 	Accepted uint64 `json:"accepted"`
 	// Dialed counts all connections that were ever opened from inside.
 	Dialed uint64 `json:"dialed,omitempty"`
-	// CPU time of all processes and their ended children.
+	// CPU is the CPU time of all processes and their exited children.
 	CPU time.Duration `json:"cpu"`
 }
 
 // A Check is the container's readiness probe. The zero value is none.
 type Check struct {
 	Period time.Duration
-	// Command is whether it runs a command. Otherwise it connects to the ready port.
+	// Command is true if the probe runs a command. Otherwise the probe connects to the ready port.
 	Command bool
 }
 
-// Use says in which ways a container was used. The zero value is idleness.
+// Use records the ways in which a container was used. The zero value means that it was idle.
 type Use struct{ Sessions, Connections, CPU, Jobs bool }
 
 // workPercent is the share of one core above which a container counts as busy. Idle servers stay below it.
 const workPercent = 2
 
-// UseSince returns the use since an earlier sample. Counters that went back count as use: a process ended, or the container restarted.
+// UseSince returns the use since an earlier sample. A counter that decreased counts as use, because a process exited or the container
+// restarted.
 func (s *Sample) UseSince(before Sample, elapsed time.Duration, check Check) Use {
 	worked := s.CPU - before.CPU
 	return Use{
@@ -52,14 +54,14 @@ func (s *Sample) UseSince(before Sample, elapsed time.Duration, check Check) Use
 	}
 }
 
-// askedSince reports whether connections came and went that the check does not explain.
+// askedSince reports whether there were short-lived connections that the readiness probe does not account for.
 func (s *Sample) askedSince(before Sample, elapsed time.Duration, check Check) bool {
 	if check.Period <= 0 || s.Accepted < before.Accepted {
 		return s.Accepted != before.Accepted
 	}
 	accepted, checks := s.Accepted-before.Accepted, uint64(elapsed/check.Period)+1 //nolint:gosec // Time does not go back.
 	if check.Command {
-		// What a command opens to its own container is both dialed and accepted. It may open two connections.
+		// A probe command's connection to its own container counts as both dialed and accepted. Each run may open two connections.
 		return s.Traces > 0 || accepted > s.Dialed-before.Dialed || accepted > 2*checks
 	}
 	return s.Traces > 0 || accepted > checks

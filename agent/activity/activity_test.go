@@ -18,7 +18,7 @@ func process(parent, terminal, ticks int) string {
 	return fmt.Sprintf("1 (a b) S %d 1 1 %d 0 0 0 0 0 0 %d", parent, terminal, ticks) + strings.Repeat(" 0", 38)
 }
 
-// sockets are listeners on ports 3000 and 9100, and one more.
+// sockets returns a socket table with listeners on ports 3000 and 9100, and one more socket with the given port and state.
 func sockets(port, state int) string {
 	line := "0: 0100007F:%04X 0100007F:9999 %02X 00000000:00000000 00:00000000 00000000 0 0 1\n"
 	return "header\n" + fmt.Sprintf(strings.Repeat(line, 3), 3000, listening, 9100, listening, port, state)
@@ -26,7 +26,7 @@ func sockets(port, state int) string {
 
 func accepted(n int) string { return fmt.Sprintf("Tcp: PassiveOpens\nTcp: %d\n", n) }
 
-// take a sample, as process 9, of a waiting server with these changes.
+// take samples an idle server with the given changes applied. The sampling process has PID 9.
 func take(t *testing.T, changes files, ports Ports) Sample {
 	t.Helper()
 	all := files{"1/stat": process(0, 7, 100), "2/stat": process(1, 7, 0), "9/stat": process(0, 0, 0), "9/net/snmp": accepted(1), "net/tcp": sockets(1, listening)}

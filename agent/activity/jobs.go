@@ -13,23 +13,24 @@ import (
 
 var shells = []string{"sh", "ash", "bash", "dash", "fish", "zsh"}
 
-// isJob reports whether somebody has started a process in a session. The kernel tells that only of the caller's own user.
+// isJob reports whether a user started the process in a session. The kernel exposes the environment only of processes with the caller's own
+// UID.
 func isJob(p procfs.Proc) bool {
 	variables, _ := p.Environ()
 	return slices.ContainsFunc(variables, func(v string) bool { return strings.HasPrefix(v, jobs.Variable+"=") })
 }
 
-// writtenBy returns the bytes that a job and its ended children have written, to files, pipes and terminals.
+// writtenBy returns the number of bytes that a job and its exited children have written to files, pipes and terminals.
 func writtenBy(p procfs.Proc) uint64 {
 	if !isJob(p) {
 		return 0
 	}
-	counters, _ := p.IO() // A sandbox may not count.
+	counters, _ := p.IO() // A sandbox may have no I/O counters.
 	return counters.WChar
 }
 
-// Jobs returns the command lines that people have started, from the proc file system at root. It leaves out shells that wait for input,
-// and the children of the others.
+// Jobs returns the command lines of processes that users started, from the proc file system at root. It omits interactive shells, and the
+// children of listed processes.
 func Jobs(root string) ([]string, error) {
 	proc, err := procfs.NewFS(root)
 	if err != nil {
@@ -39,7 +40,7 @@ func Jobs(root string) ([]string, error) {
 	lines, parents := map[int]string{}, map[int]int{}
 	for _, p := range all {
 		stat, gone := p.Stat()
-		args, _ := p.CmdLine() // A process that is ending has none.
+		args, _ := p.CmdLine() // Empty for an exiting process.
 		if gone == nil && len(args) > 0 && isJob(p) && !isPrompt(args) {
 			lines[p.PID], parents[p.PID] = strings.Join(args, " "), stat.PPID
 		}

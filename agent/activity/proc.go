@@ -19,19 +19,19 @@ const (
 	listening   = 0x0a
 )
 
-// A check every ten seconds leaves six traces, since the kernel remembers a connection for a minute.
+// A probe every ten seconds leaves six sockets in TIME_WAIT, because that state lasts a minute.
 const fewestChecks, maxChecks = 3, 7
 
-// reaperName is session.ReaperName. Providers import this package, and need no SSH.
+// reaperName duplicates session.ReaperName, so that the providers that import this package do not depend on SSH.
 const reaperName = "agent-reaper"
 
-// Ports that health checks connect to. Zero is none.
+// Ports are the ports that health checks connect to. Zero means no port.
 type Ports struct {
 	// Health serves nothing else, so all connections to it are ignored.
 	Health uint64
 	// Ready also serves real requests.
 	Ready uint64
-	// Inside is ignored too.
+	// Inside is the traffic between the environment's services, which is also ignored.
 	Inside Inside
 }
 
@@ -55,7 +55,7 @@ func Take(root string, self int, ports Ports) (Sample, error) {
 	return s, nil
 }
 
-// processes also reports whether a ready check's command is running.
+// processes adds the statistics of all processes to the sample, and reports whether a readiness probe's command is running.
 func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool, _ error) {
 	all, err := proc.AllProcs()
 	if err != nil {
@@ -63,7 +63,7 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 	}
 	stats, errands := map[int]procfs.ProcStat{}, map[int]string{}
 	for _, p := range all {
-		// A process that cannot be read has just ended.
+		// A process that cannot be read has just exited.
 		if stat, err := p.Stat(); err == nil && p.PID != self {
 			stats[p.PID] = stat
 			errands[p.PID] = errandOf(p, stat)
@@ -73,7 +73,7 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 	first := firstOf(stats)
 	for pid, stat := range stats {
 		if oldest := rootOf(stats, pid); errands[oldest] != "" {
-			// A probe rests between its checks, and has a child only during one.
+			// The probe command sleeps between checks, and has a child process only during a check.
 			checking = checking || errands[oldest] == "check" || errands[oldest] == "probe" && pid != oldest
 			continue
 		}
@@ -96,13 +96,13 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 	return checking, nil
 }
 
-// errandOf names what a process does for the platform: a command of the agent, or the container runtime's start of a command. It is
-// empty for other processes.
+// errandOf classifies a process that runs on behalf of the platform: an agent subcommand, or a command that the container runtime is still
+// starting. It returns "" for other processes.
 func errandOf(p procfs.Proc, stat procfs.ProcStat) string {
 	if stat.PPID != 0 || p.PID == 1 {
 		return ""
 	}
-	args, _ := p.CmdLine() // A process that is ending has none.
+	args, _ := p.CmdLine() // Empty for an exiting process.
 	switch {
 	case strings.HasPrefix(stat.Comm, "runc:["), stat.Comm == "agent" && len(args) == 0:
 		return "passing"
@@ -127,7 +127,7 @@ func firstOf(stats map[int]procfs.ProcStat) int {
 	return first
 }
 
-// rootOf returns the oldest ancestor in the container. Reused PIDs could form a circle.
+// rootOf returns the process's oldest ancestor in the container. The loop is bounded because reused PIDs could form a cycle.
 func rootOf(stats map[int]procfs.ProcStat, pid int) int {
 	for range len(stats) {
 		if stats[pid].PPID == 0 {
@@ -157,7 +157,7 @@ func (s *Sample) sockets(proc procfs.FS, ports Ports, checking bool) error {
 	node := nodeOf(all, ports.Ready)
 	for _, socket := range all {
 		inside, incoming := socket.RemAddr.IsLoopback() || socket.RemAddr.Equal(socket.LocalAddr), served[socket.LocalPort]
-		// The agent checks the port at the pod's own address. Forwarded requests use the loopback address.
+		// The agent probes the port at the pod's own IP address. Forwarded requests use the loopback address.
 		probed := inside && !socket.RemAddr.IsLoopback() && (socket.LocalPort == ports.Ready || socket.RemPort == ports.Ready)
 		switch {
 		case socket.LocalPort == ports.Ready && socket.RemAddr.String() == node, probed, inside && checking:
@@ -173,8 +173,8 @@ func (s *Sample) sockets(proc procfs.FS, ports Ports, checking bool) error {
 	return nil
 }
 
-// nodeOf returns the address that has left as many traces on the ready port as a check does, or nothing. The node's own address
-// depends on the network plugin.
+// nodeOf infers the node's IP address: it returns the peer with as many TIME_WAIT sockets on the ready port as a probe leaves, or "". The
+// address has to be inferred because it depends on the network plugin.
 func nodeOf(sockets procfs.NetTCP, ready uint64) string {
 	traces := map[string]int{}
 	for _, socket := range sockets {

@@ -7,15 +7,15 @@ import (
 	"time"
 )
 
-// Inside is the traffic that an environment's services cause among themselves, which is no use of it.
+// Inside describes the traffic between an environment's services, which does not count as use of the environment.
 type Inside struct {
-	// Pods are the addresses of the environment's pods.
+	// Pods are the IP addresses of the environment's pods.
 	Pods []string
-	// Forwarded are the ports of this pod's 127.0.0.1 that lead to other services.
+	// Forwarded are the ports on this pod's 127.0.0.1 that are forwarded to other services.
 	Forwarded []uint64
 }
 
-// Command is as [Command], and leaves that traffic out.
+// Command is like [Command], but the sample excludes the traffic between services.
 func (in Inside) Command() []string {
 	command := append(Command(), in.Pods...)
 	for _, port := range in.Forwarded {
@@ -46,8 +46,8 @@ type Pod struct {
 	Check       Check
 }
 
-// UseOf returns the use of all pods together. The kernel counts connections without their peers, so short ones show only where the pods
-// have accepted more than they have opened.
+// UseOf returns the combined use of all pods. The kernel's counters do not identify peers, so short connections are detected only if the
+// pods accepted more connections than they opened.
 func UseOf(pods []Pod, elapsed time.Duration) (use Use) {
 	var accepted, explained uint64
 	for _, p := range pods {

@@ -9,8 +9,8 @@ import (
 // firstPseudoTerminal is the major device number of /dev/pts/0.
 const firstPseudoTerminal = 136
 
-// lastOutput returns when a terminal last showed something, in seconds since 1970. That includes the echo of input. The device is as
-// /proc/PID/stat has it, and /dev lies beside the root of /proc.
+// lastOutput returns the Unix time, in seconds, of a terminal's last output, including echoed input. device is encoded as in
+// /proc/PID/stat. The dev directory is expected next to root.
 func lastOutput(root string, device int) (int64, bool) {
 	major, minor := device>>8&0xfff, device&0xff|device>>12&0xfff00
 	info, err := os.Stat(filepath.Join(root, "..", "dev", "pts", strconv.Itoa(minor)))

@@ -1,5 +1,5 @@
-// Package builder is the agent's work in a builder's pod. It keeps BuildKit within its volume, receives contexts, runs builds for the
-// plugin, and hands finished images to provider-runtime, which pushes them. Nothing in the pod can push.
+// Package builder implements the agent's commands in a builder pod. It limits BuildKit to the size of its volume, receives build contexts,
+// runs builds for the plugin, and serves finished images to provider-runtime, which pushes them. Nothing in the pod can push.
 //
 // The volume holds:
 //
@@ -8,7 +8,7 @@
 //	cache/images/NAME/oci   the blobs of its last build
 //	full                    a cache that has outgrown the volume, until the next start
 //
-// The plugin holds the lock of an image's synced volume until the image is pushed, so two builds of one image take turns.
+// The plugin holds the lock on an image's synced volume until the image is pushed, so builds of the same image are serialized.
 package builder
 
 import (
@@ -22,7 +22,7 @@ const (
 	DaemonCommand = "builder"
 	// Command is the agent's command that serves one [Step].
 	Command = "build"
-	// Mount is where the pod has the volume. BuildKit's image declares a VOLUME there.
+	// Mount is the volume's mount path in the pod. BuildKit's image declares a VOLUME there.
 	Mount = "/home/user/.local/share/buildkit"
 	// ExitFull is the container's exit code after the cache has outgrown the volume. It is the number of ENOSPC.
 	ExitFull = 28
@@ -52,17 +52,18 @@ func (s Step) CommandFor(image string) []string {
 type Job struct {
 	// Args are flags of buildctl build. Their paths are those that were sent.
 	Args []string `json:"args"`
-	// Dockerfile is nil if a remote context has it.
+	// Dockerfile is the content of the Dockerfile, or nil if it is part of a remote context.
 	Dockerfile []byte `json:"dockerfile"`
 	// Secrets by their IDs. They stay in memory, and only during the job.
 	Secrets map[string][]byte `json:"secrets,omitempty"`
-	// SSH has the IDs of the agents that the client serves.
+	// SSH lists the IDs of the SSH agents that the client forwards.
 	SSH []string `json:"ssh,omitempty"`
-	// Modes are those of the directories that are not 755, and of the files with a setuid, setgid or sticky bit, by their sent paths.
+	// Modes maps sent paths to file modes. It lists the directories whose mode is not 755, and the files with a setuid, setgid or sticky
+	// bit.
 	Modes map[string]fs.FileMode `json:"modes,omitempty"`
 }
 
-// A Result is the end of a job.
+// A Result is the outcome of a job.
 type Result struct {
 	// Digest of the image. It is empty if the job has failed.
 	Digest string `json:"digest,omitempty"`
@@ -70,20 +71,21 @@ type Result struct {
 	User string `json:"user,omitempty"`
 	// ModesSet is false for an agent before v0.6.0, which ignores the job's Modes.
 	ModesSet bool `json:"modesSet,omitempty"`
-	// Limit is the one that a failed job has met, if any.
+	// Limit is the resource limit that a failed job reached, if any.
 	Limit Limit `json:"limit,omitempty"`
 }
 
-// A Limit is a part of a builder's size.
+// A Limit identifies a resource limit of a builder.
 type Limit string
 
-// Limits that a job can meet.
+// The limits that a job can reach.
 const (
 	Memory  Limit = "memory"
 	Storage Limit = "storage"
 )
 
-// A message is one line of JSON from the builder, with one field set. The client sends the job, and then only the answers of SSH agents.
+// A message is one line of JSON from the builder, with one field set. The client sends the job, and after that only responses from SSH
+// agents.
 type message struct {
 	Output []byte      `json:"output,omitempty"`
 	SSH    *sshRequest `json:"ssh,omitempty"`

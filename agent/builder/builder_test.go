@@ -26,7 +26,7 @@ func put(t *testing.T, file, content string) {
 	must(t, errors.Join(os.MkdirAll(filepath.Dir(file), 0o700), os.WriteFile(file, []byte(content), 0o700)))
 }
 
-// newPod has a script in place of a program of BuildKit. The real ones run in test/node.
+// newPod returns a Pod in which a script replaces one of BuildKit's binaries. The real binaries run in test/node.
 func newPod(t *testing.T, program, script string) Pod {
 	t.Helper()
 	p := Pod{Volume: t.TempDir(), Memory: t.TempDir(), Cgroups: t.TempDir(), Socket: "@" + t.TempDir()}
@@ -41,7 +41,7 @@ func newPod(t *testing.T, program, script string) Pod {
 	return p
 }
 
-// connect returns the connection to a step, and what the step ends with.
+// connect returns a connection to a step, and a channel that receives the step's result.
 func connect(t *testing.T, p Pod, step Step) (net.Conn, <-chan error) {
 	t.Helper()
 	ours, theirs := net.Pipe()

@@ -9,8 +9,8 @@ import (
 	"sync"
 )
 
-// Ask runs a job over a connection to the step [Run], and writes BuildKit's progress to log. The function ssh answers one packet of the
-// SSH agent protocol, without its length. Closing the connection ends the job.
+// Ask runs a job over a connection to the [Run] step, and writes BuildKit's progress to log. The ssh callback handles one packet of the SSH
+// agent protocol, without the length prefix. Closing the connection cancels the job.
 func Ask(conn io.ReadWriter, job Job, log io.Writer, ssh func(id string, packet []byte) []byte) (Result, error) {
 	in, out := json.NewDecoder(conn), json.NewEncoder(conn)
 	err := out.Encode(job)
@@ -30,17 +30,17 @@ func Ask(conn io.ReadWriter, job Job, log io.Writer, ssh func(id string, packet 
 	return Result{}, err
 }
 
-// Blobs reads an image's blobs over connections to the step [Export]. A request is a digest and a newline. Its answer is the size in
-// eight bytes, and the content. It is safe for concurrent use.
+// Blobs reads an image's blobs over connections to the [Export] step. A request is a digest and a newline. The response is the size in
+// eight bytes, followed by the content. Blobs is safe for concurrent use.
 type Blobs struct {
-	// Dial opens a connection, which has to end when the caller has no more use for the blobs.
+	// Dial opens a connection. The caller must ensure that it is closed when the blobs are no longer needed.
 	Dial func() (io.ReadWriteCloser, error)
 
 	mu   sync.Mutex
 	idle []io.ReadWriteCloser
 }
 
-// Open returns a blob. The builder runs somebody's code, so nothing says that the content has the digest.
+// Open returns a blob. The builder runs untrusted code, so the content is not guaranteed to match the digest.
 func (b *Blobs) Open(digest string) (io.ReadCloser, error) {
 	conn, err := b.take()
 	if err != nil {
@@ -52,7 +52,7 @@ func (b *Blobs) Open(digest string) (io.ReadCloser, error) {
 		err = binary.Read(conn, binary.BigEndian, &size)
 	}
 	if err != nil {
-		_ = conn.Close() // The first error says more.
+		_ = conn.Close() // The first error is more useful.
 		return nil, err
 	}
 	return &blob{from: b, conn: conn, left: max(size, 0)}, nil
@@ -70,7 +70,8 @@ func (b *Blobs) take() (io.ReadWriteCloser, error) {
 	return b.Dial()
 }
 
-// A blob gives its connection back once it is read to its end, and otherwise closes it. HTTP clients close a body while they read it.
+// A blob returns its connection to the pool once it is fully read, and otherwise closes it. HTTP clients may close a body concurrently with
+// reading it.
 type blob struct {
 	from *Blobs
 	conn io.ReadWriteCloser

@@ -16,11 +16,11 @@ import (
 // keepUnused is how long the contexts and blobs of an image stay after its last build.
 const keepUnused = 7 * 24 * time.Hour
 
-// ErrFull means that the cache has outgrown the volume. The container has to end with [ExitFull], since only that stops every step.
+// ErrFull means that the cache has outgrown the volume. The container must exit with [ExitFull], because only that stops all build steps.
 var ErrFull = errors.New("the cache has outgrown its volume, and is emptied")
 
-// Daemon runs BuildKit until it ends or the cache is full. It has to run in BuildKit's user namespace, where it can read the files of
-// all steps. The size is that of the volume, and the hosts are registries that speak plain HTTP.
+// Daemon runs BuildKit until it exits or the cache is full. Daemon must run in BuildKit's user namespace, where it can read the files of
+// all build steps. size is the size of the volume, and plainHosts are registries that use plain HTTP.
 func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error {
 	config := filepath.Join(p.Memory, "buildkitd.toml")
 	err := errors.Join(os.RemoveAll(p.full()), p.forgetUnused(), os.RemoveAll(p.Memory), os.MkdirAll(p.Memory, 0o700), os.MkdirAll(p.cache(), 0o700),
@@ -28,7 +28,7 @@ func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error 
 	if err != nil {
 		return fmt.Errorf("cannot prepare the builder's volume: %w", err)
 	}
-	// A pod cannot mount a /proc for each step, so the steps see BuildKit's processes. They are all one person's.
+	// A pod cannot mount a /proc for each build step, so the steps can see BuildKit's processes. All of them belong to the same user.
 	cmd := exec.CommandContext(ctx, "buildkitd", "--config="+config, "--addr=unix://"+p.Socket, //nolint:gosec // The pod's own paths.
 		"--root="+filepath.Join(p.cache(), "buildkit"), "--oci-worker-no-process-sandbox")
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr
@@ -38,11 +38,12 @@ func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error 
 	if err := <-ended; !errors.Is(err, ErrFull) {
 		return err
 	}
-	// A new name needs no room.
+	// Renaming needs no free space.
 	return errors.Join(ErrFull, os.Rename(p.cache(), p.full()))
 }
 
-// configuration has BuildKit trim its cache to half of the volume between builds. The rest is for contexts, images and the next build.
+// configuration returns a BuildKit configuration that trims the cache to half of the volume between builds. The other half is for contexts,
+// images and the next build.
 func configuration(size int64, plainHosts []string) []byte {
 	text := fmt.Appendf(nil, "[worker.containerd]\nenabled = false\n[worker.oci]\nreservedSpace = %d\nmaxUsedSpace = %d\n", size/4, size/2)
 	for _, host := range plainHosts {

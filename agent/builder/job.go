@@ -20,14 +20,14 @@ import (
 	"time"
 )
 
-// proxyVariables reach the steps as docker's predefined arguments do, which are in neither the cache's keys nor the image.
+// proxyVariables are passed to build steps as Docker's predefined build arguments, which affect neither the cache keys nor the image.
 var proxyVariables = []string{"HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY", "http_proxy", "https_proxy", "no_proxy"}
 
 // A client is the other end of a job's connection.
 type client struct {
 	writing sync.Mutex
 	out     *json.Encoder
-	// asking lets one SSH request wait for the answers at a time.
+	// asking ensures that only one SSH request waits for a response at a time.
 	asking  sync.Mutex
 	answers chan []byte
 }
@@ -38,10 +38,10 @@ func (c *client) send(m message) error {
 	return c.out.Encode(m)
 }
 
-// Write passes BuildKit's progress on.
+// Write forwards BuildKit's progress to the client.
 func (c *client) Write(p []byte) (int, error) { return len(p), c.send(message{Output: p}) }
 
-// listen takes the answers of SSH agents until the client leaves.
+// listen receives responses from SSH agents until the client disconnects.
 func (c *client) listen(in *json.Decoder, left func()) {
 	defer left()
 	defer close(c.answers)
@@ -54,7 +54,7 @@ func (c *client) listen(in *json.Decoder, left func()) {
 	}
 }
 
-// run answers [Ask].
+// run is the server side of [Ask].
 func (p Pod) run(ctx context.Context, contexts string, to layout, in io.Reader, out io.Writer) error {
 	var job Job
 	requests := json.NewDecoder(in)
@@ -75,7 +75,7 @@ func (p Pod) run(ctx context.Context, contexts string, to layout, in io.Reader, 
 	return c.send(message{Result: &result})
 }
 
-// awaitDaemon needs no limit, since a BuildKit that cannot start ends the container.
+// awaitDaemon waits until BuildKit accepts connections. It needs no timeout, because the container exits if BuildKit cannot start.
 func (p Pod) awaitDaemon(ctx context.Context) error {
 	for {
 		if conn, err := new(net.Dialer).DialContext(ctx, "unix", p.Socket); err == nil {
@@ -110,7 +110,7 @@ func (p Pod) build(ctx context.Context, job Job, contexts string, to layout, c *
 	cmd := exec.CommandContext(ctx, "buildctl", slices.Concat(args, inputs, job.Args)...) //nolint:gosec // The caller may run anything here.
 	cmd.Dir = contexts
 	cmd.Stdout, cmd.Stderr = c, c
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // BuildKit ends a build whose client has gone.
+	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} // BuildKit cancels a build when its client exits.
 	kills := p.memoryKills()
 	if err := cmd.Run(); errors.As(err, new(*exec.ExitError)) {
 		return Result{Limit: p.limitMet(kills)}, nil
@@ -121,7 +121,7 @@ func (p Pod) build(ctx context.Context, job Job, contexts string, to layout, c *
 	return Result{Digest: digest, User: to.user(digest), ModesSet: true}, err
 }
 
-// provide puts a job's Dockerfile, secrets and SSH agents into a folder, and returns the flags that name them.
+// provide writes a job's Dockerfile, secrets and SSH agent sockets to scratch, and returns the buildctl flags that refer to them.
 func provide(ctx context.Context, job Job, scratch string, c *client) (flags []string, err error) {
 	for _, name := range proxyVariables {
 		if value := os.Getenv(name); value != "" {
@@ -132,12 +132,12 @@ func provide(ctx context.Context, job Job, scratch string, c *client) (flags []s
 		folder := filepath.Join(scratch, "dockerfile")
 		flags = append(flags, "--local=dockerfile="+folder, "--opt=dockerfilekey=dockerfile")
 		err = errors.Join(os.Mkdir(folder, 0o700), os.WriteFile(filepath.Join(folder, "Dockerfile"), job.Dockerfile, 0o600),
-			// This file goes before the context's .dockerignore.
+			// This file takes precedence over the context's .dockerignore.
 			os.WriteFile(filepath.Join(folder, "Dockerfile.dockerignore"), []byte("# Ignored files were not sent.\n"), 0o600))
 	}
 	for id, secret := range job.Secrets {
 		file := filepath.Join(scratch, fmt.Sprint("secret", len(flags)))
-		flags = append(flags, `--secret="id=`+strings.ReplaceAll(id, `"`, `""`)+`",src=`+file) // It is CSV.
+		flags = append(flags, `--secret="id=`+strings.ReplaceAll(id, `"`, `""`)+`",src=`+file) // The flag's value is CSV.
 		err = errors.Join(err, os.WriteFile(file, secret, 0o600))                              //nolint:gosec // The name of the file is ours.
 	}
 	for _, id := range job.SSH {
@@ -162,7 +162,7 @@ func digestIn(metadata string) (string, error) {
 	return m.Digest, nil
 }
 
-// limitMet says why a job may have failed, given the kills from before it.
+// limitMet returns the limit that may have caused a job to fail. kills is the result of memoryKills from before the job.
 func (p Pod) limitMet(kills string) Limit {
 	if _, err := os.Stat(p.full()); err == nil {
 		return Storage
@@ -175,7 +175,7 @@ func (p Pod) limitMet(kills string) Limit {
 
 var oomKills = regexp.MustCompile(`(?m)^oom_kill \d+$`)
 
-// memoryKills changes whenever the kernel ends a process of the container for its memory, with cgroups v2 or v1.
+// memoryKills returns a string that changes whenever a process of the container is OOM-killed. It supports cgroups v1 and v2.
 func (p Pod) memoryKills() (line string) {
 	for _, name := range []string{"memory.events", "memory/memory.oom_control"} {
 		raw, _ := os.ReadFile(filepath.Join(p.Cgroups, name)) //nolint:gosec // Only one of them exists.

@@ -16,10 +16,11 @@ import (
 	"time"
 )
 
-// maxSilence ends an export whose provider has gone. The end of a connection does not always reach a pod.
+// maxSilence is the idle timeout of an export, in case the provider has disconnected. A pod is not always notified when a connection
+// closes.
 const maxSilence = 5 * time.Minute
 
-// A layout is a folder with an image, as the OCI specifies it. BuildKit adds only the blobs that it lacks.
+// A layout is the path of an OCI image layout directory. BuildKit writes only the blobs that are missing from it.
 type layout string
 
 var sha256Digest = regexp.MustCompile(`^sha256:[0-9a-f]{64}$`)
@@ -33,7 +34,7 @@ func (l layout) open(digest string) (*os.File, error) {
 	return os.Open(filepath.Join(l.blobs(), strings.TrimPrefix(digest, "sha256:")))
 }
 
-// A document has what is read of an index, a manifest or a configuration.
+// A document holds the fields that this package reads from an image index, manifest or configuration.
 type document struct {
 	Manifests []descriptor `json:"manifests"`
 	Layers    []descriptor `json:"layers"`
@@ -57,7 +58,7 @@ func (l layout) read(digest string) (d document) {
 	return d
 }
 
-// user returns that of an image, or of the first image of an index.
+// user returns the user that an image runs as. For an index, it uses the first image.
 func (l layout) user(digest string) string {
 	d := l.read(digest)
 	if len(d.Manifests) > 0 {
@@ -66,10 +67,10 @@ func (l layout) user(digest string) string {
 	return l.read(d.Config.Digest).Config.User
 }
 
-// prune keeps only the last image, most of which the next one will need.
+// prune removes all blobs except those of the last image, most of which the next build will reuse.
 func (l layout) prune() error {
 	var index document
-	raw, _ := os.ReadFile(filepath.Join(string(l), "index.json")) // Without an index, no image is whole.
+	raw, _ := os.ReadFile(filepath.Join(string(l), "index.json")) // Without an index, no image is complete.
 	_ = json.Unmarshal(raw, &index)
 	used := map[string]bool{}
 	l.mark(index, used)
@@ -95,7 +96,7 @@ func (l layout) mark(d document, used map[string]bool) {
 	}
 }
 
-// export answers [Blobs].
+// export is the server side of [Blobs].
 func (l layout) export(in io.Reader, out io.Writer) error {
 	requests := make(chan string)
 	go func() {

@@ -12,11 +12,12 @@ import (
 
 const lookEvery = 100 * time.Millisecond
 
-// awaitFull returns [ErrFull] once a folder takes nine tenths of its volume, so that no write fails first.
+// awaitFull returns [ErrFull] once folder uses 90% of its volume, before any write can fail.
 //
-// Some volumes are folders of a node's disk, which nothing limits. There the folder is measured, whenever the disk has grown by enough.
+// Some volumes are directories on a node's disk and have no enforced limit. For those, the directory is measured whenever disk usage has
+// grown enough that the limit could have been reached.
 func awaitFull(ctx context.Context, folder string, size int64) error {
-	// used is the most that the folder can take now. It is unknown at first.
+	// used is an upper bound on the directory's current size, which is unknown at first.
 	used, diskBefore := size, int64(0)
 	for {
 		var disk syscall.Statfs_t
@@ -44,10 +45,10 @@ func awaitFull(ctx context.Context, folder string, size int64) error {
 	}
 }
 
-// measure is du -x: it leaves out the mounts of running steps, which show the same files again.
+// measure returns a directory's disk usage, like du -x. It skips the mounts of running build steps, which expose the same files again.
 func measure(folder string) (bytes int64) {
 	var root syscall.Stat_t
-	_ = syscall.Stat(folder, &root) // The walk then finds nothing.
+	_ = syscall.Stat(folder, &root) // On error, the walk finds nothing.
 	linked := map[uint64]bool{}
 	_ = filepath.WalkDir(folder, func(at string, entry fs.DirEntry, _ error) error {
 		var s syscall.Stat_t

@@ -15,18 +15,18 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Pod says where the builder's files are.
+// A Pod holds the paths that the builder uses.
 type Pod struct {
 	Volume string
-	// Memory is a folder that is never written to a disk.
+	// Memory is a directory that is never written to disk.
 	Memory string
-	// Socket is BuildKit's.
+	// Socket is the path of BuildKit's socket.
 	Socket string
-	// Cgroups is where the container's own are mounted.
+	// Cgroups is the mount path of the container's cgroups.
 	Cgroups string
 }
 
-// Here is the pod that provider-runtime makes.
+// Here returns the paths in the builder pod that provider-runtime creates.
 func Here() Pod {
 	return Pod{Volume: Mount, Memory: "/dev/shm/builds", Socket: "/run/user/1000/buildkit/buildkitd.sock", Cgroups: "/sys/fs/cgroup"}
 }

@@ -12,7 +12,7 @@ import (
 // maxPacket is OpenSSH's limit for a message to an agent.
 const maxPacket = 256 << 10
 
-// serveSSH makes a socket stand for one of the client's SSH agents, until ctx ends. The keys stay with the client.
+// serveSSH listens on a socket that proxies one of the client's SSH agents, until ctx is canceled. The keys stay with the client.
 func (c *client) serveSSH(ctx context.Context, id, socket string) error {
 	l, err := new(net.ListenConfig).Listen(ctx, "unix", socket)
 	if err != nil {
@@ -45,7 +45,7 @@ func (c *client) relaySSH(id string, conn net.Conn) {
 	}
 }
 
-// askSSH returns nothing once the client has left.
+// askSSH sends a packet to the client's SSH agent and returns the response, or nil once the client has disconnected.
 func (c *client) askSSH(id string, packet []byte) []byte {
 	c.asking.Lock()
 	defer c.asking.Unlock()

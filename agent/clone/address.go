@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// An address is a repository's URL, taken apart.
+// An address is a parsed repository URL.
 type address struct {
 	// text is the URL as it was written.
 	text string
@@ -53,7 +53,7 @@ func (a address) sameServer(b address) bool {
 	return a.host == b.host && (a.bySSH() != b.bySSH() || a.port == b.port)
 }
 
-// sameRepository reports whether a URL is a spelling of this address.
+// sameRepository reports whether the URL text refers to the same repository as a.
 func (a address) sameRepository(text string) bool {
 	b, err := parseAddress(text)
 	a, b = a.canonical(), b.canonical()

@@ -20,7 +20,7 @@ import (
 
 const useGit = "use an image that has git"
 
-// A builtin is a working tree in the hands of go-git.
+// A builtin is a workTree that uses go-git.
 type builtin struct {
 	clone
 	dir  string
@@ -66,7 +66,7 @@ func (b *builtin) commit(_ context.Context, revision string) string {
 	if b.open() != nil {
 		return ""
 	}
-	// A revision's syntax has no room for some names of branches.
+	// Some branch names cannot be expressed in revision syntax.
 	if ref, err := b.repo.Reference(plumbing.ReferenceName(revision), true); err == nil && !plumbing.IsHash(revision) {
 		if commit := b.object(ref.Hash().String()); commit != nil {
 			return commit.Hash.String()
@@ -155,7 +155,7 @@ func (b *builtin) checkOut(_ context.Context, from string, to target) error {
 	return tree.Reset(&git.ResetOptions{Commit: commit, Mode: git.HardReset, Files: files})
 }
 
-// changed lists the files that differ between two commits, of which each may be empty.
+// changed lists the files that differ between two commits. Either commit may be "".
 func (b *builtin) changed(from, to string) ([]string, error) {
 	var trees [2]*object.Tree
 	for i, hash := range []string{from, to} {
@@ -204,7 +204,7 @@ func (b *builtin) forgetSize(_ context.Context, f file) error {
 	return store.SetIndex(index)
 }
 
-// complete can only say what is missing.
+// complete only reports what is missing, because go-git cannot add it.
 func (b *builtin) complete(ctx context.Context, before string) error {
 	files, err := b.files(ctx)
 	if err != nil {
@@ -233,7 +233,7 @@ func (b *builtin) complete(ctx context.Context, before string) error {
 	}
 }
 
-// config reads the file alone, which works whatever extensions the repository has.
+// config parses .git/config directly, which works regardless of the repository's extensions.
 func (b *builtin) config() (*config.Config, error) {
 	all := config.New()
 	text, err := os.ReadFile(filepath.Join(b.dir, ".git/config"))

@@ -18,7 +18,7 @@ import (
 )
 
 func init() {
-	// By default go-git also withholds multi_ack, without which Azure DevOps refuses a client.
+	// By default go-git also disables multi_ack, and Azure DevOps rejects clients without it.
 	transport.UnsupportedCapabilities = []capability.Capability{capability.ThinPack}
 	gitssh.DefaultSSHConfig = nil
 }
@@ -40,7 +40,8 @@ func (b *builtin) auth() (auth transport.AuthMethod, err error) {
 	return auth, nil
 }
 
-// remote is the claim's URL. The clone's own remote may lead elsewhere by now, and must not get the credential.
+// remote returns a remote with the claim's URL. The clone's own remote may have been changed to another server, which must not receive the
+// credential.
 func (b *builtin) remote(s *store) *git.Remote {
 	return git.NewRemote(s, &config.RemoteConfig{Name: "origin", URLs: []string{strings.TrimSuffix(b.text, "/")}})
 }
@@ -50,7 +51,7 @@ func (b *builtin) fetch(ctx context.Context, refspecs ...string) error {
 	if err = errors.Join(err, b.open()); err != nil {
 		return err
 	}
-	b.repo = nil // It would not see the new pack.
+	b.repo = nil // The cached repository would miss the new pack.
 	o := &git.FetchOptions{
 		Auth: auth, CABundle: []byte(b.secret.read(keyCA)), Tags: git.NoTags, Progress: &progress{log: b.log, password: b.secret.read(keyPassword)},
 	}

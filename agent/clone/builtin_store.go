@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/agent/clone/pack"
 )
 
-// memory is the container's limit in bytes, counted up to 8 GiB.
+// memory returns the container's memory limit in bytes, capped at 8 GiB.
 func memory() int64 {
 	limit := int64(8 << 30)
 	for _, file := range []string{"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"} {
@@ -31,11 +31,11 @@ func memory() int64 {
 
 func limitMemory() { debug.SetMemoryLimit(memory() / 2) }
 
-// A store is go-git's .git folder, within the container's memory.
+// A store is go-git's storage for the .git directory, sized to fit the container's memory limit.
 type store struct {
 	*filesystem.Storage
 	packs string
-	// hideRefs makes a fetch claim to have nothing, so that no pack can be thin.
+	// hideRefs makes a fetch advertise no local refs, so that the server cannot send a thin pack.
 	hideRefs bool
 }
 
@@ -46,7 +46,8 @@ func newStore(dir string) *store {
 	return &store{Storage: s, packs: filepath.Join(dir, ".git/objects/pack")}
 }
 
-// Config allows the names that Windows reserves, and hides extensions that change nothing for go-git. It is never written.
+// Config returns a configuration that allows the file names that Windows reserves, and omits extensions that do not affect go-git. The
+// result is never written back.
 func (s *store) Config() (*config.Config, error) {
 	c, err := s.Storage.Config()
 	if err == nil {
@@ -65,7 +66,7 @@ func (s *store) IterReferences() (storer.ReferenceIter, error) {
 
 func (s *store) PackfileWriter() (io.WriteCloser, error) { return pack.NewWriter(s.packs, s.Reindex) }
 
-// A folder is go-git's working tree, with links as they were committed. go-git would put the folder in front of absolute ones.
+// A folder is a go-git working tree that preserves symlink targets. By default go-git prefixes absolute targets with the tree's path.
 type folder struct{ billy.Filesystem }
 
 func newFolder(dir string) folder { return folder{osfs.New(dir)} }

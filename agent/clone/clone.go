@@ -1,4 +1,5 @@
-// Package clone keeps a runtime's repository in its home, as git clone would. It uses the image's git, or go-git where there is none.
+// Package clone clones a runtime's repository into its home, as git clone would, and updates it when the ref changes. It uses the image's
+// git, or go-git if the image has none.
 package clone
 
 import (
@@ -19,14 +20,14 @@ const (
 	recordURL    = "steading.url"
 	recordRef    = "steading.ref"
 	recordCommit = "steading.commit"
-	// recordBefore is the commit before that one, which tells a submodule that is behind from one that the user moved.
+	// recordBefore is the previously checked-out commit. It distinguishes an outdated submodule from one that the user moved.
 	recordBefore = "steading.before"
 	// recordComplete is "true" once submodules, LFS and attributes are done.
 	recordComplete = "steading.complete"
 )
 
 const (
-	// updateTimeout keeps a silent server from holding up the start of a runtime that has its code.
+	// updateTimeout prevents an unresponsive server from blocking the start of a runtime that already has a clone.
 	updateTimeout = 5 * time.Minute
 	partialFolder = ".steading-cloning"
 	restart       = "then stop and start the environment"
@@ -37,48 +38,48 @@ type clone struct {
 	address
 	ref, folder string
 	secret      secret
-	// agent is the path of this program, which git runs for the password and for SSH.
+	// agent is the path of this binary, which git runs to get the password and to connect by SSH.
 	agent string
-	// git is the image's git. Empty: go-git is used.
+	// git is the path of the image's git. If it is empty, go-git is used.
 	git string
 	log io.Writer
 }
 
-// A workTree is a clone's folder, in the hands of git or of go-git.
+// A workTree operates on a clone's directory, using either git or go-git.
 type workTree interface {
 	// create clones the branches and tags, and checks nothing out.
 	create(ctx context.Context) error
 	fetch(ctx context.Context, refspecs ...string) error
-	// fetchCommit returns errNotByHash if the server sends only what its refs lead to.
+	// fetchCommit returns errNotByHash if the server does not allow fetching a commit by its hash.
 	fetchCommit(ctx context.Context, hash string) error
-	// defaultBranch is the server's. Empty: it names none.
+	// defaultBranch returns the server's default branch, or "" if it reports none.
 	defaultBranch(ctx context.Context) (string, error)
-	// commit is the hash of a revision. Empty: there is none.
+	// commit returns the hash of a revision, or "" if the revision does not exist.
 	commit(ctx context.Context, revision string) string
 	hasBranches(ctx context.Context) bool
 	// contains reports whether a commit is known to be in the history of tip.
 	contains(ctx context.Context, tip, commit string) bool
 	onBranch(ctx context.Context) bool
-	// changedFile names a file that is uncommitted or untracked. Empty: the tree is clean.
+	// changedFile returns the name of an uncommitted or untracked file, or "" if the tree is clean.
 	changedFile(ctx context.Context) (string, error)
-	// checkOut the target in a tree that is at the commit from, or has no files if that is empty.
+	// checkOut checks out the target. from is the tree's current commit, or "" if the tree has no files yet.
 	checkOut(ctx context.Context, from string, to target) error
 	files(ctx context.Context) ([]file, error)
-	// forgetSize of a file in the index. git takes a file of another size for changed, without reading it.
+	// forgetSize clears a file's size in the index. git treats a file whose size differs as modified, without reading it.
 	forgetSize(ctx context.Context, f file) error
-	// complete does what a checkout leaves: submodules, LFS and attributes. Its error says what is still missing.
+	// complete does the work that remains after a checkout: submodules, LFS and attributes. Its error lists what is still missing.
 	complete(ctx context.Context, before string) error
 	get(ctx context.Context, key string) string
-	// set a key of the config, or remove it if the value is empty.
+	// set sets a git config key, or removes it if the value is empty.
 	set(ctx context.Context, key, value string) error
 }
 
 var errNotByHash = errors.New("the server does not send a commit by its hash")
 
-// A KeptError says what a folder lacks, or why it was left as it is. The runtime starts all the same.
+// A KeptError reports what is missing from a clone, or why the directory was left unchanged. It does not prevent the runtime from starting.
 type KeptError struct{ error }
 
-// Ensure clones a repository into a folder, or checks out a changed ref there. agent is the path of this program.
+// Ensure clones a repository into a folder, or checks out a changed ref there. agent is the path of this binary.
 func Ensure(ctx context.Context, agent, url, ref, folder string) error {
 	a, err := parseAddress(url)
 	if err != nil {
@@ -125,12 +126,12 @@ func (c clone) ensure(ctx context.Context) error {
 	return nil
 }
 
-// said is an error as the claim shows it. A server's answer may repeat the password.
+// said formats an error for the claim's status. It redacts the password, which a server's response may contain.
 func (c clone) said(err error, format string, args ...any) error {
 	return fmt.Errorf("%s: %s", fmt.Sprintf(format, args...), redact(explain(err).Error(), c.secret.read(keyPassword)))
 }
 
-// open a working tree. support is a folder for the files that git needs.
+// open returns the working tree at dir. support is a directory for the helper files that git needs.
 func (c clone) open(ctx context.Context, dir, support string) (workTree, error) {
 	settings, err := c.writeSettings(ctx, support)
 	if c.git == "" {
@@ -171,7 +172,7 @@ func (c clone) create(ctx context.Context) error {
 	return os.Rename(dir, c.folder)
 }
 
-// adopt opens the folder if it is the agent's clone of this repository, and tells git there how to reach the server.
+// adopt opens the directory if it is the agent's clone of this repository, and configures its git to reach the server.
 func (c clone) adopt(ctx context.Context) (workTree, error) {
 	var tree workTree = &program{clone: c, dir: c.folder}
 	if c.git == "" {
@@ -197,7 +198,7 @@ func (c clone) adopt(ctx context.Context) (workTree, error) {
 		errs = append(errs, tree.set(ctx, recordURL, c.text))
 	}
 	if tree.get(ctx, recordComplete) == "" {
-		files, _ := tree.files(ctx) // An index that cannot be read fails whatever needs it.
+		files, _ := tree.files(ctx) // An unreadable index fails later, where it is needed.
 		errs = append(errs, mendLinks(ctx, tree, c.folder, files))
 	}
 	return tree, errors.Join(errs...)
@@ -216,7 +217,7 @@ func (c clone) update(ctx context.Context, tree workTree) error {
 	if err != nil {
 		return err
 	}
-	ctx = context.WithoutCancel(ctx) // Half a checkout would look like the user's changes.
+	ctx = context.WithoutCancel(ctx) // A partial checkout would look like the user's changes.
 	from, err := leave(ctx, tree, ours, to)
 	if err != nil {
 		return err
@@ -224,7 +225,7 @@ func (c clone) update(ctx context.Context, tree workTree) error {
 	return c.checkOut(ctx, tree, from, to)
 }
 
-// checkOut the target, and record it.
+// checkOut checks out the target and records it in the git config.
 func (c clone) checkOut(ctx context.Context, tree workTree, from string, to target) error {
 	if err := tree.checkOut(ctx, from, to); err != nil {
 		return err
@@ -241,7 +242,7 @@ func (c clone) checkOut(ctx context.Context, tree workTree, from string, to targ
 	return nil
 }
 
-// some names a few of many things.
+// some joins the first three items and counts the rest.
 func some(all []string) string {
 	if len(all) > 3 {
 		return fmt.Sprintf("%s and %d more", strings.Join(all[:3], ", "), len(all)-3)

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/githost"
 )
 
-// TestMain plays the agent where git runs it, with the Secret in the agent's folder.
+// TestMain acts as the agent when git runs the test binary, and reads the Secret from the agent's directory.
 func TestMain(m *testing.M) {
 	if filepath.Base(os.Args[0]) != "agent" {
 		os.Exit(m.Run())
@@ -68,7 +68,7 @@ func TestThePasswordIsForItsServerOnly(t *testing.T) {
 	}
 }
 
-// shop has the tag v1, and a later commit on main that changes, adds and removes files.
+// shop is a test repository with the tag v1, and a later commit on main that changes, adds and removes files.
 type shop struct {
 	*githost.Host
 	clone
@@ -127,7 +127,7 @@ func (s *shop) wantAsGitClone(t *testing.T) {
 	}
 }
 
-// start with a ref, after which git has to find a clean working tree at the commit.
+// start runs the clone step with a ref, and checks that git then reports a clean working tree at the commit.
 func (s *shop) start(t *testing.T, ref, commit string) {
 	t.Helper()
 	s.ref = ref
@@ -296,7 +296,7 @@ func aWrongPasswordIsSaidAndNotShown(t *testing.T) {
 	}
 }
 
-// The agent of chart 0.2.0 put its temporary folder in front of an absolute link, and had that link's size in the index.
+// The agent of chart 0.2.0 prefixed absolute symlink targets with its temporary directory, and stored the resulting size in the index.
 func linksOfAnEarlierAgentAreMended(t *testing.T) {
 	s := newShop(t)
 	if err := os.Symlink("/etc/hosts", filepath.Join(s.Dir, "link")); err != nil {

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 )
 
-// complete goes on after a failure, and returns the first.
+// complete continues after a failure, and returns the first error.
 func (p *program) complete(ctx context.Context, before string) error {
 	files, err := p.files(ctx)
 	if err != nil {
@@ -44,7 +44,7 @@ func (p *program) pullLFS(ctx context.Context, pointers []string) error {
 	if _, err := exec.LookPath("git-lfs"); err != nil {
 		return advised("it has only pointers for the files in Git LFS (%s); use an image that has git-lfs", some(pointers))
 	}
-	// The first fails over a hook of the user's, after it has set the filter.
+	// "git lfs install" fails if the user has a conflicting hook, but only after it has configured the filter.
 	_ = p.ask(ctx, "lfs", "install", "--local")
 	if err := p.do(ctx, "lfs", "pull"); err != nil {
 		return advised("it lacks files in Git LFS (%s): %w", some(pointers), explain(err))
@@ -52,7 +52,8 @@ func (p *program) pullLFS(ctx context.Context, pointers []string) error {
 	return nil
 }
 
-// submodule fills one that is empty, and moves one that is where the commit before had it. Elsewhere the user has put it.
+// submodule initializes an empty submodule, and updates one that is at the commit recorded in before. A submodule at any other commit was
+// moved by the user, and stays there.
 func (p *program) submodule(ctx context.Context, s file, before string) error {
 	sub := p.in(filepath.Join(p.dir, s.path))
 	at := ""

@@ -7,15 +7,16 @@ import (
 	"strings"
 )
 
-// ownLine begins what the agent prints while git runs it, so that the agent that runs git finds it again.
+// ownLine prefixes the messages that the agent prints when git runs it, so that the parent agent can find them in git's output.
 const ownLine = "steading: "
 
-// An advisedError has its remedy already.
+// An advisedError is an error whose message already includes a remedy.
 type advisedError struct{ error }
 
 func advised(format string, args ...any) error { return advisedError{fmt.Errorf(format, args...)} }
 
-// causes are told by the words of git, curl and go-git. The first match counts. An empty cause keeps those words.
+// causes maps error messages of git, curl and go-git to a cause and a remedy. The first match wins. An empty cause keeps the original
+// message.
 var causes = []struct {
 	words         *regexp.Regexp
 	cause, remedy string

@@ -23,7 +23,7 @@ type file struct {
 	mode       filemode.FileMode
 }
 
-// submodules are those of the files that .gitmodules has a URL for.
+// submodules returns the index entries that are submodules configured in .gitmodules.
 func submodules(dir string, files []file) []file {
 	text, _ := os.ReadFile(filepath.Join(dir, ".gitmodules")) //nolint:gosec // The clone's own file.
 	modules := config.New()
@@ -40,7 +40,7 @@ func unfilled(dir string) bool {
 	return err == nil && (len(inside) == 0 || len(inside) == 1 && inside[0].Name() == ".git")
 }
 
-// unconverted lists the files that are still as git stores them, though .gitattributes asks for Git LFS or for other changes.
+// unconverted lists the files that are still in git's stored form, although .gitattributes requires Git LFS or another conversion.
 func unconverted(dir string, files []file) (pointers, others []string) {
 	rules := attributeRules(dir, files)
 	for _, f := range files {
@@ -93,7 +93,7 @@ func attributeRules(dir string, files []file) []gitattributes.MatchAttribute {
 	return rules
 }
 
-// beginning is a file's first MiB.
+// beginning returns the first MiB of a file.
 func beginning(name string) []byte {
 	f, err := os.Open(name) //nolint:gosec // A file of the clone.
 	if err != nil {
@@ -104,7 +104,7 @@ func beginning(name string) []byte {
 	return start
 }
 
-// hashOf a file as a blob. Empty: it cannot be read.
+// hashOf returns a file's git blob hash, or "" if the file cannot be read.
 func hashOf(name string) string {
 	f, err := os.Open(name) //nolint:gosec // A file of the clone.
 	if err != nil {
@@ -116,11 +116,11 @@ func hashOf(name string) string {
 		return ""
 	}
 	hash := plumbing.NewHasher(plumbing.BlobObject, stat.Size())
-	_, _ = io.Copy(hash, f) // A part of the file has another hash.
+	_, _ = io.Copy(hash, f) // A partial read yields a different hash.
 	return hash.Sum().String()
 }
 
-// mendLinks takes the folder off absolute links that the agent of chart 0.2.0 put in front of them.
+// mendLinks removes the directory prefix that the agent of chart 0.2.0 added to absolute symlink targets.
 func mendLinks(ctx context.Context, tree workTree, dir string, files []file) error {
 	for _, f := range files {
 		if f.mode != filemode.Symlink {

@@ -14,7 +14,7 @@ import (
 
 const connectTimeout = 30 * time.Second
 
-// sshConfig logs in with the Secret's key, and only to a server whose key the Secret has.
+// sshConfig returns a configuration that authenticates with the Secret's key, and accepts only host keys that the Secret lists.
 func (s secret) sshConfig(server address) (*ssh.ClientConfig, error) {
 	key, err := s.privateKey()
 	if err != nil {
@@ -26,7 +26,7 @@ func (s secret) sshConfig(server address) (*ssh.ClientConfig, error) {
 		return nil, advised("the Secret has no key known_hosts; %s", scan)
 	}
 	known, err := knownhosts.NewDB(s.file(keyKnownHosts))
-	if err != nil { // The error may quote a line, and people put the wrong file there.
+	if err != nil { // Omit the error: it may quote a line, and users supply the wrong file.
 		return nil, advised("known_hosts in the Secret has a line that is not a host with its key; %s", scan)
 	}
 	algorithms := known.HostKeyAlgorithms(server.hostPort())

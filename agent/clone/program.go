@@ -17,7 +17,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/filemode"
 )
 
-// findGit returns the image's git, if it can reach the address.
+// findGit returns the path of the image's git, or "" if there is none or it does not support the URL's protocol.
 func findGit(ctx context.Context, a address) string {
 	git, err := exec.LookPath("git")
 	if err != nil {
@@ -36,20 +36,22 @@ func findGit(ctx context.Context, a address) string {
 	return ""
 }
 
-// A program is a working tree in the hands of the image's git.
+// A program is a workTree that runs the image's git binary.
 type program struct {
 	clone
 	dir      string
 	settings settings
-	// fresh is whether HEAD is still the server's.
+	// fresh is true right after cloning, while HEAD still matches the server's.
 	fresh bool
 }
 
-// unwanted are variables of the runtime that would lead git to another repository, make it ask, or print the password.
+// unwanted matches the runtime's environment variables that would point git to another repository, make it prompt, or make it print the
+// password.
 var unwanted = regexp.MustCompile(`^(GIT_(DIR|WORK_TREE|INDEX_FILE|ASKPASS|CURL_VERBOSE|TRACE\w*)|SSH_ASKPASS)=`)
 
 func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
-	// The empty helper keeps others from storing the password. git would size its memory by the node's cores.
+	// The empty credential.helper prevents other helpers from storing the password. The pack settings are needed because git scales its
+	// memory use with the node's core count.
 	all := []string{"-c", "safe.directory=*", "-c", "gc.auto=0", "-c", "fetch.prune=false", "-c", "credential.helper=",
 		"-c", "pack.threads=2", "-c", "core.deltaBaseCacheLimit=32m"}
 	if _, err := exec.LookPath("git-lfs"); err != nil {
@@ -60,7 +62,7 @@ func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
 	}
 	cmd := exec.CommandContext(ctx, p.git, append(all, args...)...) //nolint:gosec // Users' text follows "--", or cannot begin with "-".
 	cmd.Dir = p.dir
-	// The committer is for the reflog: an old git stops if the user has no entry in /etc/passwd.
+	// The committer is for the reflog: old versions of git fail if the user has no entry in /etc/passwd.
 	cmd.Env = append(slices.DeleteFunc(os.Environ(), unwanted.MatchString), "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_LFS_SKIP_SMUDGE=1",
 		"GIT_ALLOW_PROTOCOL=https:http:ssh:git", "GIT_COMMITTER_NAME=Steading", "GIT_COMMITTER_EMAIL=steading@localhost")
 	if p.bySSH() {
@@ -74,7 +76,7 @@ func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// run git, log what it says, and return its output.
+// run runs git, logs its stderr, and returns its stdout.
 func (p *program) run(ctx context.Context, args ...string) (string, error) {
 	cmd, said := p.command(ctx, args...), &progress{log: p.log, password: p.secret.read(keyPassword)}
 	cmd.Stderr = said
@@ -90,7 +92,7 @@ func (p *program) do(ctx context.Context, args ...string) error {
 	return err
 }
 
-// ask git a question to which failing is an answer, the empty one.
+// ask runs a git query and returns its trimmed output, or "" if the command fails.
 func (p *program) ask(ctx context.Context, args ...string) string {
 	out, err := p.command(ctx, args...).Output()
 	if err != nil {
@@ -108,11 +110,11 @@ func (p *program) create(ctx context.Context) error {
 	return p.in(filepath.Dir(p.dir)).do(ctx, "clone", "--progress", "--no-checkout", "--origin=origin", "--", p.text, p.dir)
 }
 
-// fetch from the claim's URL. The clone's own remote may lead elsewhere by now.
+// fetch fetches from the claim's URL, because the clone's own remote may have been changed.
 func (p *program) fetch(ctx context.Context, refspecs ...string) error {
 	err := p.do(ctx, append([]string{"fetch", "--progress", "--no-recurse-submodules", "--", p.text}, refspecs...)...)
 	if err != nil {
-		// git fetch fails without a word if the server has no refs at all.
+		// git fetch fails without a message if the server has no refs at all.
 		if refs, listErr := p.command(ctx, "ls-remote", "--", p.text).Output(); listErr == nil && len(refs) == 0 {
 			return nil
 		}
@@ -135,7 +137,7 @@ func (p *program) defaultBranch(ctx context.Context) (string, error) {
 		if m := headLine.FindStringSubmatch(p.ask(ctx, "ls-remote", "--symref", "--", p.text, "HEAD")); m != nil {
 			return m[1], nil
 		}
-		if known := p.ask(ctx, "symbolic-ref", remotes+"HEAD"); known != "" { // git before 2.8 cannot ask.
+		if known := p.ask(ctx, "symbolic-ref", remotes+"HEAD"); known != "" { // git before 2.8 has no ls-remote --symref.
 			return strings.TrimPrefix(known, remotes), nil
 		}
 	}

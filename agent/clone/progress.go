@@ -13,7 +13,8 @@ const (
 	keptLines     = 20
 )
 
-// progress turns what git and servers print for a terminal into lines of a log, without the password. It keeps the last lines.
+// progress converts the terminal output of git and servers to log lines, and redacts the password. It retains the last lines for error
+// messages.
 type progress struct {
 	log      io.Writer
 	password string
@@ -50,7 +51,7 @@ func redact(text, password string) string {
 	return strings.ReplaceAll(text, password, "***")
 }
 
-// failure is why git failed, in its own last words.
+// failure returns an error that explains git's failure, built from the last lines of its output.
 func (p *progress) failure(exit error) error {
 	var said []string
 	for _, line := range p.last {

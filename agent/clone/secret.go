@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// A secret is the folder with the keys of a repository's Secret. Every key is optional.
+// A secret is the directory where a repository's Secret is mounted. Every key is optional.
 type secret string
 
 // mounted is where the runtime chart mounts the repository's Secret.
@@ -22,7 +22,8 @@ const (
 	keyPrivate    = "ssh-privatekey"
 	keyPassphrase = "passphrase"
 	keyKnownHosts = "known_hosts"
-	// keyURL is added by the chart. A clone's own config cannot say whom the credential is for: it may be of an earlier url.
+	// keyURL is added by the chart, and identifies the server that the credential is for. The clone's own config cannot be used for that,
+	// because it may contain an earlier URL.
 	keyURL = "url"
 )
 
@@ -33,13 +34,13 @@ func (s secret) read(key string) string {
 	return strings.TrimRight(strings.TrimPrefix(string(value), "\ufeff"), "\r\n")
 }
 
-// isFor reports whether a server may get the credential.
+// isFor reports whether the credential may be sent to a server.
 func (s secret) isFor(server address) bool {
 	own, err := parseAddress(s.read(keyURL))
 	return err == nil && server.scheme != "http" && own.sameServer(server)
 }
 
-// username is the Secret's or the URL's. Most servers accept a token with any name.
+// username returns the username from the Secret or the URL, or a default. Most servers accept a token with any username.
 func (s secret) username(server address) string {
 	if server.host == "bitbucket.org" {
 		return cmp.Or(s.read("username"), server.user, "x-token-auth")
@@ -47,7 +48,7 @@ func (s secret) username(server address) string {
 	return cmp.Or(s.read("username"), server.user, "git")
 }
 
-// Credential answers an operation of git's credential protocol, for the repository's own server only.
+// Credential handles an operation of git's credential helper protocol. It returns the credential only for the repository's own server.
 func Credential(operation string, request io.Reader, answer io.Writer) error {
 	return mounted.answer(operation, request, answer)
 }

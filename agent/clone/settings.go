@@ -13,16 +13,16 @@ import (
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 )
 
-// The agent's settings are in a file of their own in .git, which the configs of the clone and its submodules include.
+// The agent's git settings are in a separate file under .git, which the configs of the clone and its submodules include.
 const supportFolder, settingsFile = "steading", "config"
 
-// systemCAs are where distributions keep their certificate authorities.
+// systemCAs are the paths of the CA bundles of common distributions.
 var systemCAs = []string{"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem"}
 
-// settings tell git how to reach the server.
+// settings are the git configuration that is needed to reach the server.
 type settings struct {
 	pairs [][2]string
-	// file has the pairs. authorities is a file of CAs, if the image's are not enough.
+	// file is the config file that contains the pairs. authorities is the path of a CA bundle, if the image's bundle is insufficient.
 	file, authorities string
 }
 
@@ -37,7 +37,7 @@ func (c clone) writeSettings(ctx context.Context, dir string) (settings, error) 
 		add("core.sshCommand", c.agent+" ssh")
 		add("ssh.variant", "ssh")
 	} else {
-		// Submodules often name the same host by SSH, for which there is no key.
+		// Submodules often use an SSH URL for the same host, and there is no SSH key.
 		add("url."+server+".insteadOf", "git@"+c.host+":")
 		add("url."+server+".insteadOf", "ssh://git@"+c.host+"/")
 		if c.secret.read(keyCA) != "" {
@@ -62,7 +62,8 @@ func (c clone) writeSettings(ctx context.Context, dir string) (settings, error) 
 	return s, writeIfChanged(s.file, text.Bytes())
 }
 
-// authorities returns the Secret's CA with the image's, or with Mozilla's where the image has none. Nil: git needs no help.
+// authorities returns a bundle of the Secret's CA and the image's CAs, or Mozilla's CAs if the image has none. It returns nil if git needs
+// no extra bundle.
 func (c clone) authorities(ctx context.Context) []byte {
 	if c.git == "" {
 		return nil
@@ -90,7 +91,7 @@ func (c clone) authorities(ctx context.Context) []byte {
 	return append(all, "\n"+own+"\n"...)
 }
 
-// writeIfChanged needs no space for a file that is right.
+// writeIfChanged writes a file only if its content differs, so an up-to-date file needs no free space.
 func writeIfChanged(file string, content []byte) error {
 	if has, _ := os.ReadFile(file); bytes.Equal(has, content) { //nolint:gosec // The agent's own file.
 		return nil
@@ -105,7 +106,7 @@ func replace(file string, content []byte) error {
 	return os.Rename(file+".new", file)
 }
 
-// include the settings in a repository's config.
+// include adds an include of the settings file to a repository's config.
 func include(gitDir, settings string) error {
 	file := filepath.Join(gitDir, "config")
 	has, err := os.ReadFile(file) //nolint:gosec // The clone's own file.

@@ -14,8 +14,8 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// SSH is git's ssh command, and returns its exit code. Unlike OpenSSH it is in every image, needs no entry in /etc/passwd, and takes
-// a key that others may read.
+// SSH acts as git's ssh command, and returns the exit code. Unlike OpenSSH, it is available in every image, needs no entry in /etc/passwd,
+// and accepts a key file that other users can read.
 func SSH(ctx context.Context, args []string) int { return mounted.ssh(ctx, args) }
 
 func (s secret) ssh(ctx context.Context, args []string) int {
@@ -40,7 +40,7 @@ func (s secret) ssh(ctx context.Context, args []string) int {
 	return 0
 }
 
-// parseSSH reads the arguments that git and git-lfs give to OpenSSH. Of the options only the port counts.
+// parseSSH parses the arguments that git and git-lfs pass to OpenSSH. All options except the port are ignored.
 func parseSSH(args []string) (server address, command string, err error) {
 	port := "22"
 	for len(args) > 2 && strings.HasPrefix(args[0], "-") {
@@ -82,7 +82,7 @@ func (s secret) runOn(ctx context.Context, server address, command string) error
 		return err
 	}
 	if version := os.Getenv("GIT_PROTOCOL"); version != "" {
-		_ = session.Setenv("GIT_PROTOCOL", version) // A server that refuses speaks the first version.
+		_ = session.Setenv("GIT_PROTOCOL", version) // On rejection, the original protocol is used.
 	}
 	input, err := session.StdinPipe()
 	if err != nil {
@@ -99,7 +99,7 @@ func (s secret) runOn(ctx context.Context, server address, command string) error
 	return session.Wait()
 }
 
-// imagesSSH reaches another server than the repository's, without the Secret.
+// imagesSSH runs the image's ssh, without the Secret, to reach a server other than the repository's.
 func imagesSSH(ctx context.Context, server address, command string) error {
 	program, err := exec.LookPath("ssh")
 	if err != nil {

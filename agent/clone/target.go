@@ -13,21 +13,21 @@ const (
 	remotes     = "refs/remotes/origin/"
 	allBranches = "+" + heads + "*:" + remotes + "*"
 	allTags     = "+refs/tags/*:refs/tags/*"
-	// fetchedCommit keeps a commit that was fetched by its hash.
+	// fetchedCommit is the ref that stores a commit fetched by its hash.
 	fetchedCommit = "refs/steading/commit"
 )
 
 var (
 	fullHash = regexp.MustCompile(`^([0-9a-fA-F]{40}|[0-9a-fA-F]{64})$`)
-	// plainRef can be neither an option nor a refspec.
+	// plainRef matches refs that cannot be mistaken for an option or a refspec.
 	plainRef = regexp.MustCompile(`^[^-+:*\s][^:*\s]*$`)
 )
 
 // A target is a commit to check out, on a branch or detached. An empty repository has a branch and no commit.
 type target struct{ commit, branch string }
 
-// resolve the ref, once branches and tags are fetched. A local branch moves forward to the server's, and stays if it has commits of
-// its own.
+// resolve resolves the ref after branches and tags have been fetched. A local branch is fast-forwarded to the server's, unless it has
+// commits of its own.
 func (c clone) resolve(ctx context.Context, tree workTree) (target, error) {
 	ref := strings.TrimPrefix(c.ref, heads)
 	switch {
@@ -35,7 +35,7 @@ func (c clone) resolve(ctx context.Context, tree workTree) (target, error) {
 		return resolveDefault(ctx, tree)
 	case !plainRef.MatchString(ref):
 		return target{}, advised("%q is no name of a branch, tag or commit; correct spec.repository.ref", ref)
-	case fullHash.MatchString(ref): // It means the commit, even if a branch has that name.
+	case fullHash.MatchString(ref): // A full hash wins over a branch of that name.
 		return resolveHash(ctx, tree, strings.ToLower(ref))
 	case strings.HasPrefix(ref, "refs/"):
 		if err := tree.fetch(ctx, "+"+ref+":"+ref); err != nil && !strings.Contains(strings.ToLower(err.Error()), "find remote ref") {
@@ -75,7 +75,7 @@ func resolveBranch(ctx context.Context, tree workTree, branch string) target {
 	return target{commit: remote, branch: branch}
 }
 
-// resolveHash also finds a commit from a fork, which only the ref of a pull request leads to.
+// resolveHash resolves a full commit hash. It also finds a fork's commit that is reachable only from a pull request ref.
 func resolveHash(ctx context.Context, tree workTree, hash string) (target, error) {
 	if tree.commit(ctx, hash) == "" {
 		err := tree.fetchCommit(ctx, hash)

@@ -29,7 +29,7 @@ func (r *round) putLink(name, target string) error {
 		if err := os.Symlink(target, r.incoming); err != nil {
 			return err
 		}
-		_ = os.Lchown(r.incoming, owner, owner) // Some network file systems refuse every change of owner.
+		_ = os.Lchown(r.incoming, owner, owner) // Some network file systems reject every chown.
 		if err := r.replace(name, info); err != nil {
 			return err
 		}
@@ -38,7 +38,7 @@ func (r *round) putLink(name, target string) error {
 	return nil
 }
 
-// replace moves the incoming file to a path. A file that is as it was sent is never missing meanwhile.
+// replace moves the incoming file to name. If the existing file is unmodified since it was sent, the replacement is atomic.
 func (r *round) replace(name string, info fs.FileInfo) error {
 	if info != nil && (info.IsDir() || !r.holds(name, info, r.record.entries[name].Entry)) {
 		if err := r.clear(name, info); err != nil {
@@ -48,7 +48,7 @@ func (r *round) replace(name string, info fs.FileInfo) error {
 	return os.Rename(r.incoming, r.path(name))
 }
 
-// putFile gives a path the content of the incoming file, and reports whether it has moved that file for it.
+// putFile stores the incoming file's content at name, and reports whether it did so by moving the incoming file.
 func (r *round) putFile(name string, e Entry, incoming *os.File, inPlace bool) (moved bool, err error) {
 	if err := r.ensureFolder(path.Dir(name)); err != nil {
 		return false, err
@@ -65,7 +65,7 @@ func (r *round) putFile(name string, e Entry, incoming *os.File, inPlace bool) (
 	case regular && inPlace:
 		err = errors.Join(r.writeInPlace(name, info, incoming), os.Chmod(r.path(name), mode))
 	default:
-		_ = incoming.Chown(user, group) // Some network file systems refuse every change of owner.
+		_ = incoming.Chown(user, group) // Some network file systems reject every chown.
 		if err = incoming.Chmod(mode); err == nil {
 			err = r.replace(name, info)
 		}
@@ -74,8 +74,8 @@ func (r *round) putFile(name string, e Entry, incoming *os.File, inPlace bool) (
 	if err != nil {
 		return moved, err
 	}
-	// A new time alone counts as a write, for watchers that ignore a rename. It is also finer than the kernel's own, so the stamp
-	// differs after any later write.
+	// Updating the modification time generates a write event for watchers that ignore renames. The explicit time is also more precise than
+	// the kernel's, so any later write changes the stamp.
 	_ = os.Chtimes(r.path(name), time.Time{}, time.Now())
 	s := sent{Entry: e}
 	if info := r.stat(name); info != nil {
@@ -85,7 +85,7 @@ func (r *round) putFile(name string, e Entry, incoming *os.File, inPlace bool) (
 	return moved, nil
 }
 
-// keptMode keeps a mode that a program has set, and changes only whether the file can be run.
+// keptMode returns the mode for an updated file. If a process in the environment has changed the mode, only the execute bits are updated.
 func keptMode(has fs.FileMode, was, now Entry) fs.FileMode {
 	switch {
 	case has == was.Mode:
@@ -113,13 +113,14 @@ func (r *round) writeInPlace(name string, info fs.FileInfo, incoming *os.File) e
 		return err
 	}
 	err := overwrite(r.path(name), incoming, 0o600)
-	if errors.Is(err, syscall.ETXTBSY) { // A program that runs cannot be written to. Its service sees the new one after a restart.
+	if errors.Is(err, syscall.ETXTBSY) { // A running binary is not writable. Its service gets the new one on restart.
 		err = errors.Join(os.Remove(r.path(name)), overwrite(r.path(name), incoming, 0o600))
 	}
 	return err
 }
 
-// remove deletes what was sent. A file that has changed since is moved aside if aside is set, and otherwise stays.
+// remove deletes a previously sent path. A file that has been modified since is renamed to a conflict name if aside is set, and is
+// otherwise left in place.
 func (r *round) remove(name string, aside bool) (err error) {
 	was, known := r.record.entries[name]
 	if !known {

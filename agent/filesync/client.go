@@ -10,17 +10,18 @@ import (
 	"time"
 )
 
-// ErrUnread wraps the error of a file that could not be read to its end. The volume has not taken it, and the round goes on.
+// ErrUnread wraps the error for a local file that could not be read completely. The file is not stored on the volume, and the round
+// continues.
 var ErrUnread = errors.New("cannot read the file")
 
-// A Client is one connection to a synced volume. All methods but Close, SetTimeout and Check belong between Begin and Commit. After any error other than
-// [ErrUnread], the connection is of no further use.
+// A Client is one connection to a synced volume. All methods except Close, SetTimeout and Check must be called between Begin and Commit.
+// After any error other than [ErrUnread], the connection is unusable.
 type Client struct {
-	// Record is what was sent, by this client or any other. Callers only read it.
+	// Record lists the entries that this or any other client has sent. Callers must not modify it.
 	Record map[string]Entry
-	// Reads counts how often the record has arrived: in the first round, and after anybody else has written to it.
+	// Reads counts how often the record was received: in the first round, and after each time that another client has written to it.
 	Reads int
-	// Extended is false for the agent of v0.4.0, which cannot adopt. It is known after the first Begin.
+	// Extended is false for the v0.4.0 agent, which does not support [Client.Adopt]. It is set by the first Begin.
 	Extended bool
 
 	// lastRequest is the newest request that the agent supports, or 0 before v0.6.0.
@@ -31,12 +32,12 @@ type Client struct {
 	buffer []byte
 	closed chan struct{}
 
-	// writing keeps pings out of other requests.
+	// writing prevents pings from interleaving with other requests.
 	writing sync.Mutex
 	out     *encoder
 }
 
-// NewClient takes a connection to [Serve].
+// NewClient returns a Client that uses a connection to [Serve].
 func NewClient(conn io.ReadWriteCloser) *Client {
 	timed := &timedConn{conn: conn}
 	c := &Client{conn: timed, in: decompressing(timed), out: compressing(timed), buffer: make([]byte, 64<<10), closed: make(chan struct{})}
@@ -56,17 +57,17 @@ func (c *Client) ping() {
 	}
 }
 
-// Close ends the connection. Call it once.
+// Close closes the connection. It must be called only once.
 func (c *Client) Close() error {
 	close(c.closed)
 	return c.conn.conn.Close()
 }
 
-// SetTimeout ends the connection with [ErrSilent] when a request makes no progress for so long. The agent is also silent during a survey,
-// and while it waits for the lock in the first round. The agent of v0.4.0 is so in every round.
+// SetTimeout makes the connection fail with [ErrSilent] when a request makes no progress for d. The agent also sends nothing while it scans
+// the volume for changes, and while it waits for the lock in the first round. The v0.4.0 agent sends nothing while waiting in any round.
 func (c *Client) SetTimeout(d time.Duration) { c.conn.timeout.Store(int64(d)) }
 
-// tell writes a request that may wait in the buffer.
+// tell writes a request to the buffer without flushing it.
 func (c *Client) tell(request int64, arguments func()) {
 	c.writing.Lock()
 	defer c.writing.Unlock()
@@ -115,10 +116,10 @@ func (c *Client) readRecord() error {
 	return c.in.err
 }
 
-// Check runs an empty round, to learn whether the agent answers. Both of its requests leave together, so a connection that dies meanwhile
-// holds no lock.
+// Check runs an empty round to verify that the agent responds. It sends begin and commit together, so a connection that breaks in between
+// does not hold the lock.
 func (c *Client) Check() error {
-	if c.Reads == 0 { // The first round learns what the agent can do.
+	if c.Reads == 0 { // The first round detects the agent's features.
 		if err := c.Begin(); err != nil {
 			return err
 		}
@@ -136,7 +137,7 @@ func (c *Client) Check() error {
 	return err
 }
 
-// Exempt names files whose changes in this round do not change the revisions of the folders above them. A file that is itself a place
+// Exempt lists files whose changes in this round do not change the revisions of their parent directories. A file that is itself a [Place]
 // still gets a new revision. An agent before v0.6.0 does not support this, and counts every change.
 func (c *Client) Exempt(paths []string) {
 	if c.lastRequest >= requestExempt && len(paths) > 0 {
@@ -144,10 +145,10 @@ func (c *Client) Exempt(paths []string) {
 	}
 }
 
-// PutFolder makes a folder.
+// PutFolder creates a directory.
 func (c *Client) PutFolder(name string) { c.put(name, Entry{Kind: Folder}, "") }
 
-// PutLink makes a symbolic link.
+// PutLink creates a symbolic link.
 func (c *Client) PutLink(name, target string) {
 	c.put(name, Entry{Kind: Link, Sum: SumOfLink(target)}, target)
 }
@@ -161,7 +162,8 @@ func (c *Client) put(name string, e Entry, target string) {
 	c.Record[name] = e
 }
 
-// PutFile sends a file. It replaces the one on the volume at once, unless inPlace is set: a mount of a single file follows no rename.
+// PutFile sends a file. The file on the volume is replaced atomically unless inPlace is set, which is needed because a single-file mount
+// does not follow a rename.
 func (c *Client) PutFile(name string, mode fs.FileMode, inPlace bool, content io.Reader) (e Entry, err error) {
 	request := int64(requestPut)
 	if inPlace {
@@ -187,10 +189,12 @@ func (c *Client) PutFile(name string, mode fs.FileMode, inPlace bool, content io
 	return e, nil
 }
 
-// Remove deletes what was sent. A file that has changed on the volume is kept aside, and a folder stays while it has files.
+// Remove deletes a previously sent path. A file that was modified on the volume is renamed to a conflict name, and a non-empty directory is
+// kept.
 func (c *Client) Remove(name string) { c.drop(requestRemove, name) }
 
-// Release is Remove for a file that is only no longer sent. If it has changed on the volume, it stays where it is.
+// Release is like Remove, but for a file that still exists and is no longer synced. If the file was modified on the volume, it is left in
+// place.
 func (c *Client) Release(name string) { c.drop(requestRelease, name) }
 
 func (c *Client) drop(request int64, name string) {
@@ -198,8 +202,8 @@ func (c *Client) drop(request int64, name string) {
 	delete(c.Record, name)
 }
 
-// Adopt records what was fetched, so that the next edit is no conflict. The zero entry takes a path out of the record. The volume's files
-// are not touched. It needs an extended agent.
+// Adopt records a fetched file, so that the next local edit is not a conflict. The zero Entry removes the path from the record. Adopt does
+// not modify the volume's files. It requires [Client.Extended].
 func (c *Client) Adopt(name string, e Entry) {
 	e.Mode &= 0o100
 	c.tell(requestAdopt, func() {
@@ -213,7 +217,8 @@ func (c *Client) Adopt(name string, e Entry) {
 	}
 }
 
-// Inside returns what differs from the record at or below the paths. Of a new folder it names only the folder, unless that is one of the paths.
+// Inside returns the differences between the volume and the record, at or below the given paths. A new directory is reported without its
+// contents, unless it is one of the paths.
 func (c *Client) Inside(paths []string) (all []Change, _ error) {
 	if err := c.ask(requestInside, func() { c.out.paths(paths) }); err != nil {
 		return nil, err
@@ -222,7 +227,8 @@ func (c *Client) Inside(paths []string) (all []Change, _ error) {
 	return all, c.in.err
 }
 
-// Get writes a file's content, or a link's target. The entry is zero if the path is neither. It has no sum.
+// Get writes a file's content or a link's target to the writer. The returned Entry has no Sum, and is zero if the path is neither a file
+// nor a link.
 func (c *Client) Get(name string, to io.Writer) (Entry, error) {
 	if err := c.ask(requestGet, func() { c.out.text(name) }); err != nil {
 		return Entry{}, err

@@ -1,13 +1,13 @@
-// Package filesync keeps the copy of a project's folder on a synced volume. The plugin is the [Client], and [Serve] runs in a pod that
-// mounts only that volume, so files arrive before any service runs and while all crash.
+// Package filesync maintains a copy of a project's directory on a synced volume. The plugin runs the [Client]. [Serve] runs in a pod that
+// mounts only that volume, so files can be synced before any service runs, and while all services are crashing.
 //
 // The volume holds:
 //
-//	data            what services mount
-//	sync/record     what was sent or fetched, so that nothing else is ever replaced or deleted
+//	data            the files that services mount
+//	sync/record     the entries that were sent or fetched; no other file is ever replaced or deleted
 //	sync/revisions  the paths whose first copy is complete, each with the revision of its files
-//	sync/incoming   a file until it is whole
+//	sync/incoming   the file that is being received
 //
-// A connection has rounds. A round locks the volume, tells the client the record, applies the client's changes, and ends with a commit.
-// A round that is cut off leaves whole files, and a record of them.
+// A connection consists of rounds. A round locks the volume, sends the record to the client, applies the client's changes, and finishes
+// with a commit. An interrupted round leaves only complete files, all of which are recorded.
 package filesync

@@ -13,15 +13,16 @@ import (
 const (
 	// Command is the agent's command that runs [Serve].
 	Command = "sync"
-	// Mount is where the pod has the volume.
+	// Mount is the volume's mount path in the pod.
 	Mount = "/.steading/volume"
 	// MaxFiles is how many files, folders and links a project may have. The record has to fit into the pod's memory.
 	MaxFiles = 200_000
-	// ConflictSuffix is added to the name of a file that had changed on both sides, and is kept beside the one that was sent.
+	// ConflictSuffix is appended to the name of the volume's version of a file that changed on both sides. That version is kept next to the
+	// sent file.
 	ConflictSuffix = ".steading-conflict"
 )
 
-// A Kind is what a path is.
+// A Kind is the file type of a path.
 type Kind byte
 
 // Kinds of entries. Sockets, pipes and devices are never sent.
@@ -31,7 +32,7 @@ const (
 	Link
 )
 
-// KindOf returns zero for what cannot be sent.
+// KindOf returns the Kind of a file mode, or zero for file types that cannot be sent.
 func KindOf(mode fs.FileMode) Kind {
 	switch mode.Type() {
 	case 0:
@@ -45,7 +46,8 @@ func KindOf(mode fs.FileMode) Kind {
 	}
 }
 
-// List returns what a folder has, in no order. It looks the names up in the open folder, which is faster than by their whole paths.
+// List returns a directory's entries, unsorted. It looks up each name relative to the open directory, which is faster than using full
+// paths.
 func List(folder string) ([]fs.FileInfo, error) {
 	f, err := os.OpenFile(folder, os.O_RDONLY|syscall.O_NONBLOCK, 0) //nolint:gosec // A folder of the project.
 	if err != nil {
@@ -58,14 +60,14 @@ func List(folder string) ([]fs.FileInfo, error) {
 // A Sum identifies a file's content, or a link's target. A folder's is zero.
 type Sum [16]byte
 
-// SumOf reads the content to its end.
+// SumOf reads all of content and returns its Sum.
 func SumOf(content io.Reader) (Sum, error) {
 	h := sha256.New()
 	_, err := io.Copy(h, content)
 	return sumOf(h), err
 }
 
-// SumOfLink identifies a link's target.
+// SumOfLink returns the Sum of a link's target.
 func SumOfLink(target string) Sum {
 	sum := sha256.Sum256([]byte(target))
 	return Sum(sum[:])
@@ -81,23 +83,24 @@ type Entry struct {
 	Sum  Sum
 }
 
-// SameContent ignores the mode.
+// SameContent reports whether two entries have the same kind and content, ignoring the mode.
 func (e Entry) SameContent(other Entry) bool { return e.Kind == other.Kind && e.Sum == other.Sum }
 
 // Executable reports whether the file's owner may run it.
 func (e Entry) Executable() bool { return e.Mode&0o100 != 0 }
 
-// Adopted reports whether a record's file was fetched from the volume, and not sent since. Its mode only says whether it can be run.
+// Adopted reports whether a recorded file was fetched from the volume and has not been sent since. The mode of such an entry holds only the
+// execute bit.
 func (e Entry) Adopted() bool { return e.Kind == File && e.Mode&0o400 == 0 }
 
-// A Place is a path that is mounted, or that another mount lies on. It has to exist before a container starts.
+// A Place is a path that is mounted, or that is the mount point of another mount. It must exist before a container starts.
 type Place struct {
 	Path string
-	// File makes it an empty file if it is missing. Otherwise it becomes a folder.
+	// File selects how a missing path is created: as an empty file if true, and otherwise as a directory.
 	File bool
 }
 
-// A Change is a path that a program in the environment has made, changed or removed.
+// A Change is a path that a process in the environment has created, modified or removed.
 type Change struct {
 	Path string
 	// Entry is zero for a path that was removed. It has no sum.
@@ -106,18 +109,19 @@ type Change struct {
 
 // A Commit is the outcome of a round.
 type Commit struct {
-	// Revisions change whenever a round changes something at or below a place. That of a first copy is empty.
+	// Revisions maps each [Place] to a value that changes whenever a round changes anything at or below it. The revision of a first copy is
+	// empty.
 	Revisions map[string]string
-	// Conflicts are the new names of what was kept aside.
+	// Conflicts are the new names of the files that were renamed because of a conflict.
 	Conflicts []string
 }
 
-// Within reports whether a path is a folder or below it. The empty folder has all paths.
+// Within reports whether name is equal to or below folder. The empty folder contains all paths.
 func Within(name, folder string) bool {
 	return folder == "" || strings.HasPrefix(name, folder) && (len(name) == len(folder) || name[len(folder)] == '/')
 }
 
-// validPath takes any bytes, unlike [fs.ValidPath].
+// validPath is like [fs.ValidPath], but does not require valid UTF-8.
 func validPath(name string) bool {
 	for part := range strings.SplitSeq(name, "/") {
 		if part == "" || part == "." || part == ".." {

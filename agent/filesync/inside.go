@@ -8,7 +8,7 @@ import (
 	"slices"
 )
 
-// A survey finds what programs have done on the volume.
+// A survey scans the volume for changes made by processes in the environment.
 type survey struct {
 	*round
 	seen    map[string]bool
@@ -37,7 +37,7 @@ func (s *survey) visit(name string, info fs.FileInfo, asked bool) {
 	switch kind := KindOf(info.Mode()); {
 	case kind == 0, len(s.changes) >= MaxFiles, len(name) > maxText:
 	case kind == Folder && (asked || was.Kind == Folder):
-		entries, _ := List(s.path(name)) // A folder that has just gone has none.
+		entries, _ := List(s.path(name)) // A directory that was just deleted is empty.
 		for _, info := range entries {
 			if child := name + "/" + info.Name(); !s.seen[child] {
 				s.visit(child, info, false)
@@ -46,7 +46,7 @@ func (s *survey) visit(name string, info fs.FileInfo, asked bool) {
 	case known && kind == File && stampOf(info) == was.stamp:
 	case !s.holds(name, info, was.Entry):
 		s.changes = append(s.changes, Change{Path: name, Entry: entryOf(info)})
-	case kind == File: // As after a restore. The next survey need not read the file.
+	case kind == File: // Only the stamp differs, as after a restore. Update it to save a read next time.
 		s.record.set(name, sent{Entry: was.Entry, stamp: stampOf(info)})
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"syscall"
 )
 
-// A stamp changes whenever a file may have. It spares reading all files to see which a program has changed.
+// A stamp is a metadata fingerprint that changes whenever a file may have changed. It avoids reading every file to find the modified ones.
 type stamp int64
 
 func stampOf(info fs.FileInfo) stamp {
@@ -23,13 +23,14 @@ func statOf(info fs.FileInfo) *syscall.Stat_t {
 	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
 }
 
-// A sent entry is one of the record.
+// A sent is an entry of the record.
 type sent struct {
 	Entry
 	stamp stamp
 }
 
-// A record says what was sent. Its file is a journal, so that one edit costs one short write, however large the project is.
+// A record lists the entries that were sent. It is stored as a journal, so that one edit costs one short write regardless of the project's
+// size.
 type record struct {
 	file    string
 	entries map[string]sent
@@ -41,7 +42,8 @@ type record struct {
 	out     *encoder
 }
 
-// open reads the journal unless only this process has written to it since, and reports whether it did. The caller holds the lock.
+// open opens the journal, and reads it unless only this process has written to it since the last read. It reports whether it read the
+// journal. The caller must hold the lock.
 func (r *record) open() (read bool, _ error) {
 	f, err := os.OpenFile(r.file, os.O_RDWR|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
@@ -58,7 +60,7 @@ func (r *record) open() (read bool, _ error) {
 	return true, err
 }
 
-// read reports whether the journal ends with a whole line. A process may have been killed within one.
+// read loads the journal, and reports whether its last entry is complete. A process may have been killed while writing one.
 func (r *record) read() (whole bool) {
 	r.entries, r.lines = map[string]sent{}, 0
 	in := newDecoder(r.journal)
@@ -90,7 +92,7 @@ func (r *record) rewrite() error {
 	return os.Rename(f.Name(), r.file)
 }
 
-// set takes the zero value for a path that is no longer sent.
+// set records an entry. The zero value removes the path from the record.
 func (r *record) set(name string, s sent) {
 	r.apply(name, s)
 	r.out.text(name)

@@ -13,7 +13,7 @@ const (
 	revisionsFile = ownFolder + "/revisions"
 )
 
-// Arrived reports whether the first copy of a path is complete. Volume is where the whole volume is mounted.
+// Arrived reports whether the first copy of a path is complete. volume is the mount path of the whole volume.
 func Arrived(volume, name string) bool {
 	for place := range readRevisions(volume) {
 		if Within(name, place) || name == "" {
@@ -24,7 +24,7 @@ func Arrived(volume, name string) bool {
 	return false
 }
 
-// readRevisions takes a file that is missing or damaged for an empty one. The next commit writes it anew.
+// readRevisions reads the revisions file. A missing or corrupt file is treated as empty, and the next commit rewrites it.
 func readRevisions(volume string) map[string]string {
 	var all map[string]string
 	raw, err := os.ReadFile(filepath.Join(volume, revisionsFile)) //nolint:gosec // Our own file.

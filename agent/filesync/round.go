@@ -15,7 +15,7 @@ import (
 	"syscall"
 )
 
-// owner has most of the working trees that docker mounts. Other users may write by the files' modes.
+// owner is the UID that owns most working trees that Docker mounts. Write access for other users depends on the file modes.
 const owner = 1000
 
 // A round holds the volume's lock.
@@ -24,19 +24,19 @@ type round struct {
 	lock                   *os.File
 	record                 *record
 	folderMode             fs.FileMode
-	// folders are known to be folders, and to be reached through no link.
+	// folders caches the paths that are known to be directories, with no symlink among their parents.
 	folders map[string]bool
 
 	revisions map[string]string
-	// revision is what the places get whose files this round changes. Revised is whether the file of revisions is behind.
+	// revision is assigned to each [Place] whose files this round changes. revised is true if the revisions file needs to be rewritten.
 	revision  string
 	revised   bool
 	conflicts []string
-	// exempt are the files whose change does not revise the folders above them.
+	// exempt lists the files whose changes do not change the revisions of their parent directories.
 	exempt []string
 }
 
-// beginRound takes the lock under which services fill volumes, so none starts in the middle of a round.
+// beginRound takes the lock that services also take to fill volumes, so that no service starts in the middle of a round.
 func beginRound(volume string, folderMode fs.FileMode, record *record) (*round, error) {
 	lock, err := os.Open(volume) //nolint:gosec // The pod's mount.
 	if err != nil {
@@ -57,7 +57,7 @@ func beginRound(volume string, folderMode fs.FileMode, record *record) (*round, 
 	return r, nil
 }
 
-// note records what was sent, and revises the places that have the path.
+// note records a sent entry, and updates the revision of each [Place] that contains the path.
 func (r *round) note(name string, s sent) {
 	if r.record.entries[name].Entry != s.Entry {
 		exempt := slices.Contains(r.exempt, name)
@@ -70,7 +70,7 @@ func (r *round) note(name string, s sent) {
 	r.record.set(name, s)
 }
 
-// complete makes the places that are missing, and declares their first copy complete.
+// complete creates each missing [Place], and marks its first copy as complete.
 func (r *round) complete(places []Place) error {
 	for _, p := range places {
 		if err := r.makePlace(p); err != nil {
@@ -96,7 +96,7 @@ func (r *round) makePlace(p Place) error {
 	return os.WriteFile(r.path(p.Path), nil, 0o644) //nolint:gosec // A mount will hide it.
 }
 
-// behindLink reports whether a link is on the way to a path. The container runtime follows it, and makes the mount's place itself.
+// behindLink reports whether a parent of the path is a symlink. The container runtime follows the link, and creates the mount point itself.
 func (r *round) behindLink(name string) bool {
 	for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
 		if info := r.stat(dir); info != nil {
@@ -106,7 +106,7 @@ func (r *round) behindLink(name string) bool {
 	return false
 }
 
-// end saves what the round has done, whether it is complete or not, and releases the lock.
+// end saves the round's changes, even if the round is incomplete, and releases the lock.
 func (r *round) end() error {
 	err := r.record.close()
 	if r.revised && err == nil {

@@ -23,12 +23,12 @@ type server struct {
 	// round is nil between rounds.
 	round  *round
 	buffer []byte
-	// keepsAlive is set once the client has asked for it.
+	// keepsAlive is set once the client has requested keep-alive messages.
 	keepsAlive bool
 	folderMode fs.FileMode
 }
 
-// Serve applies a [Client]'s requests to the volume that is mounted at a path, until the input ends or falls silent.
+// Serve applies a [Client]'s requests to the volume at the given mount path, until the input is closed or times out.
 func Serve(volume string, in io.Reader, out io.Writer) error {
 	err := receive(volume, 0o777, in, out) // Every service may write, whatever its user.
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) {
@@ -37,12 +37,12 @@ func Serve(volume string, in io.Reader, out io.Writer) error {
 	return err
 }
 
-// ServeContexts is [Serve] for the contexts of a build, whose folders go into an image with their modes.
+// ServeContexts is like [Serve], but for build contexts, whose directory modes end up in an image.
 func ServeContexts(volume string, in io.Reader, out io.Writer) error {
 	return receive(volume, 0o755, in, out)
 }
 
-// DataOf returns the folder of a volume that has what was sent.
+// DataOf returns the directory of a volume that contains the synced files.
 func DataOf(volume string) string { return filepath.Join(volume, dataFolder) }
 
 func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer) error {
@@ -68,7 +68,7 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 	return err
 }
 
-// untilSilent fails when nothing has arrived for long. The end of a connection does not always reach a pod.
+// untilSilent returns a reader that fails after maxSilence without input. A pod is not always notified when a connection closes.
 func untilSilent(in io.Reader) io.ReadCloser {
 	r, w := io.Pipe()
 	silence := time.AfterFunc(maxSilence, func() { w.CloseWithError(errors.New("the plugin has fallen silent")) })
@@ -150,7 +150,8 @@ func (s *server) begin() (err error) {
 	return s.out.flush()
 }
 
-// keepAlive lets the client tell a long wait for the lock from a dead connection.
+// keepAlive sends keep-alive messages until stop is called, so that the client can distinguish a long wait for the lock from a dead
+// connection.
 func (s *server) keepAlive() (stop func()) {
 	if !s.keepsAlive {
 		return func() {}
@@ -164,7 +165,7 @@ func (s *server) keepAlive() (stop func()) {
 				return
 			case <-time.After(keepAliveEvery):
 				s.out.number(stillWaiting)
-				_ = s.out.flush() // The answer gets the error too.
+				_ = s.out.flush() // The response gets the same error.
 			}
 		}
 	})
@@ -174,7 +175,7 @@ func (s *server) keepAlive() (stop func()) {
 	}
 }
 
-// adopt leaves the entry without a stamp, so the next survey reads the file.
+// adopt records the entry without a stamp, so that the next survey reads the file.
 func (s *server) adopt() error {
 	name, e := s.in.path(), s.in.entry()
 	if s.in.err == nil {
@@ -216,7 +217,7 @@ func (s *server) putFile(name string, inPlace bool) error {
 	if !moved {
 		err = errors.Join(err, os.Remove(f.Name()))
 	}
-	// Closed under its new name, the file gives the event that some watchers wait for.
+	// Closing the file after the rename generates the close event, under the new name, that some watchers wait for.
 	return errors.Join(err, f.Close())
 }
 

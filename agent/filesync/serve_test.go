@@ -35,7 +35,7 @@ func putFile(name string) func(*encoder) {
 	}
 }
 
-// serve returns the server's error, and fails if anything is written beside the volume.
+// serve returns the server's error, and fails the test if anything is written outside the volume.
 func serve(t *testing.T, raw []byte) (volume string, _ error) {
 	t.Helper()
 	volume = filepath.Join(t.TempDir(), "volume")

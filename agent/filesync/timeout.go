@@ -7,16 +7,17 @@ import (
 	"time"
 )
 
-// ErrSilent means that a connection is open, and nothing gets through.
+// ErrSilent means that a connection is open, but has timed out without transferring data.
 var ErrSilent = errors.New("the environment does not answer")
 
-// An answer may wait for what is still in the network's buffers. They hold at most maxBuffered bytes, and drain at slowestLink bytes a second.
+// A response may be delayed by data that is still in network buffers. The buffers are assumed to hold at most maxBuffered bytes, and to
+// drain at slowestLink bytes per second.
 const maxBuffered, slowestLink = 8 << 20, 64 << 10
 
 // A timedConn closes its connection when a read or write takes too long. The streams of an exec have no deadlines.
 type timedConn struct {
 	conn io.ReadWriteCloser
-	// timeout is a duration, or zero for none. Unanswered counts the bytes that were written since the last read.
+	// timeout is a time.Duration, or zero for no timeout. unanswered counts the bytes written since the last read.
 	timeout, unanswered atomic.Int64
 }
 

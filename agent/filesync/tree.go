@@ -14,7 +14,7 @@ import (
 
 func (r *round) path(name string) string { return r.data + "/" + name }
 
-// stat returns nil for a path that is missing, or that lies behind a link.
+// stat returns nil for a path that is missing, or that has a symlink as a parent.
 func (r *round) stat(name string) fs.FileInfo {
 	if !r.isFolder(path.Dir(name)) {
 		return nil
@@ -36,7 +36,7 @@ func (r *round) isFolder(name string) bool {
 	return r.folders[name]
 }
 
-// ensureFolder makes a folder and those above it. What is in their way is kept aside.
+// ensureFolder creates a directory and its parents. Conflicting files are renamed.
 func (r *round) ensureFolder(name string) error {
 	if r.isFolder(name) {
 		return nil
@@ -48,7 +48,7 @@ func (r *round) ensureFolder(name string) error {
 		return err
 	}
 	r.folders[name] = true
-	if err := r.makeFolder(r.path(name)); !errors.Is(err, fs.ErrExist) { // A program may be quicker.
+	if err := r.makeFolder(r.path(name)); !errors.Is(err, fs.ErrExist) { // Another process may create it first.
 		return err
 	}
 	return nil
@@ -58,11 +58,12 @@ func (r *round) makeFolder(folder string) error {
 	if err := os.Mkdir(folder, 0o700); err != nil {
 		return err
 	}
-	_ = os.Lchown(folder, owner, owner) // Some network file systems refuse every change of owner.
+	_ = os.Lchown(folder, owner, owner) // Some network file systems reject every chown.
 	return os.Chmod(folder, r.folderMode)
 }
 
-// clear makes room at a path. Only what is as it was sent is deleted.
+// clear frees a path. It deletes a file that is unmodified since it was sent, or an empty directory, and renames anything else to a
+// conflict name.
 func (r *round) clear(name string, info fs.FileInfo) error {
 	switch {
 	case info == nil:
@@ -78,7 +79,7 @@ func (r *round) clear(name string, info fs.FileInfo) error {
 	return os.Rename(r.path(name), r.path(r.conflict(name)))
 }
 
-// conflict returns a free name beside a path, and reports it.
+// conflict returns an unused conflict name next to a path, and adds it to the round's conflicts.
 func (r *round) conflict(name string) string {
 	dir, base := path.Split(name)
 	first := dir + base[:min(len(base), 200)] + ConflictSuffix
@@ -90,7 +91,7 @@ func (r *round) conflict(name string) string {
 	return free
 }
 
-// holds reports whether a path has the content of an entry. It goes by no time, since a file that it misjudges would be lost.
+// holds reports whether a path has the content of an entry. It does not rely on timestamps, because a false match would lose the file.
 func (r *round) holds(name string, info fs.FileInfo, e Entry) bool {
 	switch {
 	case info == nil || e.Kind == 0 || KindOf(info.Mode()) != e.Kind:
@@ -112,7 +113,7 @@ func (r *round) holds(name string, info fs.FileInfo, e Entry) bool {
 	return err == nil && sum == e.Sum
 }
 
-// openRegular neither follows nor waits for what a program may just have put in a file's place.
+// openRegular opens a file without following a symlink or blocking, in case another process has just replaced the file.
 func openRegular(file string) (*os.File, error) {
 	return os.OpenFile(file, os.O_RDONLY|syscall.O_NOFOLLOW|syscall.O_NONBLOCK, 0) //nolint:gosec // A file of the volume.
 }

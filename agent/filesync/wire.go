@@ -13,15 +13,15 @@ import (
 	"github.com/klauspost/compress/s2"
 )
 
-// protocol changes when a message changes its meaning. Agents stay in running pods and plugins on laptops, so a new request is an
-// extension instead, which the client asks about.
+// protocol is the protocol version, which changes only when a message changes its meaning. Old agents remain in running pods and old
+// plugins on laptops, so new requests are added as extensions that the client detects.
 const protocol = 1
 
-// extensionsPath is no file. A get of it returns a file only if the agent knows the extensions. The size in that answer is
-// the agent's last request. The agent of v0.5.0 answers with 0.
+// extensionsPath is a virtual path for feature detection. A get request for it returns a file only if the agent supports extensions. The
+// file's size is the number of the agent's newest request, or 0 for the v0.5.0 agent.
 const extensionsPath = ".steading/extensions/1"
 
-// Requests of the client. Only begin, inside, get and commit are answered, so changes cost no round trip.
+// Requests of the client. Only begin, inside, get and commit have responses, so changes cost no round trip.
 const (
 	requestPing = iota + 1
 	requestBegin
@@ -41,20 +41,20 @@ const (
 	lastRequest = requestExempt
 )
 
-// Answers to begin.
+// Responses to the begin request.
 const (
 	recordKnown = iota
 	recordFollows
-	// stillWaiting comes any number of times before one of the others, to a client that has asked to be kept alive.
+	// stillWaiting is sent any number of times before the final response, if the client has requested keep-alive messages.
 	stillWaiting
 )
 
 const (
 	maxText   = 4096
 	blockSize = 256 << 10
-	// A client pings while it has nothing to say. The server leaves after a silence, since it may hold the lock.
+	// An idle client sends pings. The server disconnects after maxSilence without input, because it may be holding the lock.
 	pingEvery, maxSilence = 20 * time.Second, 2 * time.Minute
-	// keepAliveEvery is how often a server says that it still waits for the lock.
+	// keepAliveEvery is how often the server reports that it is still waiting for the lock.
 	keepAliveEvery = 3 * time.Second
 )
 
@@ -113,7 +113,8 @@ func (e *encoder) entry(entry Entry) {
 	e.raw(entry.Sum[:])
 }
 
-// content writes chunks, since a file may grow or shrink while it is read. Only failed is the error of the reader.
+// content writes the content in chunks, because a file may grow or shrink while it is read. failed is the read error, and err is the write
+// error.
 func (e *encoder) content(from io.Reader, buffer []byte) (size int64, failed, err error) {
 	for failed == nil && err == nil {
 		var n int
@@ -147,7 +148,7 @@ func (d *decoder) fail(err error) {
 	}
 }
 
-// number reads one from zero to most.
+// number reads an integer between zero and most.
 func (d *decoder) number(most int64) int64 {
 	if d.err != nil {
 		return 0
@@ -176,7 +177,7 @@ func (d *decoder) text() string {
 	return string(text)
 }
 
-// path reads one that stays below the folder in which it begins.
+// path reads a relative path that cannot escape its base directory.
 func (d *decoder) path() string {
 	name := d.text()
 	if d.err == nil && !validPath(name) {
@@ -185,7 +186,7 @@ func (d *decoder) path() string {
 	return name
 }
 
-// each reads a count, and calls read so often.
+// each reads a count, and calls read that many times.
 func (d *decoder) each(read func()) {
 	for n := d.number(2 * MaxFiles); n > 0 && d.err == nil; n-- {
 		read()
@@ -204,7 +205,7 @@ func (d *decoder) entry() Entry {
 	return e
 }
 
-// content copies chunks. An error of the writer ends the decoder too.
+// content copies chunked content to the writer. A write error also fails the decoder.
 func (d *decoder) content(to io.Writer) {
 	for left := int(d.number(blockSize)); left > 0 && d.err == nil; {
 		chunk, err := d.from.Peek(min(left, d.from.Size()))
@@ -212,7 +213,7 @@ func (d *decoder) content(to io.Writer) {
 			_, err = to.Write(chunk)
 		}
 		d.fail(err)
-		_, _ = d.from.Discard(len(chunk)) // They are in the buffer.
+		_, _ = d.from.Discard(len(chunk)) // Cannot fail: the bytes are buffered.
 		if left -= len(chunk); left == 0 {
 			left = int(d.number(blockSize))
 		}

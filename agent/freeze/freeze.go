@@ -1,7 +1,7 @@
-// Package freeze stops a container's processes where they are, and lets them go on.
+// Package freeze suspends and resumes a container's processes.
 //
-// A container may not write to its control group, so this is SIGSTOP. Which processes were stopped is written down before they are,
-// and a timer of its own process thaws them when nobody else does.
+// It uses SIGSTOP, because a container cannot write to its cgroup. The processes are recorded before they are stopped, and a separate timer
+// process resumes them if no caller does.
 package freeze
 
 import (
@@ -24,39 +24,40 @@ const (
 	Timer  = "thaw-later"
 )
 
-// Command freezes the container, or sets the timer of this freeze again. With all, it freezes nothing unless it can freeze all.
+// Command returns the command that freezes the container, or resets the timer of the freeze with this ID. If all is set, the command
+// freezes nothing unless it can freeze every process.
 func Command(id string, timer time.Duration, all bool) []string {
 	return []string{agent.Program, Freeze, id, timer.String(), strconv.FormatBool(all)}
 }
 
-// ThawCommand ends a freeze. It gives the same report when it is repeated.
+// ThawCommand returns the command that ends a freeze. Repeating the command prints the same report.
 func ThawCommand(id string) []string { return []string{agent.Program, Thaw, id} }
 
 // A Report is what both commands print, as JSON.
 type Report struct {
-	// Held says that the freeze has lasted until now, or until it was thawed on purpose.
+	// Held is true if the freeze has lasted until now, or until it was explicitly thawed.
 	Held bool `json:"held"`
 	// Running names a process that cannot be frozen and may write.
 	Running string `json:"running,omitempty"`
-	// NoInit says that the container's first process is one that cannot be frozen, which an init would change.
+	// NoInit is true if the container's first process cannot be frozen. Running an init process would fix that.
 	NoInit bool `json:"noInit,omitempty"`
-	// Milliseconds for which the freeze has lasted.
+	// Milliseconds is the duration of the freeze.
 	Milliseconds int64 `json:"milliseconds,omitempty"`
 }
 
-// A Container is the one that the caller runs in.
+// A Container is the container that the caller runs in.
 type Container struct {
-	// Dir takes the record of the freeze.
+	// Dir is the directory that stores the record of the freeze.
 	Dir string
-	// Program has the command [Timer], which calls [Container.Await].
+	// Program is the binary that implements the [Timer] command, which calls [Container.Await].
 	Program string
 }
 
-// Freeze stops all processes that run. They thaw when the timer ends, unless Freeze is called again before.
+// Freeze stops all running processes. They resume when the timer expires, unless Freeze is called again before that.
 func (c Container) Freeze(ctx context.Context, id string, timer time.Duration, all bool) (report Report, _ error) {
 	err := c.withRecord(func(r *record) error {
 		if r.ID != id {
-			r.thaw(false) // An earlier freeze may be left.
+			r.thaw(false) // An earlier freeze may still be active.
 			*r = record{ID: id, Began: uptime()}
 			report.Running = busyFirstProcess()
 			report.NoInit = report.Running != ""
@@ -98,11 +99,11 @@ func (c Container) startTimer(r *record) error {
 	return errors.Join(err, cmd.Process.Release())
 }
 
-// Thaw lets the processes go on that this freeze has stopped.
+// Thaw resumes the processes that the freeze with this ID has stopped.
 func (c Container) Thaw(id string) (report Report, _ error) {
 	err := c.withRecord(func(r *record) error {
 		if r.ID == id {
-			// A container that was restarted has lost its timer, and has run since.
+			// If the container was restarted, the timer is gone and the processes have been running since.
 			r.thaw(r.Timer.alive())
 			report = Report{Held: r.Held, NoInit: busyFirstProcess() != "", Milliseconds: (r.Ended - r.Began).Milliseconds()}
 		}
@@ -111,7 +112,7 @@ func (c Container) Thaw(id string) (report Report, _ error) {
 	return report, err
 }
 
-// Await thaws the container when the freeze has lasted too long, or the container is asked to end.
+// Await thaws the container when the freeze times out, or when the container receives a termination signal.
 func (c Container) Await(ctx context.Context, id string) error {
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM, syscall.SIGHUP, os.Interrupt)
 	defer stop()
@@ -124,7 +125,7 @@ func (c Container) Await(ctx context.Context, id string) error {
 			switch r.ID {
 			case id:
 				last = *r
-			case "": // Somebody has removed the record.
+			case "": // The record was removed.
 				last.thaw(false)
 			default: // A later freeze has taken over.
 				last.Ended = uptime()

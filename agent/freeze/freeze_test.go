@@ -66,7 +66,7 @@ func eventually(t *testing.T, what string, holds func() bool) {
 	}
 }
 
-// count the processes of a name that run, and that are stopped.
+// count returns how many processes with the name are running, and how many are stopped.
 func count(name string) (n [2]int) {
 	table, _ := freezable(identity{})
 	for _, p := range table {
@@ -79,7 +79,7 @@ func count(name string) (n [2]int) {
 	return n
 }
 
-// startShells starts a job in the foreground of a shell within a shell. The result says whether a shell has seen its job stop.
+// startShells starts a foreground job in a nested shell. The returned function checks whether a shell has seen its job stop.
 func startShells(t *testing.T) (finish func()) {
 	t.Helper()
 	var out bytes.Buffer

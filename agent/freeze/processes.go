@@ -15,13 +15,13 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// timeout is how long the processes may take to stop. One that waits for a disk stops before it does anything else.
+// timeout is how long the processes may take to stop. A process that is blocked on disk I/O stops before it does anything else.
 const timeout = 3 * time.Second
 
 // idleInits only wait for their children.
 var idleInits = []string{"pause", "tini", "tini-static", "docker-init", "dumb-init", "catatonit"}
 
-// An identity tells a process from a later one with the same number.
+// An identity distinguishes a process from a later one with the same PID.
 type identity struct {
 	PID     int    `json:"pid"`
 	Started uint64 `json:"started"`
@@ -42,7 +42,7 @@ func readProcess(pid int) (process, error) {
 	stat, err := p.Stat()
 	return process{
 		identity: identity{pid, stat.Starttime}, parent: stat.PPID, name: stat.Comm, stopped: stat.State == "T" || stat.State == "t",
-		// A zombie with several threads is alive: only its first thread has ended.
+		// A zombie with several threads is alive: only its main thread has exited.
 		ended: stat.State == "Z" && stat.NumThreads <= 1,
 	}, err
 }
@@ -57,15 +57,16 @@ func (p process) runsAgent(commands ...string) bool {
 	if p.name != "agent" {
 		return false
 	}
-	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", p.PID)) // A process that has just ended has none.
+	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", p.PID)) // Empty for a process that just exited.
 	args := strings.Split(string(line), "\x00")
 	return len(args) > 1 && slices.Contains(commands, args[1])
 }
 
-// busyFirstProcess names the container's first process, which ignores SIGSTOP from inside, unless that is known to write nothing.
+// busyFirstProcess describes the container's first process, which ignores SIGSTOP from inside the container. It returns "" if that process
+// is known not to write anything.
 func busyFirstProcess() string {
 	first, err := readProcess(1)
-	// Only the default image has this variable. Its server only reads, and answers the liveness probe meanwhile.
+	// Only the default image sets this variable. Its server does not write, and must answer the liveness probe during the freeze.
 	server := first.name == "devops" && os.Getenv("STEADING_METRICS_PORT") != ""
 	if err == nil && (server || slices.Contains(idleInits, first.name) || first.runsAgent("init", service.FinishCommand)) {
 		return ""
@@ -73,8 +74,8 @@ func busyFirstProcess() string {
 	return fmt.Sprintf("its first process, %q,", first.name)
 }
 
-// freezable lists the processes that belong into a freeze. Those of runc are about to become a command, such as the thaw. A link
-// belongs to another user, and writes to no volume.
+// freezable lists the processes to freeze. It skips runc processes, which are about to exec a command such as the thaw. It also skips the
+// agent's link command, which runs as another user and writes to no volume.
 func freezable(timer identity) (map[int]process, error) {
 	all, err := procfs.AllProcs()
 	table := map[int]process{}
@@ -89,8 +90,9 @@ func freezable(timer identity) (map[int]process, error) {
 	return table, err
 }
 
-// stopAll stops one generation after the other, and saves each in the record first. A shell that saw its job stop would send it to
-// the background, so the children of a process that cannot be stopped go on too. It names such a process.
+// stopAll stops the process tree level by level, and saves each level in the record first. The children of a process that cannot be stopped
+// keep running too, because a shell that sees its job stop moves it to the background. stopAll returns a description of such a process, if
+// any.
 func stopAll(ctx context.Context, r *record, save func() error) (running string, _ error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -131,7 +133,7 @@ func stopAll(ctx context.Context, r *record, save func() error) (running string,
 
 func stop(ctx context.Context, generation []identity) {
 	for _, p := range generation {
-		_ = syscall.Kill(p.PID, syscall.SIGSTOP) // It may just have ended.
+		_ = syscall.Kill(p.PID, syscall.SIGSTOP) // It may have just exited.
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout/3)
 	defer cancel()

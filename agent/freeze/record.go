@@ -13,11 +13,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A record is the last freeze of a container. Its times count from the machine's start.
+// A record describes the last freeze of a container. Its times are relative to the machine's boot.
 type record struct {
 	ID    string   `json:"id"`
 	Timer identity `json:"timer"`
-	// Stopped has parents before their children. It lacks the jobs that a user had stopped, so they stay stopped.
+	// Stopped lists parents before their children. It omits jobs that a user had already stopped, so that they stay stopped.
 	Stopped []identity    `json:"stopped"`
 	Began   time.Duration `json:"began"`
 	Until   time.Duration `json:"until"`
@@ -40,7 +40,7 @@ func (r *record) thaw(held bool) {
 
 func (c Container) file() string { return filepath.Join(c.Dir, ".steading-freeze") }
 
-// withRecord lets one caller at a time read and change the record.
+// withRecord calls change with the record under an exclusive lock, and saves the record if it changed.
 func (c Container) withRecord(change func(*record) error) error {
 	dir, err := os.Open(c.Dir)
 	if err != nil {

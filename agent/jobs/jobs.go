@@ -1,4 +1,4 @@
-// Package jobs tells the processes that people have started from a container's own, and keeps a note of those that a stop has ended.
+// Package jobs distinguishes processes started by users from the container's own processes, and records those that were killed by a stop.
 package jobs
 
 import (
@@ -11,10 +11,11 @@ import (
 	"unicode"
 )
 
-// Variable is set for each command of a session, and so for all that the command leaves running.
+// Variable is the environment variable that is set for each command of a session, and is inherited by every process that the command leaves
+// running.
 const Variable = "STEADING_SESSION"
 
-// Command of the agent writes the note.
+// Command is the agent subcommand that writes the note.
 const Command = "note-jobs"
 
 // Limits of a note.
@@ -22,7 +23,8 @@ const maxListed, longestLine, longestNote = 10, 120, 2 << 10
 
 func notePath(home string) string { return filepath.Join(home, ".cache", "steading", "ended") }
 
-// Note keeps the command lines of the jobs that are about to end, for the next login. An unread note stays if there are none.
+// Note records the command lines of the jobs that are about to be killed, to be shown at the next login. If there are no jobs, an unread
+// note is kept.
 func Note(home string, commands []string, now time.Time) error {
 	if len(commands) == 0 {
 		return nil
@@ -38,7 +40,7 @@ func Note(home string, commands []string, now time.Time) error {
 	return errors.Join(os.MkdirAll(filepath.Dir(notePath(home)), 0o700), os.WriteFile(notePath(home), []byte(strings.Join(lines, "\n")+"\n"), 0o600))
 }
 
-// TakeNote returns the note once, and otherwise "".
+// TakeNote returns and deletes the note, or returns "" if there is none.
 func TakeNote(home string) string {
 	note, err := os.ReadFile(notePath(home))
 	if err != nil || os.Remove(notePath(home)) != nil {

@@ -1,7 +1,7 @@
-// Package probe answers a container's readiness probe.
+// Package probe implements a container's readiness probe.
 //
-// The kubelet has one period for a probe, but a check should run often until it first passes, and seldom afterwards. So the kubelet asks
-// each second, and the agent takes its time to answer. A second probe for the start would cost two seconds of each start.
+// The kubelet has a single period for a probe, but a check should run often until it first passes, and rarely afterwards. The kubelet
+// therefore probes every second, and the agent delays its response. A separate startup probe would add two seconds to each start.
 package probe
 
 import (
@@ -17,13 +17,13 @@ import (
 // Command is the agent's command: agent probe PORT PATH, or agent probe [--database] -- COMMAND...
 const Command = "probe"
 
-// AddressVariable holds the pod's address. A port has to answer there, as it has to for other pods.
+// AddressVariable holds the pod's IP address. Ports are checked at that address, because other pods connect to it.
 const AddressVariable = "STEADING_POD_IP"
 
 const (
 	// Period is how often a check runs once it has passed.
 	Period = 10 * time.Second
-	// Timeout is the longest that [Probe.Answer] takes, with room for a slow container.
+	// Timeout is the longest that [Probe.Answer] can take, with a margin for a slow container.
 	Timeout = Period + checkTimeout + 10*time.Second
 
 	checkTimeout = 10 * time.Second
@@ -34,18 +34,19 @@ const (
 // A Check returns nil if the container is ready.
 type Check func(context.Context) error
 
-// A Probe runs a check at its own pace.
+// A Probe runs a check on its own schedule, independent of the kubelet's period.
 type Probe struct {
 	Check Check
-	// Marker is a file of this container. It exists once the check has passed, and its time is that of the last check.
+	// Marker is the path of a file in this container. The file exists once the check has passed, and its modification time is the time of
+	// the last check.
 	Marker string
 	// Now and Sleep are the clock.
 	Now   func() time.Time
 	Sleep func(time.Duration)
 }
 
-// Answer returns the result of the check. Until the check has passed once, it tries for a [Period] and answers as soon as it passes.
-// From then on it waits until a Period has gone by since the last check.
+// Answer returns the result of the check. Until the check has passed once, Answer retries for a [Period] and returns as soon as the check
+// passes. After that, it first waits until a Period has elapsed since the last check.
 func (p Probe) Answer(ctx context.Context) error {
 	last, err := os.Stat(p.Marker)
 	if err != nil {
@@ -93,8 +94,8 @@ func Port(address string) Check {
 	}
 }
 
-// HTTP checks that a GET of the path is answered with a status from 200 to 399. As the kubelet does, it uses no proxy, follows
-// redirects only on the same host, and calls itself kube-probe, by which servers leave it out of their logs.
+// HTTP checks that a GET of the path returns a status from 200 to 399. Like the kubelet, it uses no proxy, follows redirects only on the
+// same host, and sends the user agent kube-probe, which servers use to omit probes from their logs.
 func HTTP(address, path string) Check {
 	const maxRedirects = 10
 	client := http.Client{
@@ -122,7 +123,7 @@ func HTTP(address, path string) Check {
 			return err
 		}
 		defer response.Body.Close()                        //nolint:errcheck // Only read.
-		_, _ = io.CopyN(io.Discard, response.Body, 10<<10) // A server logs an answer that nobody reads as an error.
+		_, _ = io.CopyN(io.Discard, response.Body, 10<<10) // Servers log an unread response as an error.
 		if response.StatusCode < http.StatusOK || response.StatusCode >= http.StatusBadRequest {
 			return fmt.Errorf("GET %s is answered with %s", path, response.Status)
 		}

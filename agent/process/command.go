@@ -9,9 +9,9 @@ import (
 
 var (
 	shells = []string{"sh", "ash", "bash", "dash", "ksh", "zsh", "fish", "csh", "tcsh"}
-	// deaf programs leave SIGTERM to the kernel, which drops it for a container's first process.
+	// deaf matches commands that install no SIGTERM handler. The kernel drops the signal if such a command is a container's first process.
 	deaf = regexp.MustCompile(`^(sleep|tail|cat|node|nodejs|deno|bun|python[0-9.]*|ipython3?|ruby|irb|perl[0-9.]*|php|lua|julia|R|jshell|ghci)$`)
-	// firstOnly matches the inits that refuse to run behind another one: those of s6-overlay, systemd and the like.
+	// firstOnly matches the init systems that must be PID 1, such as s6-overlay and systemd.
 	firstOnly = regexp.MustCompile(`(^|[\s;&"'])((/usr)?(/s?bin)?/init|\S*/systemd|\S*s6-overlay-suexec)($|[\s;&"'])`)
 )
 
@@ -20,8 +20,8 @@ func IsInit(command []string) bool {
 	return len(command) > 0 && (command[0] == "init" || command[0] == "systemd" || slices.ContainsFunc(command, firstOnly.MatchString))
 }
 
-// WantsInit reports whether an image's command line is known to be better off behind an init: it is a shell's prompt, an interpreter,
-// or a program that only waits. A script of the image could start anything, so only the usual wrapper of official images is passed.
+// WantsInit reports whether an image's command line is known to benefit from an init process: an interactive shell, an interpreter, or a
+// command that only waits. An entrypoint script could start anything, so only the standard wrappers of official images are skipped over.
 func WantsInit(command []string) bool {
 	if len(command) == 0 || IsInit(command) {
 		return false
@@ -36,7 +36,7 @@ func WantsInit(command []string) bool {
 	}
 }
 
-// isShell accepts the leading dash that marks a login shell.
+// isShell reports whether a command line runs a shell. It accepts the leading dash that marks a login shell.
 func isShell(command []string) bool {
 	return len(command) > 0 && slices.Contains(shells, strings.TrimPrefix(path.Base(command[0]), "-"))
 }
@@ -48,7 +48,7 @@ func isPrompt(command []string) bool {
 	}
 	for args := command[1:]; len(args) > 0; args = args[1:] {
 		switch arg := args[0]; {
-		case (arg == "--rcfile" || arg == "--init-file") && len(args) > 1: // As editors start their terminals.
+		case (arg == "--rcfile" || arg == "--init-file") && len(args) > 1: // Editors start their terminals this way.
 			args = args[1:]
 		case !strings.HasPrefix(arg, "-"):
 			return false

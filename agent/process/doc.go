@@ -1,6 +1,6 @@
-// Package process looks after a container's processes from inside it.
+// Package process manages a container's processes from inside the container.
 //
-// [Init] is a first process that reaps orphans and passes signals on. [Stop] runs before the container runtime signals the first
-// process, and ends those that the signal would never reach. [WantsInit] and [IsInit] judge a command line, for those who decide
-// whether a container gets an init.
+// [Init] is an init process that reaps orphans and forwards signals. [Stop] runs before the container runtime signals the first process,
+// and terminates the processes that this signal would not reach. [WantsInit] and [IsInit] classify a command line, for callers that decide
+// whether a container gets an init process.
 package process

@@ -15,8 +15,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Init runs a command as the container's main process, and returns its exit code. It passes signals on and reaps orphans. When the
-// command has ended, the remaining processes get SIGTERM and the timeout to end. The caller has to be the first process.
+// Init runs a command as the container's main process, and returns its exit code. It forwards signals and reaps orphans. When the command
+// exits, the remaining processes get SIGTERM and up to timeout to exit. The caller must be PID 1.
 func Init(ctx context.Context, command []string, timeout time.Duration) (int, error) {
 	if os.Getpid() != 1 {
 		return 0, errors.New("an init has to be the container's first process")
@@ -31,7 +31,7 @@ func Init(ctx context.Context, command []string, timeout time.Duration) (int, er
 	for {
 		select {
 		case s := <-signals:
-			_ = main.Signal(s) // Its end is seen below.
+			_ = main.Signal(s) // If it has exited, the next case handles that.
 		case <-ended:
 			if code, over := reap(main.Pid); over {
 				return code, stopRest(ctx, timeout)
@@ -40,7 +40,8 @@ func Init(ctx context.Context, command []string, timeout time.Duration) (int, er
 	}
 }
 
-// passedOn are the signals that people and container runtimes send. The real-time ones include systemd's stop signal.
+// passedOn returns the signals to forward: those that users and container runtimes send. The real-time signals include systemd's stop
+// signal.
 func passedOn() []os.Signal {
 	all := []os.Signal{
 		syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM, syscall.SIGUSR1, syscall.SIGUSR2, syscall.SIGWINCH, syscall.SIGPWR,
@@ -68,7 +69,7 @@ func start(command []string) (*os.Process, error) {
 	return main, nil
 }
 
-// reap collects all children that have ended. If main is among them, it returns main's exit code as a shell reports it.
+// reap reaps all exited children. If main is among them, it returns main's exit code as a shell reports it.
 func reap(main int) (code int, over bool) {
 	for {
 		var status syscall.WaitStatus

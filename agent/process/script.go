@@ -2,9 +2,9 @@
 
 package process
 
-// InScript reports whether the container's command is still a shell's script, as an entrypoint is until it becomes the server.
+// InScript reports whether the container's main process is still a shell script, as an entrypoint is until it execs the server.
 func InScript() bool {
-	all, _ := readTable() // Without the table, nothing is known of a script.
+	all, _ := readTable() // On error, assume that there is no script.
 	return all.inScript()
 }
 

@@ -9,8 +9,8 @@ import (
 	"syscall"
 )
 
-// SignalAgents sends a signal to each process of the container that runs the program with one of the commands, and has all the
-// given arguments.
+// SignalAgents signals each process in the container that runs program with one of the subcommands in byCommand, and with all the given
+// arguments.
 func SignalAgents(program string, arguments []string, byCommand map[string]syscall.Signal) error {
 	all, err := readTable()
 	for _, p := range all {

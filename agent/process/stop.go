@@ -11,17 +11,17 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// tick is the pause between two looks at the processes that are ending.
+// tick is the interval at which exiting processes are polled.
 const tick = 20 * time.Millisecond
 
-// wrappers are inits that only pass signals on to their child.
+// wrappers are init processes that only forward signals to their child.
 var wrappers = []string{"tini", "tini-static", "docker-init", "dumb-init", "catatonit"}
 
-// Stop asks the container's processes to end, and returns when they have, or after the timeout. It runs before the container runtime
-// sends the image's stop signal to the main process, whose end kills all others unwarned.
+// Stop sends SIGTERM to the container's processes, and returns when they have exited or after the timeout. It runs before the container
+// runtime sends the image's stop signal to the main process, whose exit kills all other processes without warning.
 //
-// Programs that were started from outside or have lost their parent go first. A main process that handles SIGTERM then stops its own
-// children, in the order that it knows. The children of any other main process are stopped here.
+// Processes that were started from outside or are orphaned are stopped first. A main process that handles SIGTERM is then left to stop its
+// children in its own order. Stop terminates the children of any other main process.
 func Stop(ctx context.Context, timeout time.Duration) error {
 	all, err := readTable()
 	if err != nil || len(all) == 0 {
@@ -33,7 +33,7 @@ func Stop(ctx context.Context, timeout time.Duration) error {
 	strays := ask(r.strays)
 	first := ctx
 	if r.supervises() || len(r.children) > 0 {
-		// One stubborn program must not use up the time of a database.
+		// One process that is slow to exit must not use up the time that a database needs to shut down.
 		first, cancel = context.WithTimeout(ctx, timeout/2)
 		defer cancel()
 	}
@@ -49,16 +49,17 @@ func Stop(ctx context.Context, timeout time.Duration) error {
 	return nil
 }
 
-// roles divides a container's processes.
+// roles classifies a container's processes.
 type roles struct {
-	// main is the image's or the claim's command, and children are all that descend from it.
+	// main is the image's or the claim's command, and children are all its descendants.
 	main     process
 	children table
-	// strays are the others, without the init.
+	// strays are all other processes, except the init processes.
 	strays table
 }
 
-// supervises reports whether the main process is trusted to stop its children. A script's trap often ends only the script.
+// supervises reports whether the main process is trusted to stop its children. A shell script is not, because its trap often exits only the
+// script.
 func (r roles) supervises() bool { return r.main.handlesTerm && !isShell(r.main.command) }
 
 func (t table) roles() roles {
@@ -68,7 +69,7 @@ func (t table) roles() roles {
 	}
 	own := t.children(r.main)
 	if r.main.pid == 1 {
-		// Orphans become children of the first process. Its own share its session, or its program as PostgreSQL's do.
+		// Orphans are reparented to PID 1. Its real children share its session or, as in PostgreSQL, its process name.
 		own = own.where(func(p process) bool { return p.session == r.main.session || p.name == r.main.name && r.supervises() })
 	}
 	r.children = t.families(own)
@@ -80,19 +81,19 @@ func isWrapper(p process) bool {
 	return slices.Contains(wrappers, p.name) || p.name == "agent" && len(p.command) > 1 && (p.command[1] == "init" || p.command[1] == service.FinishCommand)
 }
 
-// ask sends SIGTERM, and returns the processes that are worth waiting for.
+// ask sends SIGTERM to the processes, and returns those that can be expected to exit.
 func ask(all table) table {
 	return all.where(func(p process) bool {
 		if syscall.Kill(p.pid, syscall.SIGTERM) != nil {
-			return false // It has ended, or belongs to another user.
+			return false // It has exited, or belongs to another user.
 		}
 		_ = syscall.Kill(p.pid, syscall.SIGCONT) // A suspended job acts on no other signal.
 		return !p.ignoresTerm || isPrompt(p.command)
 	})
 }
 
-// await waits until the processes have ended or ctx is done. It hangs a prompt up once the prompt's jobs have ended: the shell would
-// pass an earlier hang-up on to jobs that are still saving their work.
+// await waits until the processes have exited or ctx is done. It sends SIGHUP to an interactive shell only after the shell's jobs have
+// exited, because the shell would forward the signal to jobs that are still saving their work.
 func await(ctx context.Context, asked table) error {
 	var hungUp table
 	for {
@@ -105,7 +106,7 @@ func await(ctx context.Context, asked table) error {
 		}
 		for _, p := range asked {
 			if isPrompt(p.command) && !hungUp.has(p) && !slices.ContainsFunc(all.families(all.children(p)), asked.has) {
-				_ = syscall.Kill(p.pid, syscall.SIGHUP) // It may just have ended.
+				_ = syscall.Kill(p.pid, syscall.SIGHUP) // It may have just exited.
 				hungUp = append(hungUp, p)
 			}
 		}

@@ -19,19 +19,19 @@ import (
 // A process as /proc shows it.
 type process struct {
 	pid, parent, session int
-	// started is in ticks since boot. It tells a process from a later one with the same number.
+	// started is in ticks since boot. It distinguishes a process from a later one with the same PID.
 	started uint64
 	name    string
 	command []string
-	// handlesTerm and ignoresTerm say what the process does with SIGTERM.
+	// handlesTerm and ignoresTerm describe the process's SIGTERM disposition.
 	handlesTerm, ignoresTerm bool
 }
 
 // A table holds the living processes of a container, oldest first.
 type table []process
 
-// readTable lists the processes in the caller's control group, without the caller. Others are those of the pod's other containers,
-// or services that systemd stops by itself.
+// readTable lists the processes in the caller's cgroup, except the caller. Processes in other cgroups belong to the pod's other containers,
+// or are services that systemd stops itself.
 func readTable() (table, error) {
 	all, err := procfs.AllProcs()
 	if err != nil {
@@ -41,11 +41,11 @@ func readTable() (table, error) {
 	var t table
 	for _, p := range all {
 		stat, err := p.Stat()
-		// A zombie with several threads is alive: only its first thread has ended.
+		// A zombie with several threads is alive: only its main thread has exited.
 		if err != nil || stat.State == "Z" && stat.NumThreads <= 1 || p.PID == os.Getpid() || !bytes.Equal(procFile(p.PID, "cgroup"), ours) {
 			continue
 		}
-		command, _ := p.CmdLine() // A process that has just ended has none.
+		command, _ := p.CmdLine() // Empty for a process that just exited.
 		status := string(procFile(p.PID, "status"))
 		t = append(t, process{
 			pid: p.PID, parent: stat.PPID, session: stat.Session, started: stat.Starttime, name: stat.Comm, command: command,

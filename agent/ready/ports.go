@@ -1,5 +1,5 @@
-// Package ready tells from inside a container whether its servers can be reached. It reads /proc and opens no connection, so that
-// asking leaves no trace in a server's log and does not count as use.
+// Package ready determines from inside a container whether its servers are reachable. It reads /proc and opens no connections, so a check
+// does not appear in a server's log and does not count as use.
 package ready
 
 import (
@@ -33,7 +33,7 @@ func Listening(root string) (Ports, error) {
 	//nolint:staticcheck // The suggested replacement, netlink, pays off only with thousands of sockets.
 	for _, read := range []func() (procfs.NetTCP, error){proc.NetTCP, proc.NetTCP6} {
 		sockets, err := read()
-		if err != nil && !errors.Is(err, fs.ErrNotExist) { // A kernel may lack IPv6.
+		if err != nil && !errors.Is(err, fs.ErrNotExist) { // The kernel may not support IPv6.
 			return Ports{}, fmt.Errorf("cannot list the sockets: %w", err)
 		}
 		for _, s := range sockets {
@@ -55,7 +55,7 @@ type Port struct {
 	Number int32
 }
 
-// Problem says which of the declared ports cannot be reached, and what to do. It is empty if all can.
+// Problem returns a message that lists the unreachable declared ports and the remedy, or "" if all are reachable.
 func (p Ports) Problem(declared []Port) string {
 	var silent, local []string
 	for _, d := range declared {

@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// As becomes the command, as a user of the image: NAME or NAME:GROUP, either also as a number. Kubernetes knows only numbers.
+// As execs the command as a user of the image. who is NAME or NAME:GROUP, and either part may be numeric. Kubernetes itself supports only
+// numeric IDs.
 func As(who string, command []string) error {
 	name, group, _ := strings.Cut(who, ":")
 	u, err := account(name)
@@ -36,7 +37,7 @@ func As(who string, command []string) error {
 	for _, g := range groups {
 		numbers = append(numbers, number(g))
 	}
-	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // It opens the volumes.
+	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // This group grants access to the volumes.
 		numbers = append(numbers, volumes.RuntimeGroup)
 	}
 	giveStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
@@ -50,9 +51,10 @@ func As(who string, command []string) error {
 	return Become(command)
 }
 
-// giveStreams lets a user open /dev/stderr and its like, as runc does for a user in numbers. The images of PHP and nginx log to that path.
+// giveStreams changes the owner of the standard streams so that the user can open /dev/stderr and similar paths, as runc does for a numeric
+// user. The PHP and nginx images log to that path.
 func giveStreams(uid int, streams ...*os.File) {
-	null, _ := os.Stat(os.DevNull) // Without it, no stream is that device.
+	null, _ := os.Stat(os.DevNull) // On error, no stream matches /dev/null.
 	for _, f := range streams {
 		if info, err := f.Stat(); err == nil && !info.Mode().IsRegular() && !os.SameFile(info, null) {
 			_ = f.Chown(uid, -1) // The user can still write to the open stream.
@@ -60,10 +62,10 @@ func giveStreams(uid int, streams ...*os.File) {
 	}
 }
 
-// HandOver gives the home on a volume to a user, if it is another's, and then does what [As] does.
+// HandOver makes a user the owner of the home on a volume, if another user owns it, and then calls [As].
 func HandOver(volume, who string, command []string) error {
 	name, _, _ := strings.Cut(who, ":")
-	if u, err := account(name); err == nil { // As explains an unknown user.
+	if u, err := account(name); err == nil { // As reports an unknown user.
 		if err := volumes.HandOver(volume, number(u.Uid), number(u.Gid)); err != nil {
 			fmt.Fprintln(os.Stderr, "the home keeps its owner:", err)
 		}
@@ -98,7 +100,7 @@ func groupID(name string) (string, error) {
 	return g.Gid, nil
 }
 
-// number returns -1 for a name, which the kernel refuses as an ID.
+// number parses a numeric ID. For a name it returns -1, which the kernel rejects as an ID.
 func number(id string) int {
 	n, err := strconv.Atoi(id)
 	if err != nil {
@@ -107,7 +109,8 @@ func number(id string) int {
 	return n
 }
 
-// Expand replaces $(NAME) in a ready check's command, for the variables of [ExpandVariable]. The kubelet does not know their values there.
+// Expand replaces $(NAME) in a readiness probe's command, for the variables listed in [ExpandVariable]. The kubelet does not have their
+// values when it expands a probe's command.
 func Expand(command []string) []string {
 	return expand(command, strings.Split(os.Getenv(ExpandVariable), ","))
 }

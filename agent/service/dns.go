@@ -12,12 +12,13 @@ import (
 	"time"
 )
 
-// A DNS server remembers for five seconds or more that a name was absent, which would delay each step of the start order by as much.
-// So a healthy host has HealthPorts named ports, and each question is for the SRV record of the next. Together they outlast that memory.
+// A DNS server caches a negative response for five seconds or more, which would delay each step of the start order by that long. A healthy
+// host therefore has HealthPorts named ports, and each query requests the SRV record of the next port. A full cycle takes longer than the
+// negative cache lasts.
 const (
 	HealthPorts = 24
 	askEvery    = 250 * time.Millisecond
-	// askFor is how long a question may stay unanswered.
+	// askFor is the timeout of one DNS query.
 	askFor = 2 * time.Second
 )
 
@@ -33,13 +34,13 @@ type Resolver interface {
 // DNS finds the services of one namespace.
 type DNS struct {
 	Resolver Resolver
-	// Suffix makes a host's name absolute, so that no other search domain answers for a service that is absent.
+	// Suffix makes a hostname absolute, so that a missing service is not resolved in another search domain.
 	Suffix string
 }
 
 // OwnDNS returns the pod's DNS.
 func OwnDNS() DNS {
-	settings, _ := os.ReadFile("/etc/resolv.conf") // Without it, names are asked for as they are.
+	settings, _ := os.ReadFile("/etc/resolv.conf") // On error, names are queried without a suffix.
 	return DNS{Resolver: net.DefaultResolver, Suffix: suffixIn(string(settings))}
 }
 
@@ -52,26 +53,26 @@ func suffixIn(resolvConf string) string {
 	return ""
 }
 
-// addresses returns a host's addresses, sorted, or none.
+// addresses returns a host's sorted IP addresses, or nil if the lookup fails.
 func (d DNS) addresses(ctx context.Context, host string) []string {
 	ctx, cancel := context.WithTimeout(ctx, askFor)
 	defer cancel()
-	found, _ := d.Resolver.LookupHost(ctx, host+d.Suffix) // Every caller asks again.
+	found, _ := d.Resolver.LookupHost(ctx, host+d.Suffix) // Every caller retries.
 	slices.Sort(found)
 	return found
 }
 
-// pods returns the records of the pods that a healthy host leads to.
+// pods returns the SRV records of the pods behind a healthy host.
 func (d DNS) pods(ctx context.Context, host string) []*net.SRV {
 	ctx, cancel := context.WithTimeout(ctx, askFor)
 	defer cancel()
-	// All pods take turns by the clock, or they would spoil each other's questions.
+	// All pods choose the port by the clock. Otherwise one pod's query would cache a negative response for another's.
 	turn := int(time.Now().UnixMilli() / askEvery.Milliseconds() % HealthPorts)
 	_, found, _ := d.Resolver.LookupSRV(ctx, HealthPort(turn), "tcp", host+d.Suffix)
 	return found
 }
 
-// holds reports whether a wait is over.
+// holds reports whether the condition of a Wait is met.
 func (d DNS) holds(ctx context.Context, w Wait) bool {
 	var pods []*net.SRV
 	if w.Healthy != "" {
@@ -83,12 +84,12 @@ func (d DNS) holds(ctx context.Context, w Wait) bool {
 	if len(addresses) == 0 || !w.Current || len(pods) == 0 {
 		return len(addresses) > 0
 	}
-	// Each pod has a name of its own, which is absolute.
+	// Each pod has its own absolute DNS name.
 	current := DNS{Resolver: d.Resolver}.addresses(ctx, pods[0].Target)
 	return len(current) == 0 || slices.Contains(addresses, current[0])
 }
 
-// Await returns when each service has been seen as it is asked for.
+// Await returns once the condition of each Wait has been met.
 func (d DNS) Await(ctx context.Context, all []Wait, log io.Writer) error {
 	for _, w := range all {
 		if d.holds(ctx, w) {

@@ -14,9 +14,9 @@ import (
 	"time"
 )
 
-// Hosts are the two hosts files of a pod.
+// Hosts holds the paths of a pod's two hosts files.
 type Hosts struct {
-	// Kubelet is the one that the kubelet writes anew for each container, and Own has the aliases too.
+	// Kubelet is the file that the kubelet rewrites for each container. Own is a copy that also contains the aliases.
 	Kubelet, Own string
 }
 
@@ -42,7 +42,8 @@ func (l Link) Run(ctx context.Context, dns DNS, hosts Hosts) error {
 	}
 }
 
-// WriteHosts gives each alias the present addresses of its service. One whose service does not answer keeps those that it had.
+// WriteHosts maps each alias to the current IP addresses of its service. If a service does not resolve, its aliases keep their previous
+// addresses.
 func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 	if len(l.Aliases) == 0 {
 		return nil
@@ -65,7 +66,7 @@ func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 			}
 		}
 	}
-	// The file is mounted by itself, so it cannot be replaced. It never shrinks either, so that one write changes all of it.
+	// The file is bind-mounted, so it cannot be replaced. It is padded to never shrink, so that a single write updates all of it.
 	now := strings.Join(lines, "")
 	if now += strings.Repeat("\n", max(0, len(before)-len(now))); now == string(before) {
 		return nil
@@ -83,7 +84,7 @@ func (l Link) WriteHosts(ctx context.Context, dns DNS, hosts Hosts) error {
 	return errors.Join(err, f.Close())
 }
 
-// afterAddress is the rest of a host's line in the hosts file.
+// afterAddress returns the part of a host's line in the hosts file that follows the IP address.
 func (l Link) afterAddress(host string) string {
 	return "\t" + strings.Join(l.Aliases[host], " ") + "\n"
 }
@@ -106,14 +107,14 @@ func forward(ctx context.Context, l net.Listener, to string) {
 	for ctx.Err() == nil {
 		in, err := l.Accept()
 		if err != nil {
-			time.Sleep(askEvery) // Out of files, most likely.
+			time.Sleep(askEvery) // Most likely out of file descriptors.
 			continue
 		}
 		go join(ctx, in, to)
 	}
 }
 
-// join copies both ways, and passes on that one side has ended its half.
+// join proxies a connection in both directions, and propagates a half-close.
 func join(ctx context.Context, in net.Conn, to string) {
 	defer in.Close() //nolint:errcheck // Nobody could be told.
 	out, err := (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, "tcp", to)

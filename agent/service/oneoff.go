@@ -16,10 +16,10 @@ import (
 	"time"
 )
 
-// visitorPrefix and a process's number name the file by which a [OneOff] tells a [Hold] that it runs.
+// visitorPrefix, followed by a PID, is the name of the marker file that shows a [Hold] that a [OneOff] is running.
 const visitorPrefix = ".steading-run-"
 
-// Become replaces the process with the one-off command. Folder is [PodFolder].
+// Become replaces the process with the one-off command. folder is [PodFolder].
 func (o OneOff) Become(folder string, command []string) error {
 	if command = slices.Concat(expand(o.Entrypoint, o.Expand), command); len(command) == 0 {
 		return errors.New("there is nothing to run: put a command after --")
@@ -35,7 +35,7 @@ func (o OneOff) Become(folder string, command []string) error {
 		}
 	}
 	visitors(folder)
-	_ = os.WriteFile(filepath.Join(folder, visitorPrefix+strconv.Itoa(os.Getpid())), nil, 0o600) // Without it, a hold only ends early.
+	_ = os.WriteFile(filepath.Join(folder, visitorPrefix+strconv.Itoa(os.Getpid())), nil, 0o600) // On error, a hold merely ends early.
 	return Become(command)
 }
 
@@ -51,7 +51,7 @@ func setVariable(variable string) error {
 	return nil
 }
 
-// visitors counts the one-off commands that have run or run. It removes the files of those that have ended.
+// visitors counts the marker files of running and finished one-off commands, and removes those of finished commands.
 func visitors(folder string) int {
 	files, _ := filepath.Glob(filepath.Join(folder, visitorPrefix+"*")) // The pattern is valid.
 	for _, file := range files {
@@ -63,14 +63,14 @@ func visitors(folder string) int {
 	return len(files)
 }
 
-// A Hold keeps a container running for one-off commands, before its own command begins. The plugin ends it by having the pod replaced.
-// If the plugin is gone, the hold ends by itself.
+// A Hold delays a container's own command, and keeps the container running for one-off commands. The plugin ends the hold by having the pod
+// replaced. If the plugin has exited, the hold expires.
 type Hold struct {
-	// Since is when the hold was asked for, in RFC 3339.
+	// Since is the time at which the hold was requested, in RFC 3339 format.
 	Since string
 	// Folder is [PodFolder].
 	Folder string
-	// Grace is how long it lasts while no one-off command runs.
+	// Grace is how long the hold lasts while no one-off command is running.
 	Grace time.Duration
 	Log   io.Writer
 }

@@ -1,7 +1,7 @@
-// Package service is what the agent does for the pods of spec.services: it waits for the services that come first, keeps the names that
-// the cluster's DNS cannot have, and runs a command once or as a named user.
+// Package service implements the agent's commands for the pods of spec.services: it waits for a service's dependencies, maintains the host
+// aliases that the cluster's DNS cannot serve, and runs a command once or as a named user.
 //
-// A pod has no token of the cluster, and may have no way to its API. So it learns of other services through DNS alone.
+// A pod has no ServiceAccount token, and may be unable to reach the API server, so it discovers other services only through DNS.
 package service
 
 import (
@@ -30,31 +30,31 @@ const (
 
 // Paths in the containers.
 const (
-	// HomeMount is where the container that prepares has the home's whole volume.
+	// HomeMount is where the preparing container mounts the whole home volume.
 	HomeMount = "/.steading/home"
 	// HostsFile becomes /etc/hosts of the service's container.
 	HostsFile = "/.steading/hosts/hosts"
-	// OnceFolder keeps which change a command last completed.
+	// OnceFolder stores the record of the change for which a command last completed.
 	OnceFolder = "/.steading/once"
 )
 
-// PodFolder outlives a restart of a container, and ends with the pod.
+// PodFolder is a directory that survives container restarts, and is deleted with the pod.
 const PodFolder = "/dev/shm"
 
-// OwnFolder of the home's volume holds what services keep there.
+// OwnFolder is the directory on the home volume in which services store their state.
 const OwnFolder = ".steading-services"
 
 // Variables that the agent reads.
 const (
 	// ChangeVariable identifies the change for which a command runs once.
 	ChangeVariable = "STEADING_CHANGE"
-	// RestartVariable changes whenever somebody asks for a restart of this container alone.
+	// RestartVariable changes whenever a user requests a restart of only this container.
 	RestartVariable = "STEADING_RESTART"
 	// RetriesVariable is how often a task's command is started again after it has failed. Without it, there is no limit.
 	RetriesVariable = "STEADING_RETRIES"
 	// DataVariable names the volumes of the services that a task depends on, separated by spaces, or is [Unkept].
 	DataVariable = "STEADING_DATA"
-	// UserVariable names the user of a container that starts as root, since only its image knows that user's numbers.
+	// UserVariable names the user to switch to in a container that starts as root, because only the image has that user's numeric IDs.
 	UserVariable = "STEADING_USER"
 	// UnsetVariable lists the variables that the agent removes before it does anything else, separated by spaces.
 	UnsetVariable = "STEADING_UNSET"
@@ -62,25 +62,25 @@ const (
 	ExpandVariable = "STEADING_EXPAND"
 )
 
-// A Plan is what happens before a service starts, in the order of its fields.
+// A Plan lists the steps that run before a service starts, in the order of its fields.
 type Plan struct {
 	// Cloned identifies the repository and ref that this pod has just checked out.
 	Cloned string `json:"cloned,omitempty"`
-	// Kept are the paths that are mounted. Any other VOLUME of the image is reported, and the service does not start. Absent for the
-	// runtime, whose own preparation does that.
+	// Kept lists the mounted paths. If the image declares any other VOLUME, it is reported and the service does not start. Kept is nil for
+	// the runtime, whose own preparation does this check.
 	Kept *[]string `json:"kept,omitempty"`
-	// Sent are the paths of a synced volume whose first copy to wait for.
+	// Sent lists the paths of a synced volume whose first copy must be complete.
 	Sent []Sent `json:"sent,omitempty"`
-	// Fill are the folders that get the image's files while they are empty.
+	// Fill lists the directories that are populated with the image's files if they are empty.
 	Fill []volumes.Folders `json:"fill,omitempty"`
-	// Follow are the folders that get the image's files beside their own.
+	// Follow lists the directories that receive the image's files in addition to their own.
 	Follow []volumes.Folders `json:"follow,omitempty"`
 	// Clone is the value of Cloned to wait for.
 	Clone string `json:"clone,omitempty"`
-	// Wait are the services that come first.
+	// Wait lists the services that must start first.
 	Wait []Wait `json:"wait,omitempty"`
 	Link Link   `json:"link,omitzero"`
-	// KeepAgent asks for a copy of the agent on the home's volume.
+	// KeepAgent requests a copy of the agent on the home volume.
 	KeepAgent bool `json:"keepAgent,omitempty"`
 }
 
@@ -91,37 +91,38 @@ type Sent struct {
 	SubPath string `json:"subPath,omitempty"`
 }
 
-// A Start is what is left of a [Plan] if an earlier pod has carried it out. It runs in front of the command.
+// A Start is the part of a [Plan] that remains if an earlier pod has already run the plan. It runs just before the container's command.
 type Start struct {
 	// Filled are the folders that must not be empty. Only a Plan can fill them.
 	Filled []string `json:"filled,omitempty"`
-	// Wait are the services that come first.
+	// Wait lists the services that must start first.
 	Wait []Wait `json:"wait,omitempty"`
 }
 
-// Unprepared is the termination message of a container whose [Start] was not enough.
+// Unprepared is the termination message of a container that ran only a [Start], but needs the full [Plan].
 const Unprepared = "unprepared"
 
-// ErrUnprepared ends such a container.
+// ErrUnprepared makes a container exit with the message [Unprepared].
 var ErrUnprepared = errors.New(Unprepared)
 
-// A Wait is for a service's host name to resolve, and with Healthy for that one too.
+// A Wait is the condition that a service's hostname resolves. If Healthy is set, that hostname must resolve too.
 type Wait struct {
 	Host    string `json:"host"`
 	Healthy string `json:"healthy,omitempty"`
-	// Current also waits until Host leads where Healthy does. A DNS server may still remember the address of an earlier pod.
+	// Current also waits until Host resolves to the same pod as Healthy. A DNS server may still have the IP address of an earlier pod
+	// cached.
 	Current bool `json:"current,omitempty"`
 }
 
-// A Link is what a pod keeps up while the service runs.
+// A Link lists the host aliases and port forwards that a pod maintains while the service runs.
 type Link struct {
-	// Aliases by the host name that they stand for.
+	// Aliases maps a hostname to its aliases.
 	Aliases map[string][]string `json:"aliases,omitempty"`
-	// Local are the ports of 127.0.0.1, by the host name that they lead to.
+	// Local maps a hostname to the ports on 127.0.0.1 that are forwarded to it.
 	Local map[string][]int32 `json:"local,omitempty"`
 }
 
-// HoldExpiry is when a hold that has not begun is taken for forgotten. A pod may have waited that long for its image.
+// HoldExpiry is the age at which a hold that has not begun is considered abandoned. A pod may take that long to pull its image.
 const HoldExpiry = 30 * time.Minute
 
 // A OneOff is a command that runs in a service's container, as with docker compose run.
@@ -135,7 +136,7 @@ type OneOff struct {
 	WorkingDir string `json:"workingDir,omitempty"`
 }
 
-// Argument writes a [Plan], a [Start], a [Link], a [OneOff] or [Hooks] for the agent's command line.
+// Argument encodes a [Plan], a [Start], a [Link], a [OneOff] or [Hooks] for the agent's command line.
 func Argument[T Plan | Start | Link | OneOff | Hooks](v T) string {
 	raw, _ := json.Marshal(v) //nolint:errchkjson // They hold only text and numbers.
 	return string(raw)

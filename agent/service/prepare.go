@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// A Pod is what [Plan.Run] works in.
+// A Pod is the environment in which [Plan.Run] operates.
 type Pod struct {
 	// Home is where the home's whole volume is mounted.
 	Home   string
@@ -26,7 +26,8 @@ type Pod struct {
 	Log    io.Writer
 }
 
-// Run carries the plan out, in the service's image and as root. It returns the VOLUMEs that the pod lacks, and has then done nothing.
+// Run executes the plan. It runs as root in the service's image. If the image has VOLUMEs that the pod does not mount, Run returns them and
+// does nothing else.
 func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
 	image := volumes.Job{Mounts: pod.Mounts, Log: pod.Log}
 	if p.Kept != nil {
@@ -81,12 +82,12 @@ func (p Plan) prepareVolumes(ctx context.Context, image volumes.Job) error {
 	return nil
 }
 
-// awaitAliases writes the hosts file until it has the aliases of all awaited services. A busy DNS server may leave a question unanswered.
+// awaitAliases rewrites the hosts file until it contains the aliases of all awaited services. A busy DNS server may drop a query.
 func (p Plan) awaitAliases(ctx context.Context, pod Pod) error {
 	var failure error
 	err := until(ctx, func() bool {
 		failure = p.Link.WriteHosts(ctx, pod.DNS, pod.Hosts)
-		written, _ := os.ReadFile(pod.Hosts.Own) // There is none without aliases.
+		written, _ := os.ReadFile(pod.Hosts.Own) // The file is missing if there are no aliases.
 		return failure != nil || !slices.ContainsFunc(p.Wait, func(w Wait) bool {
 			return len(p.Link.Aliases[w.Host]) > 0 && !strings.Contains(string(written), p.Link.afterAddress(w.Host))
 		})

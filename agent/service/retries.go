@@ -11,7 +11,7 @@ import (
 type Retries struct {
 	// Folder is [PodFolder].
 	Folder string
-	// Limit is the value of [RetriesVariable]. Anything but a number is no limit.
+	// Limit is the value of [RetriesVariable]. A non-numeric value means no limit.
 	Limit string
 }
 

@@ -26,7 +26,7 @@ func check(t *testing.T, err error) {
 	}
 }
 
-// zone answers for its names, and tells of each question first.
+// zone is a fake resolver for a set of names. It reports each query before it responds.
 type zone struct {
 	names map[string]string
 	asked func(name string)
@@ -123,7 +123,7 @@ func TestALocalPortCarriesBothHalves(t *testing.T) {
 
 func TestATaskRunsUntilItSucceedsAndAgainForAReason(t *testing.T) {
 	folder := t.TempDir()
-	check(t, os.WriteFile(filepath.Join(folder, "done"), []byte("a"), 0o600)) // As an earlier agent has left it.
+	check(t, os.WriteFile(filepath.Join(folder, "done"), []byte("a"), 0o600)) // The format of an earlier agent.
 	for _, step := range []struct {
 		why  string
 		task Task
@@ -171,7 +171,7 @@ func TestAHoldLastsWhileACommandRuns(t *testing.T) {
 	}
 	check(t, errors.Join(input.Close(), visitor.Wait()))
 	check(t, h.Await(t.Context()))
-	check(t, patient.Await(over)) // A crash of the command leads to no second hold.
+	check(t, patient.Await(over)) // No second hold after the command crashes.
 	patient.Since = time.Now().Add(-2 * HoldExpiry).Format(time.RFC3339)
 	check(t, patient.Await(over))
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// Run waits for the services that come first. It returns the folders that need filling, and has then not waited.
+// Run waits for the service's dependencies. If any directories need to be filled, it returns them without waiting.
 func (s Start) Run(ctx context.Context, dns DNS, log io.Writer) (emptied []string, _ error) {
 	if emptied = volumes.Emptied(s.Filled); len(emptied) > 0 {
 		return emptied, nil

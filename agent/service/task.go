@@ -14,7 +14,7 @@ import (
 // ChangeKey of a service's Secret holds the value of [ChangeVariable].
 const ChangeKey = "change"
 
-// Unkept as [DataVariable] says that the task's results may have ended with another service's pod.
+// Unkept is the value of [DataVariable] if the task's results may have been lost together with another service's pod.
 const Unkept = "unkept"
 
 const (
@@ -28,18 +28,18 @@ func RolledBack(change string) string {
 	return rolledBackPrefix + strings.TrimPrefix(change, rolledBackPrefix)
 }
 
-// A Task is a command that does not run again once it has completed, until there is a reason.
+// A Task is a command that, once it has completed, runs again only if its change, restart value or data volumes require it.
 type Task struct {
-	// Folder keeps the record across pods.
+	// Folder stores the record, which persists across pods.
 	Folder string
 	// Change, Restart and Data are the values of [ChangeVariable], [RestartVariable] and [DataVariable].
 	Change, Restart, Data string
-	// MayLast is true of a command that may also be a server. A rollback starts it, unless it has been seen to complete.
+	// MayLast is true if the command may be a long-running server. A rollback starts such a command, unless it is recorded as completed.
 	MayLast bool
 	Log     io.Writer
 }
 
-// A taskRecord lies beside the file with the last change, which is all that earlier agents have kept.
+// A taskRecord is stored next to the file that holds the last change. Earlier agents stored only that file.
 type taskRecord struct {
 	Restart   string   `json:"restart,omitempty"`
 	Data      []string `json:"data,omitempty"`
@@ -61,7 +61,7 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 	default:
 		_, _ = fmt.Fprintln(t.Log, "this has completed before, and runs again when the service changes or is restarted")
 		if !recorded {
-			_ = t.write(change, record) // Without it, only the next new volume goes unnoticed.
+			_ = t.write(change, record) // On error, only the next new volume is missed.
 		}
 		return 0, nil
 	}
@@ -74,7 +74,7 @@ func (t Task) Run(run func() (int, error)) (int, error) {
 func (t Task) isDue(change string, record taskRecord, recorded bool) bool {
 	done, _ := os.ReadFile(filepath.Join(t.Folder, "done")) // There is none at first.
 	newData := recorded && slices.ContainsFunc(strings.Fields(t.Data), func(volume string) bool { return !slices.Contains(record.Data, volume) })
-	// A clone has the record, and no restart.
+	// A cloned environment has the record, but no restart value.
 	return string(done) != change || t.Data == Unkept || newData || t.Restart != "" && t.Restart != record.Restart
 }
 
@@ -90,7 +90,7 @@ func (t Task) write(change string, before taskRecord) error {
 	return errors.Join(err, replace(filepath.Join(t.Folder, "record"), text), replace(filepath.Join(t.Folder, "done"), []byte(change)))
 }
 
-// replace writes a file that may be another user's, since the next image may have another.
+// replace replaces a file by renaming, because the file may belong to another user: the next image may run as a different user.
 func replace(file string, content []byte) error {
 	next := file + ".next"
 	_ = os.Remove(next)                                                   // An interrupted attempt may have left it.

@@ -13,8 +13,9 @@ import (
 	"strings"
 )
 
-// keepPath starts a prompt after the profile has run. The profiles of Debian and Alpine replace PATH, where images add their tools. The
-// image's PATH goes before the system's first folder, so what the profile has put in front of that stays in front.
+// keepPath is a script that starts an interactive shell after the profile has run. The profiles of Debian and Alpine overwrite PATH, which
+// images use to add their tools. The script inserts the image's PATH before the first system directory, so entries that the profile
+// prepended keep their priority.
 const keepPath = `case ":$PATH:" in *":$1:"*) exec "$0" ;; esac
 set -- "$1" "" "$PATH:"
 while [ -n "$3" ]; do
@@ -27,7 +28,7 @@ exec "$0"`
 var errNoShell = errors.New("the image has no shell: name one of its programs, with arguments that need no quotes. " +
 	"scp, sftp and forwarding work without a shell")
 
-// An account is the container's user. The name that the caller logs in with means nothing.
+// An account is the container's user. The caller's login name is ignored.
 type account struct {
 	// name and shell may be empty.
 	name, shell string
@@ -36,7 +37,7 @@ type account struct {
 }
 
 func ownAccount() account {
-	passwd, _ := os.ReadFile("/etc/passwd") // Images need none.
+	passwd, _ := os.ReadFile("/etc/passwd") // An image need not have this file.
 	a := findAccount(string(passwd), os.Getuid())
 	a.workingDir, _ = os.Getwd() // It may have been deleted.
 	a.home = firstFolder(os.Getenv("HOME"), a.home, a.workingDir)
@@ -44,7 +45,7 @@ func ownAccount() account {
 	return a
 }
 
-// findAccount reads /etc/passwd. Package os/user leaves the shell out.
+// findAccount looks up a UID in the content of /etc/passwd. Package os/user does not return the shell.
 func findAccount(passwd string, uid int) account {
 	for line := range strings.Lines(passwd) {
 		if f := strings.Split(strings.TrimSpace(line), ":"); len(f) == 7 && f[2] == strconv.Itoa(uid) {
@@ -63,7 +64,8 @@ func firstFolder(paths ...string) string {
 	return "/"
 }
 
-// firstShell skips what service accounts have in place of a shell: whoever gets here may exec anyway.
+// firstShell returns the first of the shells that exists. It skips the placeholders of system accounts, such as nologin, because the caller
+// is already allowed to exec in the container.
 func firstShell(names ...string) string {
 	for _, name := range names {
 		if found, err := exec.LookPath(name); err == nil && !slices.Contains([]string{"nologin", "false", "true"}, path.Base(name)) {
@@ -77,7 +79,7 @@ func (a account) project() string {
 	return firstFolder(os.Getenv("STEADING_REPOSITORY"), strings.TrimSuffix(a.workingDir, "/"), a.home)
 }
 
-// variables are the container's, and those that sshd adds.
+// variables returns the container's environment variables, plus those that sshd would add.
 func (a account) variables() []string {
 	env := with(with(os.Environ(), "HOME", a.home), "PWD", a.home)
 	env = with(with(env, "SSH_CLIENT", "127.0.0.1 0 22"), "SSH_CONNECTION", "127.0.0.1 0 127.0.0.1 22")
@@ -89,7 +91,7 @@ func (a account) variables() []string {
 	return env
 }
 
-// commandLine returns how to run a line of shell, or a login shell if the line is empty.
+// commandLine returns the binary and arguments that run a shell command line, or a login shell if the line is empty.
 func (a account) commandLine(line string) (program string, args []string, err error) {
 	name := path.Base(a.shell)
 	switch {

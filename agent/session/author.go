@@ -10,10 +10,10 @@ import (
 	"unicode"
 )
 
-// An Author is who the caller is to git. Either part may be empty.
+// An Author is the caller's git identity. Either field may be empty.
 type Author struct{ Name, Email string }
 
-// Args follow [AgentCommand] or [SSHCommand]. The agents of runtime charts before 0.4.0 refuse them.
+// Args returns the arguments to append to [AgentCommand] or [SSHCommand]. The agents of runtime charts before 0.4.0 reject them.
 func (a Author) Args() (args []string) {
 	if a.Name != "" {
 		args = append(args, "user.name="+a.Name)
@@ -37,11 +37,11 @@ func ParseAuthor(args []string) (a Author) {
 	return a
 }
 
-// systemConfig makes git from 2.32 on read another file as its settings of the lowest rank.
+// systemConfig is the variable that overrides the path of git's lowest-priority config file. It requires git 2.32 or later.
 const systemConfig = "GIT_CONFIG_SYSTEM"
 
-// Introduce makes the author git's default in the commands of this process. Whatever the image, the home or a repository sets wins, and
-// a colleague's session has its own.
+// Introduce makes the author git's default identity for the commands that this process starts. Settings in the image, the home or a
+// repository take precedence, and other users' sessions are unaffected.
 func (a Author) Introduce() (err error) {
 	if a == (Author{}) {
 		return nil
@@ -56,7 +56,7 @@ func (a Author) Introduce() (err error) {
 	return err
 }
 
-// config includes the file that git would have read in its place. Git ignores one that does not exist.
+// config returns a git config that sets the author and includes the system config that it replaces. Git ignores a missing include.
 func (a Author) config(replaced string) string {
 	var text strings.Builder
 	set := func(section, key, value string) {
@@ -77,7 +77,7 @@ func (a Author) config(replaced string) string {
 	return text.String()
 }
 
-// writeWhole lets no other session's git read half a file.
+// writeWhole writes a file atomically, so that git in another session never reads a partial file.
 func writeWhole(name, content string) error {
 	f, err := os.CreateTemp(filepath.Dir(name), ".steading-*")
 	if err != nil {

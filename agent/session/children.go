@@ -22,10 +22,10 @@ var reapers = []string{"agent", "pause", "tini", "tini-static", "docker-init", "
 
 // children are the caller's commands, and the orphans that they leave.
 type children struct {
-	// mu is held while a command starts, so that neither a stop nor the reaper overlooks one that runs already.
+	// mu is held while a command starts, so that neither a stop nor the reaper misses a command that is already running.
 	mu      sync.Mutex
 	running map[int]*child
-	// none is closed when all commands and orphans have ended. It is nil before the first command.
+	// none is closed when all commands and orphans have exited. It is nil before the first command.
 	none    chan struct{}
 	reaping bool
 }
@@ -33,18 +33,17 @@ type children struct {
 // A child is a command of the caller.
 type child struct {
 	pid int
-	// ended is closed once code is set. The code is 128 and the signal's number for a command that was killed.
+	// ended is closed once code is set. For a killed command, code is 128 plus the signal number.
 	ended chan struct{}
 	code  uint32
 }
 
 // adoptOrphans makes this process the parent of its descendants' orphans, since the container's first process may not reap them.
 func adoptOrphans() *children {
-	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // A sandbox may refuse. The session works all the same.
+	_ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) // A sandbox may reject this. The session still works.
 	return &children{running: map[int]*child{}}
 }
 
-// start runs a command.
 func (c *children) start(program string, args []string, attributes *syscall.ProcAttr) (*child, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -60,7 +59,7 @@ func (c *children) start(program string, args []string, attributes *syscall.Proc
 	return c.running[pid], nil
 }
 
-// now returns the commands that run, and none.
+// now returns the running commands and the channel c.none.
 func (c *children) now() (running []*child, none <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -95,7 +94,7 @@ func (c *children) end(pid int, status syscall.WaitStatus) {
 	close(command.ended)
 }
 
-// rest ends the reaping, unless a command has started since no child was left.
+// rest marks reaping as finished and returns true, unless a command has started since the last child exited.
 func (c *children) rest() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -105,7 +104,8 @@ func (c *children) rest() bool {
 	return !c.reaping
 }
 
-// overdue is closed when the container stops and the commands have been over for a time, or none has begun.
+// overdue returns a channel that is closed once the container is stopping and the given duration has passed since the commands exited. If
+// no command was ever started, there is no delay.
 func (c *children) overdue(stopping context.Context, after time.Duration) <-chan struct{} {
 	due := make(chan struct{})
 	context.AfterFunc(stopping, func() {
@@ -121,9 +121,9 @@ func (c *children) overdue(stopping context.Context, after time.Duration) <-chan
 	return due
 }
 
-// linger waits until no child is left, or the container stops. It leaves the children to a first process that reaps.
+// linger waits until no child is left or the container stops. It returns immediately if PID 1 is known to reap orphans.
 func (c *children) linger(stopping context.Context) {
-	first, _ := os.ReadFile("/proc/1/comm") // An unknown one is not trusted.
+	first, _ := os.ReadFile("/proc/1/comm") // On error, assume that it does not reap.
 	_, none := c.now()
 	if none == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
 		return
@@ -136,5 +136,5 @@ func (c *children) linger(stopping context.Context) {
 	}
 }
 
-// rename sets the process's name. An agent that keeps its name counts as use, which is the safe side.
+// rename sets the process name. If that fails, the agent continues to count as use, which is the safe outcome.
 func rename(name string) { _ = os.WriteFile("/proc/self/comm", []byte(name), 0) }

@@ -11,19 +11,19 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// ErrCut means that the stream ended before the command's exit code arrived.
+// ErrCut means that the connection closed before the command's exit code arrived.
 var ErrCut = errors.New("the connection ended before the command did, so its input and output may be incomplete")
 
-// A Command is a program to run, and its streams.
+// A Command is a command line to run, and its streams.
 type Command struct {
-	// Args begin with the program, which is looked for in the container's PATH.
+	// Args is the command line. The first element is looked up in the container's PATH.
 	Args []string
 	// Stdin may be nil.
 	Stdin io.Reader
 	// Stderr is unused with a terminal.
 	Stdout, Stderr io.Writer
-	// Terminal gives the command a terminal, unless it is nil. Its first call returns the size at once, and each later call waits for
-	// a change. It returns nil when there are no more sizes.
+	// Terminal, if not nil, allocates a terminal for the command. The first call must return the current size immediately, and each later
+	// call blocks until the size changes. It returns nil when there are no more changes.
 	Terminal func() *Size
 }
 
@@ -33,7 +33,8 @@ type Size struct{ Columns, Rows uint16 }
 // A Client is connected to an agent.
 type Client struct{ conn ssh.Conn }
 
-// Connect greets the agent whose output is from and whose input is to. If it fails, no command has run.
+// Connect performs the SSH handshake with an agent, reading its output from from and writing its input to to. If Connect fails, no command
+// has run.
 func Connect(from io.Reader, to io.WriteCloser) (*ssh.Client, error) {
 	conn, channels, requests, err := ssh.NewClientConn(connection{from, to}, "", &ssh.ClientConfig{
 		HostKeyCallback: ssh.InsecureIgnoreHostKey(), //nolint:gosec // The stream comes from a verified API server.
@@ -53,7 +54,7 @@ func Dial(from io.Reader, to io.WriteCloser) (*Client, error) {
 	return &Client{conn: conn}, nil
 }
 
-// Run is the function [Run], after which it closes the connection.
+// Run calls the function [Run], and then closes the connection.
 func (c *Client) Run(ctx context.Context, command Command) (int, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -62,8 +63,8 @@ func (c *Client) Run(ctx context.Context, command Command) (int, error) {
 	return Run(ctx, c.conn, command)
 }
 
-// Run runs a command in the container's working directory, without a shell. It returns the exit code once all output is written. After
-// an error, or when ctx ends, the command gets a hang-up.
+// Run runs a command in the container's working directory, without a shell. It returns the exit code once all output is written. After an
+// error, or when ctx is canceled, the command receives SIGHUP.
 func Run(ctx context.Context, conn ssh.Conn, command Command) (int, error) {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
@@ -83,7 +84,7 @@ func Run(ctx context.Context, conn ssh.Conn, command Command) (int, error) {
 	}
 }
 
-// Project returns the folder that people work in: the clone, or else the container's working directory, or else the home.
+// Project returns the directory that users work in: the clone, or else the container's working directory, or else the home.
 func Project(conn ssh.Conn) (string, error) {
 	ok, folder, err := conn.SendRequest(projectFolder, true, nil)
 	if err != nil || !ok {
@@ -92,7 +93,7 @@ func Project(conn ssh.Conn) (string, error) {
 	return string(folder), nil
 }
 
-// beat tells the other side that this one is still there, also while nothing is typed or read.
+// beat sends keep-alive requests to the peer, even while no input or output is transferred.
 func beat(ctx context.Context, conn ssh.Conn, every time.Duration, wantReply bool) {
 	for {
 		select {
@@ -149,12 +150,12 @@ func open(conn ssh.Conn, command Command) (ssh.Channel, <-chan *ssh.Request, err
 	return channel, requests, nil
 }
 
-// send passes the input on. It announces the end only after the last byte, so that the command cannot take a part for the whole.
+// send forwards the input. It signals EOF only after the last byte, so that the command cannot mistake truncated input for complete input.
 func send(channel ssh.Channel, input io.Reader, fail func(error)) {
 	for buffer := make([]byte, 32<<10); ; {
 		n, err := input.Read(buffer)
 		if _, err := channel.Write(buffer[:n]); err != nil {
-			return // The command has ended, or the connection.
+			return // The command has exited, or the connection is closed.
 		}
 		switch {
 		case errors.Is(err, io.EOF):
@@ -175,14 +176,14 @@ func resize(channel ssh.Channel, next func() *Size) {
 	}
 }
 
-// exitCode answers the agent's requests until the channel is closed.
+// exitCode handles the agent's requests until the channel is closed, and returns the exit code that the agent sent.
 func exitCode(requests <-chan *ssh.Request) (int, error) {
 	code, err := 0, ErrCut
 	for r := range requests {
 		if e := (exit{}); r.Type == exitStatus && ssh.Unmarshal(r.Payload, &e) == nil {
 			code, err = int(e.Code), nil
 		}
-		_ = r.Reply(false, nil) // Any answer shows that the caller is there.
+		_ = r.Reply(false, nil) // Any reply shows that the client is alive.
 	}
 	return code, err
 }

@@ -21,36 +21,36 @@ import (
 	"github.com/steading-dev/steading/agent/jobs"
 )
 
-// maxLeft bounds what is read from a terminal or a pipe after its command has ended. Their buffers hold no more.
+// maxLeft limits how much is read from a terminal or a pipe after its command has exited. Their buffers are no larger than this.
 const maxLeft = 1 << 20
 
-// endOfWrite says that nobody reads the output any more, as after ssh HOST yes | head.
+// endOfWrite is the request that signals that the client no longer reads the output, as after ssh HOST yes | head.
 const endOfWrite = "eow@openssh.com"
 
 // A command is a process in a session of its own, and the agent's ends of its streams.
 type command struct {
 	*child
 	terminal bool
-	// Input is nil if the command has none. With a terminal, input and output are one file, and errors is nil.
+	// input is nil if the command has no input. With a terminal, input and output are the same file, and errors is nil.
 	input, output, errors *os.File
 }
 
-// A launch says how a command starts.
+// A launch describes how to start a command.
 type launch struct {
 	program   string
 	args, env []string
 	// dir may be empty.
 	dir   string
 	input bool
-	// overSSH is whether the command is to see the variables of an SSH session.
+	// overSSH is true if the command gets the environment variables of an SSH session.
 	overSSH bool
 	// terminal is nil for pipes.
 	terminal *terminalRequest
-	// login is whether a person reads the terminal, and so learns what the last stop has ended.
+	// login is true for an interactive login, which shows the user the jobs that the last stop killed.
 	login bool
 }
 
-// startAsked starts the command of a commandChannel in a folder.
+// startAsked starts, in dir, the command that a commandChannel requests.
 func startAsked(asked ssh.NewChannel, dir string, children *children) (*command, error) {
 	var o opening
 	if asked.ChannelType() != commandChannel || ssh.Unmarshal(asked.ExtraData(), &o) != nil {
@@ -64,7 +64,7 @@ func startAsked(asked ssh.NewChannel, dir string, children *children) (*command,
 		}
 	}
 	if o.Terminal {
-		// As container runtimes do. The image may not know the caller's own type of terminal.
+		// Use xterm, as container runtimes do. The image may not support the caller's terminal type.
 		l.terminal = &terminalRequest{Term: "xterm", Columns: o.Columns, Rows: o.Rows}
 		l.login = true
 	}
@@ -102,7 +102,7 @@ func (l launch) start(children *children) (*command, error) {
 	return c, nil
 }
 
-// with returns a copy of the variables in which one is set.
+// with returns a copy of env in which name is set to value.
 func with(env []string, name, value string) []string {
 	return append(slices.DeleteFunc(slices.Clone(env), func(v string) bool { return strings.HasPrefix(v, name+"=") }), name+"="+value)
 }
@@ -130,7 +130,7 @@ func (c *command) connectTerminal(l launch) ([]*os.File, error) {
 	return []*os.File{theirs, theirs, theirs}, err
 }
 
-// serve connects the command to its commandChannel, and hangs it up when the channel ends.
+// serve connects the command to its commandChannel, and sends it SIGHUP when the channel closes.
 func (c *command) serve(stopping context.Context, asked ssh.NewChannel) error {
 	defer c.hangUp()
 	channel, requests, err := asked.Accept()
@@ -140,7 +140,7 @@ func (c *command) serve(stopping context.Context, asked ssh.NewChannel) error {
 	return err
 }
 
-// receive passes the caller's input on.
+// receive forwards the caller's input to the command.
 func (c *command) receive(channel ssh.Channel) {
 	if c.input == nil {
 		return
@@ -148,14 +148,15 @@ func (c *command) receive(channel ssh.Channel) {
 	if _, err := io.Copy(c.input, channel); err != nil || c.terminal {
 		return
 	}
-	// A lost connection reads as the end of input too. The command then has to get its hang-up first.
+	// A lost connection also looks like EOF. In that case the command must get SIGHUP before its input is closed, so check that the caller
+	// is still there.
 	if _, err := channel.SendRequest(keepAlive, true, nil); err == nil {
 		_ = c.input.Close() // A pipe has nothing to flush.
 	}
 }
 
-// deliver sends all output, and then the exit code. Like sshd, it waits for whoever else writes to the command's pipes, but not to its
-// terminal. While the container stops, it waits for neither.
+// deliver sends all output, and then the exit code. Like sshd, it waits for other processes that write to the command's pipes, but not for
+// those that write to its terminal. While the container is stopping, it waits for neither.
 func (c *command) deliver(stopping context.Context, channel ssh.Channel) {
 	go func() {
 		<-c.ended
@@ -176,35 +177,35 @@ func (c *command) deliver(stopping context.Context, channel ssh.Channel) {
 	}
 	forwarding.Wait()
 	if errors.Join(errs[:]...) != nil {
-		_ = channel.Close() // Without an exit code the caller knows that something failed.
+		_ = channel.Close() // The missing exit code signals the failure to the caller.
 		return
 	}
 	<-c.ended
 	finish(channel, c.code)
 }
 
-// finish sends an exit code and closes the channel. The end of output comes after the code, because OpenSSH may close the channel as
-// soon as it sees that end. A caller that is gone needs none of it.
+// finish sends an exit code and closes the channel. EOF is sent after the code, because OpenSSH may close the channel as soon as it sees
+// EOF. Errors are ignored, because they mean that the caller has disconnected.
 func finish(channel ssh.Channel, code uint32) {
 	_, _ = channel.SendRequest(exitStatus, false, ssh.Marshal(exit{code}))
 	_ = channel.CloseWrite()
 	_ = channel.Close()
 }
 
-// forward copies a stream to its end. After the stream's deadline it copies only what is already there.
+// forward copies a stream until EOF. After the stream's deadline, it copies only the data that is already buffered.
 func forward(to io.Writer, from *os.File) error {
 	_, err := io.Copy(to, from)
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		_, err = io.Copy(to, io.LimitReader(buffered{from}, maxLeft))
 	}
-	// A terminal ends with EIO. Output that the caller no longer wants is closed.
+	// A terminal reports EOF as EIO. ErrClosed means that the caller no longer reads the output.
 	if errors.Is(err, syscall.EIO) || errors.Is(err, os.ErrClosed) {
 		return nil
 	}
 	return err
 }
 
-// buffered reads a file that does not block, and ends where it would have to wait.
+// buffered reads a non-blocking file, and returns EOF when a read would block.
 type buffered struct{ file *os.File }
 
 func (b buffered) Read(p []byte) (n int, err error) {
@@ -218,8 +219,8 @@ func (b buffered) Read(p []byte) (n int, err error) {
 	return max(n, 0), err
 }
 
-// attend carries the streams and follows the caller's requests, until the caller has closed the channel, which acknowledges the exit
-// code, or is gone.
+// attend forwards the streams and handles the caller's requests until the caller disconnects or closes the channel. Closing the channel
+// acknowledges the exit code.
 func (c *command) attend(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
 	go c.receive(channel)
 	go c.deliver(stopping, channel)
@@ -243,7 +244,7 @@ func (c *command) obey(r *ssh.Request) bool {
 	}
 }
 
-// signal reaches the process group of a command that still runs.
+// signal signals the command's process group, if the command is still running, and reports whether that succeeded.
 func (c *command) signal(s syscall.Signal) bool {
 	select {
 	case <-c.ended:
@@ -253,7 +254,8 @@ func (c *command) signal(s syscall.Signal) bool {
 	}
 }
 
-// hangUp tells a command that still runs that its caller is gone. Closing a terminal has the kernel do so.
+// hangUp sends SIGHUP to a running command whose caller has disconnected. With a terminal, the kernel sends the signal when the terminal is
+// closed.
 func (c *command) hangUp() {
 	if !c.terminal {
 		c.signal(syscall.SIGHUP)

@@ -90,7 +90,7 @@ func dial(ctx context.Context, asked ssh.NewChannel) (net.Conn, error) {
 	return conn, err
 }
 
-// join copies in both directions, and passes the end of each on. Each side learns of a failure by its end.
+// join copies in both directions, and propagates EOF in each. A failure reaches each side as EOF.
 func join(channel ssh.Channel, requests <-chan *ssh.Request, conn net.Conn) {
 	sent, closed := make(chan struct{}), make(chan struct{})
 	go func() {
@@ -113,7 +113,7 @@ func join(channel ssh.Channel, requests <-chan *ssh.Request, conn net.Conn) {
 	_, _ = conn.Close(), channel.Close()
 }
 
-// listenTCP opens a port for the caller. It returns the number if the caller left that open.
+// listenTCP opens a port for the caller. If the caller requested port 0, the reply contains the allocated port.
 func (s *server) listenTCP(ctx context.Context, payload []byte) (reply []byte, ok bool) {
 	var at tcpAddress
 	if ssh.Unmarshal(payload, &at) != nil {
@@ -143,7 +143,7 @@ func (s *server) listenTCP(ctx context.Context, payload []byte) (reply []byte, o
 }
 
 func addressOf(tcp net.Addr) netip.AddrPort {
-	address, _ := netip.ParseAddrPort(tcp.String()) // That of a TCP socket always parses.
+	address, _ := netip.ParseAddrPort(tcp.String()) // A TCP address always parses.
 	return address
 }
 
@@ -171,7 +171,7 @@ func (s *server) listenUnix(ctx context.Context, payload []byte) bool {
 	return true
 }
 
-// forwardAuth opens a socket that leads to the caller's ssh-agent. An image may have no /tmp.
+// forwardAuth opens a socket that is forwarded to the caller's ssh-agent. It tries several directories, because an image may have no /tmp.
 func (s *server) forwardAuth(ctx context.Context) (socket string, err error) {
 	var dir string
 	for _, parent := range []string{os.TempDir(), "/dev/shm", s.account.home} {
@@ -201,7 +201,7 @@ func (s *server) accept(l net.Listener, channelType string, describe func(net.Co
 		}
 		go s.use.during(func() {
 			if channel, requests, err := s.conn.OpenChannel(channelType, describe(conn)); err != nil {
-				_ = conn.Close() // Its client sees the refusal so.
+				_ = conn.Close() // This signals the rejection to the client.
 			} else {
 				join(channel, requests, conn)
 			}
@@ -209,7 +209,7 @@ func (s *server) accept(l net.Listener, channelType string, describe func(net.Co
 	}
 }
 
-// listeners are the functions that close a connection's listeners, by the payload that cancels each.
+// listeners holds the close functions of a connection's listeners, keyed by the payload of the request that cancels each.
 type listeners struct{ closers sync.Map }
 
 func (l *listeners) add(key string, closer func() error) { l.closers.Store(key, closer) }

@@ -22,7 +22,8 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// A desk is a folder from which OpenSSH's clients reach the host box. Each connection gets an agent, whose home is remote.dir.
+// A desk is a test directory from which OpenSSH's clients connect to the host "box". Each connection gets an agent whose home is
+// remote.dir.
 type desk struct {
 	*testing.T
 	dir    string
@@ -119,7 +120,7 @@ func (d desk) git() {
 		git push -q box:shop main; git clone -q box:shop ../clone; git -C ../clone log --format=%s`, "first")
 }
 
-// echo serves a listener. It answers only after the end of input, which thus has to pass through.
+// echo starts an echo server. It responds only after EOF, which tests that EOF is forwarded.
 func (d desk) echo(network, address string) string {
 	l, err := net.Listen(network, address)
 	must(d.T, err)
@@ -186,7 +187,7 @@ const editorServer = `use IO::Socket; $l = IO::Socket::INET->new(LocalAddr => "1
 open F, ">port"; print F $l->sockport, "\n"; close F;
 while ($c = $l->accept) { <$c>; print $c ++$n; close $c }`
 
-// editor does what the remote modes do: it uploads a server, starts that from a shell that it keeps open, and forwards to it.
+// editor simulates an editor's remote mode: it uploads a server, starts it from a shell that stays open, and forwards a port to it.
 func (d desk) editor() {
 	d.write("server", editorServer)
 	d.want("scp -F config server box:.server", "")

@@ -19,30 +19,31 @@ import (
 )
 
 const (
-	// missedBeats is how many heartbeats of silence mean that the caller is gone.
+	// missedBeats is the number of heartbeat intervals without input after which the caller is considered disconnected.
 	missedBeats = 6
-	// lastWords is how long a caller may take to fetch the last output while the container stops.
+	// lastWords is how long a caller may take to read the remaining output while the container is stopping.
 	lastWords = 2 * time.Second
 	// chunk is how much input passes from one goroutine to the next at once.
 	chunk = 256 << 10
 )
 
-// Revoke is the signal that ends the connection, as if the caller had left.
+// Revoke is the signal that closes the connection, as if the caller had disconnected.
 const Revoke = syscall.SIGUSR1
 
 var errRevoked = errors.New("the platform has ended all connections to this environment, because somebody has lost access to it: connect again")
 
-// Serve runs one command for the client at the other end of standard input and output. It takes the whole process: it handles
+// Serve runs one command for the client that is connected to standard input and output. It takes over the whole process: it handles
 // signals, and waits for every child.
 //
-// SIGTERM means that the container stops, and that the command has been told too. Serve then returns soon after the command.
+// SIGTERM means that the container is stopping, and that the command has received the signal too. Serve then returns soon after the command
+// exits.
 func Serve(ctx context.Context) error { return serve(ctx, heartbeat, converse) }
 
-// A conversation serves a caller until that leaves.
+// A conversation serves a caller until the caller disconnects.
 type conversation func(stopping context.Context, caller io.Reader, children *children) error
 
 func serve(ctx context.Context, beat time.Duration, talk conversation) error {
-	// Handled and not ignored, which the command would inherit.
+	// Handle these signals instead of ignoring them, because the command would inherit an ignored disposition.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP, syscall.SIGINT, syscall.SIGPIPE)
 	stopping, release := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer release()
@@ -57,7 +58,7 @@ func serve(ctx context.Context, beat time.Duration, talk conversation) error {
 	case err = <-over:
 	case <-children.overdue(stopping, lastWords):
 	}
-	_ = os.Stdout.Close() // The caller has all, or is gone.
+	_ = os.Stdout.Close() // The caller has all output, or has disconnected.
 	if revoked.Err() != nil {
 		err = errRevoked
 	}
@@ -65,13 +66,14 @@ func serve(ctx context.Context, beat time.Duration, talk conversation) error {
 	return err
 }
 
-// A listener reads from the caller, and ends the stream when the caller has fallen silent.
+// A listener reads from the caller, and closes the stream when the caller times out.
 type listener struct {
 	from   io.Reader
 	missed atomic.Int32
 }
 
-// listen counts ticks instead of time, so that a container that was frozen does not blame the caller.
+// listen returns a reader that fails when the caller times out or access is revoked. It counts ticks instead of elapsed time, so that
+// freezing the container does not cause a timeout.
 func listen(revoked context.Context, from io.Reader, beat time.Duration) io.Reader {
 	l := &listener{from: from}
 	heard, hear := io.Pipe()
@@ -95,7 +97,7 @@ func (l *listener) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// greet answers the caller's handshake, with a host key that is never used again.
+// greet performs the server side of the SSH handshake, with a single-use host key.
 func greet(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.Request, error) {
 	_, key, err := ed25519.GenerateKey(nil)
 	if err != nil {
@@ -115,7 +117,7 @@ func greet(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.Reque
 	return conn, channels, requests, nil
 }
 
-// converse serves the first command that the caller asks for.
+// converse serves the first command that the caller requests.
 func converse(stopping context.Context, caller io.Reader, children *children) error {
 	_, channels, requests, err := greet(caller)
 	if err != nil {
@@ -125,7 +127,7 @@ func converse(stopping context.Context, caller io.Reader, children *children) er
 	for asked := range channels {
 		c, err := startAsked(asked, "", children)
 		if err != nil {
-			_ = asked.Reject(ssh.ConnectionFailed, err.Error()) // The caller leaves next, if it has not.
+			_ = asked.Reject(ssh.ConnectionFailed, err.Error()) // The caller then disconnects, if it has not already.
 			continue
 		}
 		go refuse(channels)

@@ -1,13 +1,14 @@
-// Package session runs a command in a container so that its input and output arrive whole, or the caller learns that they did not.
+// Package session runs a command in a container, and guarantees that its input and output are either delivered completely or reported as
+// incomplete.
 //
-// A container runtime drops the end of an exec's output if the process exits before a slow reader has it, and leaves the process
-// running if the caller disappears. So the plugin execs the agent instead of the command, and both speak SSH over that exec's standard
-// input and output. [Serve] is the agent's side, [Dial] the plugin's. The exit code travels behind the last byte of output, and the
-// agent stays until the caller has both.
+// A container runtime drops the end of an exec's output if the process exits before a slow reader has read it, and leaves the process
+// running if the caller disconnects. The plugin therefore execs the agent instead of the command, and the two use SSH over the exec's
+// standard input and output. [Serve] is the agent's side, and [Dial] is the plugin's. The exit code is sent after the last byte of output,
+// and the agent keeps running until the caller has received both.
 //
-// [ServeSSH] is a whole SSH server on the same streams, for OpenSSH's clients and for editors: shells, SFTP and forwarding.
+// [ServeSSH] is a complete SSH server on the same streams, for OpenSSH's clients and for editors. It supports shells, SFTP and forwarding.
 //
-// Neither authenticates anybody: the API server has checked the caller, and the caller the API server.
+// Neither side authenticates the other, because the API server and the caller have already authenticated each other.
 package session
 
 import (
@@ -16,17 +17,18 @@ import (
 	"time"
 )
 
-// AgentCommand serves a session, in a container that has the agent.
+// AgentCommand returns the command that serves a session in a container that has the agent.
 func AgentCommand() []string { return []string{"/.steading/bin/agent", "session"} }
 
-// SSHCommand serves an SSH connection, in a container that has the agent.
+// SSHCommand returns the command that serves an SSH connection in a container that has the agent.
 func SSHCommand() []string { return []string{"/.steading/bin/agent", "sshd"} }
 
-// ReaperName is the process name of an agent that is no sign of use: it only reaps what a session left running, or its SSH connection
-// has long carried nothing.
+// ReaperName is the process name of an agent that does not count as use: either it only reaps the processes that a session left running, or
+// its SSH connection has been idle for a long time.
 const ReaperName = "agent-reaper"
 
-// The protocol's names. SSH's own channel "session" takes a line for a shell, which an image may not have.
+// Names of the protocol's channels and requests. SSH's standard "session" channel takes a shell command line, and an image may have no
+// shell.
 const (
 	commandChannel = "command@steading.dev"
 	projectFolder  = "project@steading.dev"
@@ -35,10 +37,10 @@ const (
 	keepAlive      = "keepalive@openssh.com"
 )
 
-// heartbeat is the time between signs of life.
+// heartbeat is the interval between keep-alive requests.
 const heartbeat = 15 * time.Second
 
-// An opening asks for a commandChannel.
+// An opening is the payload of a request to open a commandChannel.
 type opening struct {
 	// Args are separated by NUL, which no argument can contain.
 	Args            string
@@ -52,7 +54,7 @@ type window struct{ Columns, Rows, Width, Height uint32 }
 // An exit is the payload of exitStatus.
 type exit struct{ Code uint32 }
 
-// A connection presents a stream as the net.Conn that the SSH library wants. The library sets no deadlines.
+// A connection adapts a stream to the net.Conn that the SSH library requires. The library sets no deadlines.
 type connection struct {
 	io.Reader
 	io.WriteCloser

@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 	if err != nil {
 		os.Exit(m.Run())
 	}
-	reapers = nil // Whatever this machine's first process is.
+	reapers = nil // Do not depend on this machine's PID 1.
 	talk := converse
 	if len(os.Args) > 1 {
 		talk = sshd(beat)
@@ -117,7 +117,7 @@ func (a *agent) process(t *testing.T, name string) *os.Process {
 	return p
 }
 
-// name is empty for a process that has been reaped.
+// name returns a process's name, or "" if the process has been reaped.
 func name(p *os.Process) string {
 	comm, _ := os.ReadFile(fmt.Sprintf("/proc/%d/comm", p.Pid))
 	return strings.TrimSpace(string(comm))
@@ -181,7 +181,7 @@ func TestBytesArriveWholeInBothDirections(t *testing.T) {
 }
 
 func TestASlowReaderGetsTheEnd(t *testing.T) {
-	const size = 2<<20 + 50000 // More than SSH's window, and less than the pipe adds.
+	const size = 2<<20 + 50000 // Exceeds SSH's window by less than the pipe's buffer.
 	a, got, read := startAgent(t, heartbeat), 0, make(chan struct{})
 	c := script(fmt.Sprintf("echo $$ >pid; exec head -c %d /dev/zero", size))
 	c.Stdout = writer(func(p []byte) (int, error) {

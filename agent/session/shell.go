@@ -11,14 +11,14 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// session serves SSH's own channel for commands. Its requests set things up, until one starts a shell, a command or SFTP.
+// session serves a standard SSH session channel. It applies setup requests until a request starts a shell, a command or SFTP.
 func (s *server) session(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
 	l := launch{env: s.account.variables(), dir: s.account.home, input: true, overSSH: true}
 	for r := range requests {
 		var text struct{ Text string }
 		switch hasText := ssh.Unmarshal(r.Payload, &text) == nil; {
 		case r.Type == "shell", r.Type == "exec" && hasText:
-			_ = r.Reply(true, nil) // A failure is told as a shell tells it.
+			_ = r.Reply(true, nil) // A failure is reported as a shell would report it.
 			s.runLine(stopping, l, text.Text, channel, requests)
 			return
 		case r.Type == "subsystem" && text.Text == "sftp":
@@ -47,7 +47,7 @@ func (s *server) setUp(l *launch, r *ssh.Request) bool {
 		}
 		l.terminal.Columns, l.terminal.Rows = w.Columns, w.Rows
 	case "env":
-		// Most clients send their locale unasked. Few images have it, and programs then complain.
+		// Most clients send their locale by default. Few images have it installed, which causes warnings.
 		var v struct{ Name, Value string }
 		if ssh.Unmarshal(r.Payload, &v) != nil || v.Name == "LANG" || strings.HasPrefix(v.Name, "LC_") {
 			return false
@@ -65,7 +65,8 @@ func (s *server) setUp(l *launch, r *ssh.Request) bool {
 	return true
 }
 
-// runLine gives a command without a terminal no hang-up, as sshd does not. The servers of editors rely on that.
+// runLine runs a shell command line. Like sshd, it does not send SIGHUP to a command without a terminal. The remote servers of editors rely
+// on that.
 func (s *server) runLine(stopping context.Context, l launch, line string, channel ssh.Channel, requests <-chan *ssh.Request) {
 	var (
 		c   *command
@@ -84,7 +85,8 @@ func (s *server) runLine(stopping context.Context, l launch, line string, channe
 	c.attend(stopping, channel, requests)
 }
 
-// serveFiles resolves relative paths by the process's own folder. The library's option for that would rewrite the targets of links too.
+// serveFiles serves SFTP. Relative paths resolve against the process's working directory, because the library's working directory option
+// would also rewrite symlink targets.
 func serveFiles(channel ssh.Channel) {
 	files, err := sftp.NewServer(channel, sftp.WithMaxTxPacket(chunk-1<<10))
 	if err == nil {

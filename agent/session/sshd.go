@@ -14,42 +14,44 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// ServeSSH serves one SSH connection on standard input and output. It takes the whole process, as [Serve] does.
+// ServeSSH serves one SSH connection on standard input and output. Like [Serve], it takes over the whole process.
 func ServeSSH(ctx context.Context) error {
-	// A transfer makes much garbage and keeps little, and small pipes make the container runtime work in small steps.
+	// A transfer allocates a lot but retains little, so collect garbage less often. Enlarge the pipes so that the container runtime copies
+	// in larger chunks.
 	debug.SetGCPercent(300)
 	for _, stream := range []uintptr{0, 1} {
-		_, _ = unix.FcntlInt(stream, unix.F_SETPIPE_SZ, 1<<20) // It may be no pipe.
+		_, _ = unix.FcntlInt(stream, unix.F_SETPIPE_SZ, 1<<20) // The stream may not be a pipe.
 	}
 	return serve(ctx, heartbeat, sshd(heartbeat))
 }
 
-// A server answers one connection.
+// A server serves one SSH connection.
 type server struct {
 	conn      ssh.Conn
 	children  *children
 	account   account
 	use       *use
 	listeners listeners
-	// authSocket returns the path that leads to the caller's ssh-agent.
+	// authSocket returns the path of the socket that is forwarded to the caller's ssh-agent.
 	authSocket func() (string, error)
 }
 
-// sshd returns the conversation of an SSH server. Its beats make clients answer that send none of their own.
+// sshd returns a conversation that runs an SSH server. Its keep-alive requests trigger replies from clients that send no keep-alives of
+// their own.
 func sshd(every time.Duration) conversation {
 	return func(stopping context.Context, caller io.Reader, children *children) error {
 		conn, channels, requests, err := greet(caller)
 		if err != nil {
 			return err
 		}
-		// The connection outlasts the beginning of a stop, so that the last output arrives.
+		// The connection stays open after a stop begins, so that the remaining output is delivered.
 		connected, leave := context.WithCancel(context.WithoutCancel(stopping))
 		defer leave()
 		s := &server{conn: conn, children: children, account: ownAccount(), use: newUse(afterglowBeats * every)}
 		s.authSocket = sync.OnceValues(func() (string, error) { return s.forwardAuth(connected) })
 		defer s.use.end()
 		defer s.listeners.closeAll()
-		_ = os.Chdir(s.account.home) // For SFTP's relative paths. The folder was just seen.
+		_ = os.Chdir(s.account.home) // For SFTP's relative paths. The directory was just checked.
 		go beat(connected, conn, every, true)
 		go s.answer(connected, requests)
 		for asked := range channels {
@@ -59,7 +61,7 @@ func sshd(every time.Duration) conversation {
 	}
 }
 
-// open serves a channel to its end. It ignores errors that mean that the caller is gone.
+// open serves a channel until it closes. It ignores errors that mean that the caller has disconnected.
 func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
 	if stopping.Err() != nil {
 		_ = asked.Reject(ssh.ConnectionFailed, "the environment is stopping")
@@ -83,7 +85,7 @@ func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
 	}
 }
 
-// answer serves the requests that belong to no channel.
+// answer handles global requests, which belong to no channel.
 func (s *server) answer(ctx context.Context, requests <-chan *ssh.Request) {
 	for r := range requests {
 		var (

@@ -91,7 +91,7 @@ func TestALoginShellOnATerminal(t *testing.T) {
 }
 
 func TestAConnectionIsUseOnlyWhileItCarriesSomething(t *testing.T) {
-	// The afterglow outlasts the silence that ends a connection, so the agent's own beats have kept this one.
+	// The afterglow is longer than the idle timeout of a connection, so only the agent's keep-alives can have kept this connection open.
 	a, client := startSSHD(t, 500*time.Millisecond)
 	eventually(t, "the connection is no use", func() bool { return name(a.Process) == ReaperName })
 	newSession(t, client)

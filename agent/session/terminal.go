@@ -20,7 +20,7 @@ type terminalRequest struct {
 	Modes                        string
 }
 
-// The modes of RFC 4254, section 8, that mean something to a pseudo-terminal.
+// The terminal modes of RFC 4254, section 8, that apply to a pseudo-terminal.
 var (
 	characters = map[byte]int{
 		ssh.VINTR: unix.VINTR, ssh.VQUIT: unix.VQUIT, ssh.VERASE: unix.VERASE, ssh.VKILL: unix.VKILL, ssh.VEOF: unix.VEOF,
@@ -31,7 +31,7 @@ var (
 	outputFlags = map[byte]uint32{ssh.OPOST: unix.OPOST, ssh.ONLCR: unix.ONLCR}
 )
 
-// openTerminal returns both ends of a new pseudo-terminal. Ours does not block, so that a deadline or Close ends a read.
+// openTerminal returns both ends of a new pseudo-terminal. ours is non-blocking, so that a deadline or Close interrupts a read.
 func openTerminal() (ours, theirs *os.File, err error) {
 	if ours, err = os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0); err != nil {
 		return nil, nil, err
@@ -73,7 +73,7 @@ func applyModes(t *unix.Termios, modes []byte) {
 	for ; len(modes) >= 5 && modes[0] != 0 && modes[0] < 160; modes = modes[5:] {
 		code, value := modes[0], binary.BigEndian.Uint32(modes[1:])
 		if i, ok := characters[code]; ok {
-			t.Cc[i] = byte(value % 255) // SSH says 255 for none, and Linux 0.
+			t.Cc[i] = byte(value % 255) // "Disabled" is 255 in SSH and 0 in Linux.
 		}
 		if value == 0 {
 			t.Iflag, t.Lflag, t.Oflag = t.Iflag&^inputFlags[code], t.Lflag&^localFlags[code], t.Oflag&^outputFlags[code]
@@ -83,7 +83,7 @@ func applyModes(t *unix.Termios, modes []byte) {
 	}
 }
 
-// control calls use with a file's descriptor. The file's method Fd would make it block.
+// control calls use with a file's descriptor. It avoids the Fd method, which would make the file blocking.
 func control(f *os.File, use func(fd int) error) error {
 	raw, err := f.SyscallConn()
 	if err != nil {

@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// afterglowBeats is how long a connection still counts as use after its last channel. It outlasts the time between two samples, so
-// that short commands are seen.
+// afterglowBeats is the number of heartbeat intervals for which a connection still counts as use after its last channel closes. It is
+// longer than the interval between two activity samples, so that short commands are detected.
 const afterglowBeats = 8
 
-// A use tells the samples of package activity, by the process's name, whether the connection carries anything. A connection that is
-// only kept open, as by ControlPersist, does not keep the environment awake.
+// A use tracks whether the connection has open channels, and exposes that to package activity through the process name. A connection that
+// is only kept open, such as by ControlPersist, does not prevent the environment from becoming idle.
 type use struct {
 	afterglow time.Duration
 
@@ -34,7 +34,7 @@ func newUse(afterglow time.Duration) *use {
 	return u
 }
 
-// during counts the time that a channel is served.
+// during counts the connection as in use while serve runs.
 func (u *use) during(serve func()) {
 	u.count(1)
 	defer u.count(-1)
@@ -51,7 +51,7 @@ func (u *use) count(channels int) {
 	}
 }
 
-// end leaves the process's name to the reaper.
+// end stops restoring the name "agent", so that the process can keep the reaper's name.
 func (u *use) end() {
 	u.mu.Lock()
 	defer u.mu.Unlock()

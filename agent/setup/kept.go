@@ -14,13 +14,13 @@ import (
 	"time"
 )
 
-// notePrefix and a step's name make the file with a path that the step has written outside the volumes.
+// notePrefix, followed by a step's name, is the name of a file that contains a path that the step wrote outside the volumes.
 const notePrefix = ".steading-repeated-"
 
-// passing are the paths that nobody expects to outlive a stop.
+// passing lists the paths that are not expected to persist across a stop.
 var passing = []string{"tmp", "run", "var/tmp", "var/log", "var/cache", "var/lib/sudo", "etc/hosts", "proc", "sys", "dev"}
 
-// A container has its own files below root, and notes in a folder that ends with the pod.
+// A container holds the path of the container's root file system, and of the directory for notes, which is deleted with the pod.
 type container struct{ root, notes string }
 
 // Repeated returns the steps of this pod that have written outside the volumes, each with one such path.
@@ -34,15 +34,16 @@ func Repeated(notes string) map[string]string {
 	return all
 }
 
-// fileClock returns a time after that of each earlier change of a file, and before that of each later one. The kernel stamps files with
-// a clock that is up to ten milliseconds behind.
+// fileClock returns a time that is later than the timestamps of all earlier file changes, and earlier than those of all later changes. The
+// kernel timestamps files with a clock that lags by up to ten milliseconds.
 func fileClock() time.Time {
 	now := time.Now()
 	time.Sleep(20 * time.Millisecond)
 	return now
 }
 
-// repeats reports whether a step has written what a stop drops, and then says so.
+// repeats reports whether a step wrote files that are lost on a stop, so that it must run at every start. If so, it logs and records one
+// such path.
 func (c container) repeats(s Step, began time.Time, log io.Writer) bool {
 	path := c.writtenSince(began)
 	if path == "" {
@@ -53,23 +54,23 @@ func (c container) repeats(s Step, began time.Time, log io.Writer) bool {
 	return true
 }
 
-// writtenSince returns a path outside all mounts that has changed since a time, or "". It goes by the time of the last change of
-// status, which no archive or installer can set.
+// writtenSince returns a path outside all mounts that has changed since began, or "". It uses the ctime, which no archive or installer can
+// set.
 func (c container) writtenSince(began time.Time) (found string) {
 	var device uint64
-	_ = filepath.WalkDir(c.root, func(file string, entry fs.DirEntry, _ error) error { // What cannot be read is judged by its folder.
+	_ = filepath.WalkDir(c.root, func(file string, entry fs.DirEntry, _ error) error { // For an unreadable path, its directory decides.
 		var stat syscall.Stat_t
 		if syscall.Lstat(file, &stat) != nil {
 			return nil //nolint:nilerr // It has just been removed.
 		}
-		name, _ := filepath.Rel(c.root, file) // One holds the other.
+		name, _ := filepath.Rel(c.root, file) // file is below c.root.
 		switch {
 		case name == ".":
 			device = stat.Dev
 		case entry.IsDir() && (stat.Dev != device || slices.Contains(passing, name) || entry.Name() == "__pycache__"):
 			return fs.SkipDir
 		case slices.Contains(passing, name), !time.Unix(stat.Ctim.Unix()).After(began):
-		case entry.IsDir() && hasEntries(file): // A temporary file changes its folder too.
+		case entry.IsDir() && hasEntries(file): // Even a temporary file changes its directory.
 		default:
 			found = "/" + name
 			return fs.SkipAll
@@ -80,6 +81,6 @@ func (c container) writtenSince(began time.Time) (found string) {
 }
 
 func hasEntries(folder string) bool {
-	entries, _ := os.ReadDir(folder) // A closed folder has none.
+	entries, _ := os.ReadDir(folder) // An unreadable directory counts as empty.
 	return len(entries) > 0
 }

@@ -11,17 +11,18 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// Pending reports whether the container's first process has yet to become the command. Proc is the root of the proc file system.
+// Pending reports whether the container's first process has not yet exec'd the container's command. proc is the root of the proc file
+// system.
 func Pending(proc string) bool {
 	first := argsOf(filepath.Join(proc, "1"))
-	// The container runtime's own program comes before the agent.
+	// "runc init" runs before the agent does.
 	if runs(first, "agent", Command, service.StartCommand, service.AsCommand, service.HoldCommand) || runs(first, "runc", "init") {
 		return true
 	}
 	if filepath.Base(first[0]) != "pause" {
 		return false
 	}
-	// The pod shares its processes, so the container's first one has another number.
+	// The pod shares its PID namespace, so the container's first process is not PID 1.
 	all, _ := filepath.Glob(filepath.Join(proc, "[0-9]*")) // The pattern is valid.
 	return slices.ContainsFunc(all, func(process string) bool {
 		return runs(argsOf(process), "agent", service.StartCommand, service.HoldCommand)

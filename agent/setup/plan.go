@@ -1,13 +1,14 @@
 // Package setup runs the steps of spec.runtime.setup.
 //
-// The agent runs them as the container's first process, and then becomes the container's command. So what a step installs or starts
-// is there for the command, its output is in the container's log, and the first process tells whether the steps are over.
+// The agent runs the steps as the container's first process, and then execs the container's command. As a result, anything that a step
+// installs or starts is available to the command, the steps' output is in the container's log, and the first process's command line shows
+// whether the steps have finished.
 package setup
 
 // Command is the agent's command: agent setup PLAN COMMAND...
 const Command = "setup"
 
-// A Plan is what the agent is told.
+// A Plan is the agent's input: the steps to run.
 type Plan struct {
 	// Home is where the steps that run once are recorded.
 	Home  string `json:"home"`

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// recordFolder is in the home, so that a backup or a clone takes it along with what the steps made.
+// recordFolder is in the home, so that a backup or a clone includes it together with the files that the steps created.
 const recordFolder = ".steading-setup"
 
-// grace is how long a step that is asked to end may take.
+// grace is how long a step may take to exit after SIGTERM.
 const grace = 5 * time.Second
 
 // Main runs a plan's steps, and replaces the process with the command. It returns nil only if the container is being stopped.
@@ -30,11 +30,11 @@ func Main(ctx context.Context, plan string, command []string) error {
 	if err := json.Unmarshal([]byte(plan), &p); err != nil {
 		return fmt.Errorf("cannot read the set-up steps: %w", err)
 	}
-	// Images name these as their stop signal.
+	// These are the stop signals that images commonly declare.
 	ctx, restore := signal.NotifyContext(ctx, syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT)
 	defer restore()
 	if err := p.Run(ctx, os.Stdout); ctx.Err() != nil {
-		return nil // A stop is no failure.
+		return nil // A stop is not a failure.
 	} else if err != nil {
 		return err
 	}
@@ -45,7 +45,7 @@ func Main(ctx context.Context, plan string, command []string) error {
 	return fmt.Errorf("cannot run the command: %w. Name a program that the image has in %s", err, field("command"))
 }
 
-// Run runs the steps that are due, until one fails. The log is a file, so that a step may leave programs running that write to it.
+// Run runs the steps that are due, until one fails. log is a file, so that a step can leave background processes that write to it.
 func (p Plan) Run(ctx context.Context, log *os.File) error {
 	return p.runIn(ctx, container{root: "/", notes: service.PodFolder}, log)
 }
@@ -80,7 +80,7 @@ func (s Step) run(ctx context.Context, log *os.File) error {
 	defer cancel()
 	cmd := exec.CommandContext(ctx, s.Command[0], s.Command[1:]...) //nolint:gosec // The claim's own command, in its own container.
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = folder(), log, log, grace
-	// Without a terminal of its own, a step that asks a question fails instead of waiting.
+	// Without a controlling terminal, a step that prompts for input fails instead of waiting.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
 	err := cmd.Run()
@@ -98,7 +98,8 @@ func (s Step) run(ctx context.Context, log *os.File) error {
 	}
 }
 
-// folder returns the clone, or "" for a working directory that is inside it or has to do.
+// folder returns the directory in which steps run: the clone, or "" to keep the working directory if that is inside the clone or there is
+// no clone.
 func folder() string {
 	clone := os.Getenv("STEADING_REPOSITORY")
 	if here, _ := os.Getwd(); strings.HasPrefix(here, clone+"/") {

@@ -65,7 +65,7 @@ func TestAStepRunsAgainOnlyIfAStopDropsWhatItWrote(t *testing.T) {
 			if err := (Plan{Home: home, Steps: []Step{step}}).runIn(t.Context(), c, os.Stderr); err != nil {
 				t.Fatal(err)
 			}
-			_ = os.Remove("opt") // As a stop does, if it is there.
+			_ = os.Remove("opt") // Simulate a stop. It may not exist.
 		}
 		runs, err := os.ReadFile(filepath.Join(home, "runs"))
 		if want := map[bool]int{true: 2, false: 3}[dropped == ""]; err != nil || len(runs) != want || Repeated(c.notes)["a"] != dropped {

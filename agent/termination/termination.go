@@ -1,7 +1,7 @@
 // Package termination defines the termination messages with which the agent reports that a command does not run again in its pod.
 package termination
 
-// Finished is the termination message of a container whose command has completed, and which rests from its next start on.
+// Finished is the termination message of a container whose command has completed. The container idles from its next start on.
 const Finished = "finished"
 
 // Exhausted is the termination message of a container whose command has failed and has no retries left. The container idles from its

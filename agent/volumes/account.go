@@ -10,7 +10,7 @@ import (
 	"strconv"
 )
 
-// An Account is a user as the image's /etc/passwd has it. ssh and most editors take the home from there, not from HOME.
+// An Account is a user's entry in the image's /etc/passwd. ssh and most editors read the home directory from there, not from HOME.
 type Account struct {
 	Name, Home string
 }
@@ -24,7 +24,8 @@ func OwnAccount() Account {
 	return Account{Name: u.Username, Home: path.Clean(u.HomeDir)}
 }
 
-// NotKept names the folder in which people would save their work and lose it, with the line that keeps it. It may be empty.
+// NotKept returns a warning about a directory in which users would save work that is lost on a stop, including the setting that would
+// persist it. It returns "" if there is no such directory.
 func (j Job) NotKept() string {
 	const remedy = "is lost at each stop: to keep it%s, set spec.runtime.home.path: %s"
 	switch a := j.Account; {
@@ -33,14 +34,14 @@ func (j Job) NotKept() string {
 	case j.Home == "" && j.loses(j.WorkingDir):
 		return fmt.Sprintf("what is saved in %s, the working directory, "+remedy, j.WorkingDir, "", j.WorkingDir)
 	case a.Name != "root" && j.loses(a.Home):
-		// A server that starts as root saves nothing in /root, and the claim has named the folder that counts.
+		// A server that starts as root saves nothing in /root, and the claim already names the relevant directory.
 		return fmt.Sprintf("what is saved in %s, the home of user %s, "+remedy, a.Home, a.Name, " in place of "+j.Home, a.Home)
 	default:
 		return ""
 	}
 }
 
-// loses reports whether the image has a folder that is on no volume.
+// loses reports whether dir is a directory of the image that is not on any volume.
 func (j Job) loses(dir string) bool {
 	if dir == "" || dir == "/" || within(dir, j.home()) || within(dir, j.Declared...) {
 		return false

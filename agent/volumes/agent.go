@@ -16,8 +16,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// KeepAgent puts a copy of the agent on the home's volume, so that a later pod needs no init container to get one. It returns the
-// copy's folder, relative to the volume. It refuses a volume that runs no programs, or on which the copy would take needed room.
+// KeepAgent copies the agent to the home volume, so that a later pod needs no init container to provide it. It returns the copy's
+// directory, relative to the volume. It fails if the volume is mounted noexec or is nearly full.
 func KeepAgent(volume, program string) (folder string, _ error) {
 	content, err := os.ReadFile(program) //nolint:gosec // The agent's own file.
 	if err != nil {
@@ -30,7 +30,7 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 	if disk.Flags&unix.ST_NOEXEC != 0 {
 		return "", errors.New("the home's volume runs no programs")
 	}
-	// The checksum tells versions apart, and has no attacker to fear: no container but this one can write there.
+	// The checksum only distinguishes versions. It need not be cryptographic, because only this container can write there.
 	folder = path.Join(AgentFolder, fmt.Sprintf("%d-%08x", len(content), crc32.ChecksumIEEE(content)))
 	file := filepath.Join(volume, folder, "agent")
 	if info, err := os.Lstat(file); err == nil && info.Mode().IsRegular() && info.Size() == int64(len(content)) { //nolint:gosec // Our own file.
@@ -44,7 +44,7 @@ func KeepAgent(volume, program string) (folder string, _ error) {
 	return folder, writeProgram(file, content)
 }
 
-// writeProgram replaces the file at once, since the pods of a stack all write it at the same time.
+// writeProgram replaces the file atomically, because all pods of an environment write it concurrently.
 func writeProgram(file string, content []byte) error {
 	// Containers of different users add and remove versions.
 	before := syscall.Umask(0)
@@ -75,7 +75,7 @@ func removeOldAgents(dir string) {
 	}
 	slices.SortFunc(versions, func(a, b fs.FileInfo) int { return b.ModTime().Compare(a.ModTime()) })
 	for _, old := range versions[min(2, len(versions)):] {
-		_ = os.RemoveAll(filepath.Join(dir, old.Name())) // It only takes room.
+		_ = os.RemoveAll(filepath.Join(dir, old.Name())) // A leftover only wastes space.
 	}
 }
 
@@ -87,7 +87,7 @@ func Filled(paths []string) []string {
 	})
 }
 
-// Emptied returns the folders that are absent or have nothing in them.
+// Emptied returns the directories that are missing or empty.
 func Emptied(folders []string) []string {
 	return slices.DeleteFunc(slices.Clone(folders), func(folder string) bool { return !empty(folder) })
 }

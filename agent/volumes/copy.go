@@ -15,7 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// apply carries the plan out in the folder to. Each file gets there whole, by way of the path temporary.
+// apply executes the plan in the directory to. Each file is copied to the path temporary and then renamed, so that it appears atomically.
 func (p *plan) apply(to, temporary string) error {
 	for _, name := range slices.Backward(p.remove) {
 		// A folder stays as long as the user has files in it.
@@ -37,7 +37,7 @@ func (p *plan) apply(to, temporary string) error {
 	return flush(to)
 }
 
-// flush writes the volume's files to disk, so that no record outlives the files that it names.
+// flush syncs the volume to disk, so that a record never survives a crash without the files that it lists.
 func flush(dir string) error {
 	d, err := os.Open(dir) //nolint:gosec // A folder of the volume.
 	if err != nil {
@@ -46,7 +46,7 @@ func flush(dir string) error {
 	return errors.Join(unix.Syncfs(int(d.Fd())), d.Close())
 }
 
-// copyOne copies a file or a link, or makes an empty folder.
+// copyOne copies a file or a link, or creates an empty directory.
 func copyOne(from, to string) error {
 	info, err := os.Lstat(from)
 	if err != nil {
@@ -88,8 +88,8 @@ func copyLink(from, to string) error {
 	return os.Symlink(target, to)
 }
 
-// likeInImage gives a copy the owner, permissions and time of the original. Only root can give files away: any other user owns the
-// copies, and may write in their folders.
+// likeInImage gives a copy the owner, permissions and modification time of the original. Only root can change the owner. Any other user
+// owns the copies, and gets write access to the copied directories.
 func likeInImage(file string, original fs.FileInfo) error {
 	mode, uid, gid := original.Mode(), os.Getuid(), os.Getgid()
 	switch s := statOf(original); {
@@ -100,7 +100,7 @@ func likeInImage(file string, original fs.FileInfo) error {
 	default:
 		mode |= 0o400
 	}
-	// Some network file systems refuse every change of owner.
+	// Some network file systems reject every chown.
 	if err := os.Lchown(file, uid, gid); err != nil && !errors.Is(err, fs.ErrPermission) {
 		return err
 	}

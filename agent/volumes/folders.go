@@ -20,7 +20,7 @@ func makeParent(of string) error {
 	return os.MkdirAll(filepath.Dir(of), 0o755) //nolint:gosec // As a container runtime makes the way to a mount.
 }
 
-// empty reports whether a folder is absent or has nothing in it.
+// empty reports whether a directory is missing or empty.
 func empty(dir string) bool {
 	d, err := os.Open(dir) //nolint:gosec // A folder of the volume.
 	if err != nil {

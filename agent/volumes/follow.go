@@ -13,10 +13,11 @@ import (
 	"syscall"
 )
 
-// followedFolder of a volume has a record for each folder that follows an image.
+// followedFolder is the directory of a volume that contains a record for each directory that follows an image.
 const followedFolder = "followed"
 
-// Follow lets a folder that exists follow the image, as a home does. The caller is root.
+// Follow updates an existing directory from the image, in the same way as the home: only unmodified files are replaced or removed. The
+// caller must be root.
 func (j Job) Follow(f Folders) error {
 	switch err := j.follow(f); {
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
@@ -44,7 +45,7 @@ func (j Job) follow(f Folders) error {
 		return err
 	}
 	before := readRecord(file)
-	if before == nil { // So that the copies of a first start that was interrupted follow the image too.
+	if before == nil { // Lets files copied by an interrupted first start follow the image too.
 		before = record{}
 	}
 	from, folder := j.inImage(f.Path), filepath.Join(f.Volume, f.Folder)

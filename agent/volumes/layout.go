@@ -14,29 +14,30 @@ const (
 	ownFolder     = ".steading"
 	volumesFolder = ownFolder + "/volumes"
 	recordFile    = ownFolder + "/record"
-	// unserved exists until the volume has been prepared whole for the first time.
+	// unserved is a marker file that exists until the volume has been fully prepared for the first time.
 	unserved = ownFolder + "/unserved"
-	// partialFolder and partialFile hold a copy until it is whole.
+	// partialFolder and partialFile hold a copy until it is complete.
 	partialFolder = ownFolder + "/partial-folder"
 	partialFile   = ownFolder + "/partial-file"
 )
 
-// AgentFolder at the top of the volume has copies of the agent. It is no part of the environment's data.
+// AgentFolder is the top-level directory of the volume that contains copies of the agent. It is not part of the environment's data.
 const AgentFolder = ".steading-agent"
 
 // DefaultHome is where the home is mounted unless the claim names a path.
 const DefaultHome = "/home/steading"
 
-// UserHome among the VOLUMEs that are prepared stands for the home of the container's user.
+// UserHome is a placeholder, in the list of VOLUMEs to prepare, for the home directory of the container's user.
 const UserHome = "~"
 
-// Most is how many VOLUMEs an image may declare.
+// Most is the maximum number of VOLUMEs that an image may declare.
 const Most = 32
 
-// unkept are the paths that belong to the kernel or to the pod. Images with systemd declare /sys/fs/cgroup.
+// unkept lists the paths that are never persisted, because they belong to the kernel or to the pod. Images with systemd declare
+// /sys/fs/cgroup as a VOLUME.
 var unkept = []string{"/proc", "/sys", "/dev", "/.steading", "/run/docker"}
 
-// Clean returns the declared paths that can be kept: absolute, sorted, and each once.
+// Clean returns the declared paths that can be persisted, as absolute paths, sorted and deduplicated.
 func Clean(declared []string) []string {
 	var all []string
 	for _, p := range declared {
@@ -49,7 +50,7 @@ func Clean(declared []string) []string {
 	return slices.Compact(all)
 }
 
-// Folder returns where on the volume a VOLUME is kept.
+// Folder returns the directory on the volume that stores a VOLUME.
 func Folder(home, volume string) string {
 	if within(volume, home) {
 		return homeFolder + strings.TrimPrefix(volume, home)
@@ -64,11 +65,11 @@ func within(p string, folders ...string) bool {
 	return slices.ContainsFunc(folders, func(f string) bool { return p == f || strings.HasPrefix(p, f+"/") })
 }
 
-// Folders says which folder of a service's volume gets which files of the image.
+// Folders maps a path in the image to the directory of a service's volume that receives its files.
 type Folders struct {
 	// Volume is where the whole volume is mounted, and Folder is relative to that.
 	Volume string `json:"volume"`
 	Folder string `json:"folder"`
-	// Path in the image. Empty: the folder is only made.
+	// Path is the source path in the image. If it is empty, the directory is only created.
 	Path string `json:"path,omitempty"`
 }

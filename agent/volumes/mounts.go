@@ -8,15 +8,15 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// madeForVolume matches the folders that containerd and docker make for a VOLUME, and delete with the container.
+// madeForVolume matches the directories that containerd and Docker create for a VOLUME, and delete with the container.
 var madeForVolume = regexp.MustCompile(`/containers/[0-9a-f]{64}/volumes/[0-9a-f]{64}$|/volumes/[0-9a-f]{64}/_data$`)
 
-// escapes are how the kernel writes some characters of a mount point.
+// escapes decodes the characters that the kernel escapes in a mount point.
 var escapes = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
 
 // Mounts are the mount points of a container.
 type Mounts struct {
-	// Passing are the VOLUMEs whose files end with the container.
+	// Passing lists the VOLUMEs whose files are deleted with the container.
 	Passing []string
 	// Others are all other mount points.
 	Others []string

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// noteLeftBehind names VOLUMEs of earlier images whose files are on the volume, where the runtime does not see them.
+// noteLeftBehind adds a note for each VOLUME of an earlier image whose files are still on the volume, but are not visible to the runtime.
 func (r *run) noteLeftBehind() {
 	entries, _ := os.ReadDir(r.at(volumesFolder)) // Without the folder there are none.
 	for _, e := range entries {
@@ -31,7 +31,7 @@ func (r *run) noteLeftBehind() {
 	}
 }
 
-// noteClosedHome says so if the image's user cannot write to a home that an earlier image's user owns.
+// noteClosedHome adds a note if the image's user cannot write to a home that an earlier image's user owns.
 func (r *run) noteClosedHome() {
 	if unix.Access(r.at(homeFolder), unix.W_OK) != nil {
 		r.notes = append(r.notes, fmt.Sprintf("user %d cannot write to %s, which belongs to the user of an earlier image: "+

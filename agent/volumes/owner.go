@@ -9,14 +9,14 @@ import (
 	"path/filepath"
 )
 
-// nextHome gathers the files of a home while it changes its owner.
+// nextHome is the temporary directory that holds a home's files while its owner is changed.
 const nextHome = ownFolder + "/next"
 
-// othersWrite are the permissions for which sshd refuses the keys in a home.
+// othersWrite are the permission bits that make sshd reject the keys in a home.
 const othersWrite = 0o022
 
-// ownHome gives a home at a path of the image to the image's user, and closes it to others. The default home is no part of any image,
-// and stays open to whichever user the next image has.
+// ownHome makes the image's user the owner of a home at a path of the image, and removes write access for other users. The default home is
+// not part of any image, and stays writable for whichever user the next image has.
 func (r *run) ownHome(fresh bool) error {
 	home := r.at(homeFolder)
 	info, err := os.Stat(home)
@@ -32,12 +32,12 @@ func (r *run) ownHome(fresh bool) error {
 			return err
 		}
 	}
-	_ = os.Chown(home, -1, os.Getgid()) // The group is of no weight once it may not write.
+	_ = os.Chown(home, -1, os.Getgid()) // The group is irrelevant without write access.
 	return os.Chmod(home, info.Mode().Perm()&^othersWrite|0o700)
 }
 
-// ownHomeAsRoot follows the image, whose entrypoint may switch to a user that nobody knows here. So a home that was open to all stays
-// open, unless the image shows whose it is.
+// ownHomeAsRoot takes the home's owner from the image, because the entrypoint may switch to a user that is unknown here. A world-writable
+// home therefore stays so, unless the image indicates its owner.
 func (r *run) ownHomeAsRoot(home fs.FileInfo, fresh bool) error {
 	dir := r.at(homeFolder)
 	if !fresh && (statOf(home).Uid != 0 || home.Mode()&othersWrite == 0) {
@@ -58,8 +58,8 @@ func (r *run) ownHomeAsRoot(home fs.FileInfo, fresh bool) error {
 	}
 }
 
-// takeOver replaces a home that the kubelet made as root. Only root can change an owner, so the files move into a folder of the
-// user's, which then takes the home's place. If a file cannot be moved, all stay.
+// takeOver changes the owner of a home that the kubelet created as root. Only root can chown, so the files are moved into a directory that
+// the user owns, which then replaces the home. If any file cannot be moved, all are moved back.
 func (r *run) takeOver() error {
 	home, next := r.at(homeFolder), r.at(nextHome)
 	if err := os.Mkdir(next, 0o700); err != nil {
@@ -105,8 +105,8 @@ func moveAll(from, to string) error {
 	return nil
 }
 
-// HandOver gives a user the files of a volume's home that belong to the home's owner, as after a change of the runtime's user. The caller
-// is root. The home itself comes last, so that the next start completes an interrupted attempt.
+// HandOver changes the owner of all files in a volume's home that belong to the home's current owner, for example after the runtime's user
+// has changed. The caller must be root. The home directory is changed last, so that the next start completes an interrupted attempt.
 func HandOver(volume string, uid, gid int) error {
 	home := filepath.Join(volume, homeFolder)
 	top, err := os.Lstat(home)

@@ -12,20 +12,20 @@ import (
 	"slices"
 )
 
-// block is what a file or folder takes at least, on common file systems.
+// block is the minimum disk space that a file or directory uses on common file systems.
 const block = 4096
 
-// A plan makes a folder of the volume follow a folder of the image. Making the plan changes nothing.
+// A plan lists the changes that update a directory of the volume from a directory of the image. Creating the plan changes nothing.
 type plan struct {
 	from, to string
 	// skip are paths of the image that are mounts of their own.
 	skip []string
-	// before is the record of the last start, or nil. After is the record once the plan is applied.
+	// before is the record of the last start, or nil. after is the record once the plan is applied.
 	before, after record
 
 	// remove and copy hold relative paths, each folder before its content.
 	remove, copy []string
-	// bytes is the room that the copies take.
+	// bytes is the disk space that the copies need.
 	bytes int64
 	// unreadable are the image's files that its user may not read.
 	unreadable []string
@@ -47,15 +47,15 @@ func newPlan(from, to string, skip []string, before record) (*plan, error) {
 	return p, nil
 }
 
-// A place is what the volume has where the image has a folder.
+// A place is the state on the volume of a path that is a directory in the image.
 type place int
 
 const (
-	// present: a folder too, or nothing on a new volume.
+	// present means that the volume has the directory too, or that the volume is new.
 	present place = iota
-	// coming: a folder that the plan makes.
+	// coming means that the plan creates the directory.
 	coming
-	// refused: the user has deleted or replaced the folder, so nothing is put there.
+	// refused means that the user has deleted or replaced the directory, so nothing is copied into it.
 	refused
 )
 
@@ -88,7 +88,7 @@ func (p *plan) unlessForbidden(name string, err error) error {
 	return err
 }
 
-// file decides on one file, link or folder of the image.
+// file adds the actions for one file, link or directory of the image to the plan.
 func (p *plan) file(name string, info fs.FileInfo, at place) error {
 	was, known := p.before[name]
 	now := entry{Stamp: stampOf(info), Sum: was.Sum, Theirs: was.Theirs}
@@ -108,7 +108,7 @@ func (p *plan) file(name string, info fs.FileInfo, at place) error {
 	case at == refused:
 	case at == coming, absent && !known:
 		inside = p.add(name, info)
-	case err != nil: // The user has deleted it, or closed its folder.
+	case err != nil: // The user has deleted it, or made its directory unreadable.
 	case info.IsDir() && held.IsDir():
 		inside = present
 	case known && p.untouched(name) && (!held.IsDir() || p.empties(name)):
@@ -117,7 +117,7 @@ func (p *plan) file(name string, info fs.FileInfo, at place) error {
 		}
 		inside = p.add(name, info)
 	case !known:
-		// With a record, an equal file is the copy of a start that was interrupted.
+		// If there is a record, an identical file was copied by an interrupted start.
 		now.Theirs = p.before == nil || !p.holds(name, now.Sum)
 	}
 	p.after[name] = now
@@ -133,13 +133,13 @@ func (p *plan) add(name string, info fs.FileInfo) place {
 	return coming
 }
 
-// untouched reports whether the volume has the file as the image had it at the last start.
+// untouched reports whether the volume's file is identical to the image's file at the last start.
 func (p *plan) untouched(name string) bool {
 	was, known := p.before[name]
 	return known && !was.Theirs && filepath.IsLocal(name) && p.reachable(path.Dir(name)) && p.holds(name, was.Sum)
 }
 
-// reachable reports whether the way to a folder leads through no link. Behind a link lie the user's files.
+// reachable reports whether the path to a directory contains no symlink. Files behind a symlink belong to the user.
 func (p *plan) reachable(dir string) bool {
 	return dir == "." || p.holds(dir, sum{}) && p.reachable(path.Dir(dir))
 }

@@ -15,20 +15,20 @@ import (
 	"syscall"
 )
 
-// A Job says what [Prepare] works on.
+// A Job is the input of [Prepare].
 type Job struct {
-	// Volume is where the whole volume is mounted, and Size is how many bytes the claim gives it.
+	// Volume is the mount path of the whole volume, and Size is its size in bytes according to the claim.
 	Volume string
 	Size   int64
-	// Image is where the image's files are. Empty: the root.
+	// Image is the root of the image's files. It defaults to /.
 	Image string
-	// Home is the path that the claim names for the home. Empty: [DefaultHome].
+	// Home is the home's path according to the claim. It defaults to [DefaultHome].
 	Home string
 	// Declared are the VOLUMEs that the runtime's container mounts.
 	Declared []string
 	// Mounts of the caller's container.
 	Mounts Mounts
-	// Account of the image's user, and the folder in which the runtime starts.
+	// Account is the image's user, and WorkingDir is the directory in which the runtime starts.
 	Account    Account
 	WorkingDir string
 	// KeepAccount makes the account's home a VOLUME, whose files follow the image.
@@ -43,8 +43,8 @@ type run struct {
 	notes []string
 }
 
-// Prepare fills the home and the VOLUMEs from the image. It fails only on a new volume. One that has served before stays usable, and
-// the report says what it lacks.
+// Prepare fills the home and the VOLUMEs from the image. It fails only on a new volume. A volume that has been used before stays usable,
+// and the report describes what is missing from it.
 func Prepare(j Job) (Report, error) {
 	r := &run{Job: j}
 	if missing := r.missing(); len(missing) > 0 {
@@ -105,7 +105,7 @@ func (r *run) missing() []string {
 	return missing
 }
 
-// begin makes our own folders, for any user that a later image may have, and clears what an interrupted start has left.
+// begin creates this package's directories, writable for any user that a later image may have, and cleans up after an interrupted start.
 func (r *run) begin(served bool) error {
 	defer syscall.Umask(syscall.Umask(0))
 	err := os.MkdirAll(r.at(volumesFolder), 0o777) //nolint:gosec // The runtime sees neither folder.
@@ -156,7 +156,7 @@ func (r *run) prepareHome(fresh bool) error {
 	return r.explain(r.home(), err)
 }
 
-// removeMountPoints removes the empty folders that a container runtime made as root for VOLUMEs below the home.
+// removeMountPoints removes the empty directories that a container runtime created as root for VOLUMEs below the home.
 func (r *run) removeMountPoints() {
 	for _, volume := range slices.Backward(r.Declared) {
 		if volume == r.home() || !within(volume, r.home()) {
@@ -190,7 +190,7 @@ func (r *run) prepareVolume(volume string) error {
 	return r.explain(volume, r.fill(p, func() error { return makeParent(folder) }))
 }
 
-// prepareAccount fills the account's home. A new image brings the tools that it has installed there, as it does in the home.
+// prepareAccount fills the account's home directory. As in the home, a new image updates the tools that it has installed there.
 func (r *run) prepareAccount(folder string) error {
 	file, fresh := r.at(recordFile+"-"+filepath.Base(folder)), empty(folder)
 	var before record
@@ -213,7 +213,7 @@ func (r *run) prepareAccount(folder string) error {
 	return r.explain(r.Account.Home, err)
 }
 
-// plan compares a path of the image with a folder of the volume, and checks that there is room.
+// plan compares a path of the image with a directory of the volume, and checks that there is enough free space.
 func (r *run) plan(path, folder string, before record) (*plan, error) {
 	from := r.inImage(path)
 	mounts := r.allInImage(slices.Concat(r.Mounts.Others, r.Declared, []string{r.home()})...)
@@ -233,7 +233,7 @@ func (r *run) plan(path, folder string, before record) (*plan, error) {
 	return p, nil
 }
 
-// fill applies a plan beside its folder, calls before, and then puts the whole folder in its place.
+// fill applies a plan in a staging directory, calls before, and then renames the staging directory into place.
 func (r *run) fill(p *plan, before func() error) error {
 	staging := r.at(partialFolder)
 	if err := errors.Join(r.clear(), os.Mkdir(staging, 0o755)); err != nil { //nolint:gosec // As docker makes a volume.
@@ -242,7 +242,7 @@ func (r *run) fill(p *plan, before func() error) error {
 	if err := p.apply(staging, r.at(partialFile)); err != nil {
 		return errors.Join(err, r.clear())
 	}
-	// The volume's root passes its group on, which the image knows nothing of.
+	// Reset the group inherited from the volume's root, which does not exist in the image.
 	_ = os.Chown(staging, -1, os.Getgid())
 	err := os.Chmod(staging, 0o755) //nolint:gosec // As above.
 	if original, absent := os.Stat(p.from); absent == nil && original.IsDir() {

@@ -223,7 +223,7 @@ func TestTheFolderThatIsNotKeptIsNamed(t *testing.T) {
 	}
 }
 
-// sshd refuses the keys in a home that others may write to.
+// sshd rejects the keys in a home that other users can write to.
 func TestTheHomeBelongsToItsUserAlone(t *testing.T) {
 	j := newJob(t, "/home/dev")
 	if volume := os.Getenv("VOLUME_OF_ROOT"); volume != "" {
@@ -245,7 +245,7 @@ func TestTheHomeBelongsToItsUserAlone(t *testing.T) {
 	}
 }
 
-// runAsAnotherUser repeats the test as user 1000, on a home as the kubelet makes it.
+// runAsAnotherUser repeats the test as user 1000, on a home as the kubelet creates it.
 func runAsAnotherUser(t *testing.T) {
 	volume := t.TempDir()
 	files{"image/work/a": "mine"}.write(t, volume)
@@ -271,7 +271,7 @@ func TestAnInterruptedTakeOverLosesNothing(t *testing.T) {
 	wantFiles(t, j.at(homeFolder), files{"a": "1", "b": "2"})
 }
 
-// FuzzAVolumeStaysInItsFolder: whatever an image declares, or a pod reports, is mounted from a folder of its own.
+// FuzzAVolumeStaysInItsFolder checks that any path that an image declares or a pod reports is mounted from its own directory.
 func FuzzAVolumeStaysInItsFolder(f *testing.F) {
 	for _, seed := range []string{"/data/", "data", "/../..", "/home/steading/../x", "/a%2Fb", "/sys/fs/cgroup", "/a\nb", "/home/steading2"} {
 		f.Add(seed, "/a/b")

@@ -15,16 +15,16 @@ import (
 	"syscall"
 )
 
-// A record says what the image had in the home at the last start, by relative path. It is stored in Go's gob format, which takes
-// any bytes in a name.
+// A record lists the image's files in the home at the last start, by relative path. It is stored in Go's gob format, which allows arbitrary
+// bytes in a name.
 type record map[string]entry
 
 // An entry is one file, link or folder of the image.
 type entry struct {
-	// Stamp changes whenever the image's file may have. It spares reading a large home at each start.
+	// Stamp changes whenever the image's file may have changed. It avoids reading a large home at each start.
 	Stamp uint64
 	Sum   sum
-	// Theirs is true if the home had a file of its own there, which never follows the image.
+	// Theirs is true if the home already had its own file at this path. Such a file is never updated from the image.
 	Theirs bool
 }
 
@@ -57,7 +57,8 @@ func sumOf(file string, info fs.FileInfo) (sum, error) {
 	return sum(h.Sum(nil)), nil
 }
 
-// stampOf includes the time at which the node unpacked the file, since reproducible images give all files one modification time.
+// stampOf returns a fingerprint of a file's metadata. It includes the time at which the node unpacked the file, because reproducible images
+// give all files the same modification time.
 func stampOf(info fs.FileInfo) uint64 {
 	h, s := fnv.New64a(), statOf(info)
 	_, _ = fmt.Fprint(h, info.Size(), info.Mode(), s.Mtim, s.Ctim, s.Ino)
@@ -82,7 +83,7 @@ func readRecord(file string) record {
 	return r
 }
 
-// write replaces the file at once, by way of a temporary one.
+// write replaces the record file atomically, using the path temporary.
 func (r record) write(file, temporary string) error {
 	f, err := os.Create(temporary) //nolint:gosec // Our own file.
 	if err != nil {

@@ -14,9 +14,9 @@ const Container = "prepare"
 type Report struct {
 	// Missing are VOLUMEs that the pod does not mount. Nothing was prepared, and the runtime must not start.
 	Missing []string `json:"missingVolumes,omitempty"`
-	// NotKept says which files do not outlive a stop or are not in their place, and what to do.
+	// NotKept is a message about files that are lost on a stop or are not mounted, with the remedy.
 	NotKept string `json:"notKept,omitempty"`
-	// Agent is the folder of the volume that has the agent. Empty: the next pod has to bring its own.
+	// Agent is the directory of the volume that contains the agent. If it is empty, the next pod must provide the agent itself.
 	Agent string `json:"agent,omitempty"`
 	// Filled are the volumes for which the image has files.
 	Filled []string `json:"filled,omitempty"`

@@ -12,7 +12,7 @@ const (
 	gibi = 1 << 30
 )
 
-// room fails if the volume cannot take so many more bytes, and names a size that can.
+// room returns an error if the volume has fewer than need bytes free. The error suggests a sufficient size.
 func (j Job) room(path string, need int64) error {
 	var fs syscall.Statfs_t
 	if need == 0 || syscall.Statfs(j.Volume, &fs) != nil {
@@ -21,13 +21,13 @@ func (j Job) room(path string, need int64) error {
 	total, free := int64(fs.Blocks)*fs.Bsize, int64(fs.Bavail)*fs.Bsize //nolint:gosec // No disk has 2^63 bytes.
 	used := total - free
 	if j.Size > 0 && total > 2*j.Size {
-		// The volume is a folder of a larger disk, whose figures say nothing of the folder.
+		// The volume is a directory on a larger disk, whose statistics do not reflect the directory's usage.
 		used, free = 0, min(free, j.Size)
 	}
 	if need <= free {
 		return nil
 	}
-	// A tenth more is for the file system's own use, and for the first work.
+	// Add 10% for file system overhead and the user's first files.
 	enough := max((used+need)*11/10, j.Size)/gibi + 1
 	return fmt.Errorf("the image's files in %s need %s, and the home's volume has %s free: set spec.runtime.home.size to %dGi",
 		path, amount(need), amount(free), enough)

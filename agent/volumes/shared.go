@@ -16,16 +16,16 @@ import (
 // RuntimeGroup is the fsGroup of the runtime's pod.
 const RuntimeGroup = 65532
 
-// Unmounted returns the image's VOLUMEs that are none of the kept paths.
+// Unmounted returns the image's VOLUMEs that are not among the kept paths.
 func (j Job) Unmounted(kept []string) []string {
 	kept = j.allInImage(kept...)
 	return slices.DeleteFunc(slices.Clone(j.Mounts.Passing), func(p string) bool { return slices.Contains(kept, j.inImage(p)) })
 }
 
-// Fill gives an empty folder the image's files, owner and permissions, as docker does for a volume. The caller is root.
+// Fill copies the image's files, owner and permissions to an empty directory, as Docker does for a volume. The caller must be root.
 //
-// Other services may have the folder mounted or fill it at the same time. So it is filled in place and under a lock, and a note beside
-// it tells a copy that was interrupted from a service's data.
+// Other services may have the directory mounted, or fill it concurrently. It is therefore filled in place and under a lock, and a marker
+// file next to it distinguishes an interrupted copy from a service's data.
 func (j Job) Fill(f Folders) error {
 	switch err := j.fillLocked(f); {
 	case errors.Is(err, syscall.ENOSPC), errors.Is(err, syscall.EDQUOT):
@@ -45,14 +45,15 @@ func (j Job) fillLocked(f Folders) error {
 	defer root.Close() //nolint:errcheck // Only read. This also ends the lock.
 	// Some network file systems have no locks.
 	_ = syscall.Flock(int(root.Fd()), syscall.LOCK_EX)
-	// The kubelet changes the permissions of all files of a volume whose root does not look like this, once the runtime mounts it.
+	// Unless the volume's root has this group and mode, the kubelet changes the permissions of all its files when the runtime mounts it.
 	if info, err := root.Stat(); err == nil && root.Chown(-1, RuntimeGroup) == nil {
 		_ = root.Chmod(info.Mode() | 0o770 | fs.ModeSetgid)
 	}
 	folder := filepath.Join(f.Volume, f.Folder)
 	note := filepath.Join(filepath.Dir(folder), ".filling-"+url.PathEscape(filepath.Base(folder)))
 	if !exists(folder) {
-		// Without a folder of the image to go by, it is open to whichever user the service has.
+		// Make the directory writable for any user that the service may have, in case the image has no directory to copy the permissions
+		// from.
 		err := errors.Join(makeParent(folder), os.Mkdir(folder, 0o700), os.Chmod(folder, 0o777)) //nolint:gosec // See above.
 		if err != nil {
 			return err
@@ -62,10 +63,10 @@ func (j Job) fillLocked(f Folders) error {
 	from := j.inImage(f.Path)
 	original, err := os.Stat(from)
 	if f.Path == "" || err != nil || !original.IsDir() || !empty(folder) && !holdsText(note, f.Path) {
-		return nil // The image has nothing there.
+		return nil // There is nothing to copy.
 	}
 	mounts := slices.DeleteFunc(j.allInImage(j.Mounts.Others...), func(m string) bool { return within(from, m) || m == "/" })
-	// The plan leaves out what an interrupted copy has brought.
+	// The plan omits the files that an interrupted copy has already written.
 	p, err := newPlan(from, folder, mounts, nil)
 	if err != nil {
 		return err

@@ -30,7 +30,7 @@ func TestASharedVolumeIsFilledInPlaceWhileItIsEmpty(t *testing.T) {
 	fill("/other")
 	wantFiles(t, volume, files{"data/index": "image"})
 
-	// A copy that was interrupted has left its note.
+	// An interrupted copy has left its marker file.
 	files{".filling-data": "/app", ".filling-data.file": "half"}.write(t, volume)
 	fill("/app")
 	wantFiles(t, volume, files{"data/index": "image", "data/sub/more": "image"})

@@ -12,7 +12,7 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 )
 
-// inMemory is the size in bytes above which an object goes to a file.
+// inMemory is the size in bytes of the largest object that is held in memory. Larger objects go to a temporary file.
 const inMemory = 1 << 20
 
 var errDelta = errors.New("the server sent a damaged delta")
@@ -46,7 +46,7 @@ func (c *content) drop() {
 	c.ReaderAt = nil
 }
 
-// apply a delta, whose format is in gitformat-pack(5).
+// apply applies a delta to base, and returns the result and its hash. The delta format is described in gitformat-pack(5).
 func apply(dir string, base, delta *content, kind plumbing.ObjectType) (*content, plumbing.Hash, error) {
 	r := bufio.NewReaderSize(io.NewSectionReader(delta, 0, delta.size), 512)
 	from, errFrom := binary.ReadUvarint(r)
@@ -78,7 +78,7 @@ func instruction(r *bufio.Reader, base *content) (io.Reader, int64, error) {
 	if err != nil || op < 0x80 {
 		return io.LimitReader(r, int64(op)), int64(op), err
 	}
-	// The low bits say which of four bytes of offset and three of size follow.
+	// The low seven bits indicate which of the four offset bytes and three size bytes follow.
 	var fields int64
 	for i := range 7 {
 		if op&(1<<i) != 0 {

@@ -13,16 +13,16 @@ import (
 	"github.com/go-git/go-git/v5/plumbing/format/packfile"
 )
 
-// ErrThin means that a pack has deltas of objects that it lacks.
+// ErrThin means that a pack contains deltas whose base objects are not in the pack.
 var ErrThin = errors.New("the server sent a thin pack")
 
-// A Writer takes a pack. Close adds it to the repository.
+// A Writer receives a pack. Close adds the pack to the repository.
 type Writer struct {
 	file  *os.File
 	added func()
 }
 
-// NewWriter writes into a repository's folder of packs, and calls added once the pack is there.
+// NewWriter returns a Writer for dir, a repository's pack directory. added is called once the pack is in place.
 func NewWriter(dir string, added func()) (*Writer, error) {
 	f, err := os.CreateTemp(dir, "tmp_pack_")
 	return &Writer{file: f, added: added}, err
@@ -30,7 +30,7 @@ func NewWriter(dir string, added func()) (*Writer, error) {
 
 func (w *Writer) Write(p []byte) (int, error) { return w.file.Write(p) }
 
-// Close indexes the pack, and gives it its name.
+// Close indexes the pack, and renames it to its final name.
 func (w *Writer) Close() error {
 	defer os.Remove(w.file.Name()) //nolint:errcheck // It is gone if all went well.
 	defer w.file.Close()           //nolint:errcheck // Sync reports what failed.
@@ -71,7 +71,7 @@ type indexer struct {
 	scanner *packfile.Scanner
 	dir     string
 	index   idxfile.Writer
-	// count objects are in the pack, and done in the index.
+	// count is the number of objects in the pack, and done is the number that have been indexed.
 	count, done uint32
 	// byOffset and byHash are the deltas that wait for their base.
 	byOffset map[int64][]entry
@@ -109,7 +109,7 @@ func (x *indexer) run() (*idxfile.MemoryIndex, error) {
 	return x.index.Index()
 }
 
-// scan reads the pack once, and returns the objects that are no deltas.
+// scan reads the pack once, and returns the objects that are not deltas.
 func (x *indexer) scan() (whole []entry, err error) {
 	if _, x.count, err = x.scanner.Header(); err != nil {
 		return nil, err
@@ -136,7 +136,7 @@ func (x *indexer) scan() (whole []entry, err error) {
 	return whole, nil
 }
 
-// add an object to the index, and return its deltas.
+// add adds an object to the index, and returns the deltas that are based on it.
 func (x *indexer) add(e entry) []entry {
 	x.done++
 	x.index.Add(e.hash, uint64(e.offset), e.crc)                //nolint:gosec // An offset is positive.
@@ -157,7 +157,8 @@ func (x *indexer) inflate(e entry) (*content, error) {
 	})
 }
 
-// resolve the deltas of a base and theirs. It drops the base after its last delta, so that a chain holds two objects at a time.
+// resolve recursively applies the deltas of a base object. It frees the base after its last delta, so that a delta chain holds only two
+// objects at a time.
 func (x *indexer) resolve(base *content, kind plumbing.ObjectType, deltas []entry) error {
 	defer base.drop()
 	for i, e := range deltas {
