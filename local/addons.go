@@ -16,8 +16,8 @@ import (
 //go:embed addons/*.yaml
 var addons embed.FS
 
-// EnforcePolicies starts what enforces network policies on a real node, unless it runs. It gets the tool if that is missing. On a
-// kernel without NFQUEUE it only warns.
+// EnforcePolicies starts the network policy controller on a real node, unless it is already running. It fetches or builds the controller if
+// necessary. On a kernel without NFQUEUE, it only prints a warning.
 func (p *Plane) EnforcePolicies(ctx context.Context) error {
 	if exists(p.nodeFile("no-nfqueue")) {
 		p.warn("Warning: this kernel has no NFQUEUE target for iptables, so network policies have no effect and environments can reach each other. " +

@@ -66,7 +66,7 @@ func (p *Plane) ApplyFiles(ctx context.Context, paths ...string) error {
 	return nil
 }
 
-// applyOne retries while the API server does not yet know a kind or namespace that was just created.
+// applyOne applies an object, and retries while the API server does not yet serve a kind or namespace that was just created.
 func (p *Plane) applyOne(ctx context.Context, o *unstructured.Unstructured) error {
 	ctx, cancel := context.WithTimeout(ctx, serveTimeout)
 	defer cancel()

@@ -161,8 +161,7 @@ func (p pair) write(dir string, ca []byte) error {
 	return nil
 }
 
-// writeServiceAccountKey makes the key pair that ServiceAccount tokens are
-// signed and verified with.
+// writeServiceAccountKey generates and writes the key pair that signs and verifies ServiceAccount tokens.
 func writeServiceAccountKey(private, public string) error {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// idMappers are the programs that give a user namespace its IDs, with the number of the capability that each needs. With the setuid
-// bit they would need CAP_SYS_ADMIN too.
+// idMappers are the binaries that write a user namespace's ID mappings, each with the number of the file capability that it needs. With the
+// setuid bit instead, they would also need CAP_SYS_ADMIN.
 var idMappers = []struct {
 	file       string
 	capability uint
@@ -31,7 +31,8 @@ const buildKitImage = "local/buildkit:rootless"
 // BuildKitImage returns the name that [Registry.PushBuildKit] gives its image.
 func (r *Registry) BuildKitImage() string { return r.host + "/" + buildKitImage }
 
-// PushBuildKit makes an image that is laid out as BuildKit's rootless one, and returns its whole name. It has no git and no emulators.
+// PushBuildKit builds and pushes an image with the layout of BuildKit's rootless image, and returns its full name. The image has no git and
+// no emulators.
 func (r *Registry) PushBuildKit(ctx context.Context, progress func(string)) (string, error) {
 	tools, err := BuildTools(ctx, progress, toolchain.BuildKit, toolchain.Buildctl)
 	if err != nil {

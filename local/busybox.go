@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/local/internal/apt"
 )
 
-// A Program is a file of this machine that goes into an image, with the libraries that it needs.
+// A Program is a file on this machine that is copied into an image, together with the libraries that it needs.
 type Program struct {
 	File string
 	// As is its path in the image. Default: File.
@@ -33,13 +33,14 @@ type Program struct {
 	Debian string
 }
 
-// PushBusybox makes the image local/busybox:1 from the machine's BusyBox, so that an example has a shell without the internet.
+// PushBusybox builds and pushes the image local/busybox:1 from the machine's BusyBox, so that examples have a shell without internet
+// access.
 func (r *Registry) PushBusybox(ctx context.Context, progress func(string)) error {
 	_, err := r.PushPrograms(ctx, progress, "local/busybox:1")
 	return err
 }
 
-// PushPrograms makes an image from the machine's BusyBox and further programs, and returns its whole name.
+// PushPrograms builds and pushes an image from the machine's BusyBox and additional binaries, and returns its full name.
 func (r *Registry) PushPrograms(ctx context.Context, progress func(string), as string, programs ...Program) (string, error) {
 	image, err := programImage(ctx, progress, as, programs)
 	if err != nil {
@@ -84,7 +85,7 @@ func programImage(ctx context.Context, progress func(string), as string, program
 // libraryOfLdd finds the paths in the output of ldd.
 var libraryOfLdd = regexp.MustCompile(`(/\S+) \(0x`)
 
-// programArchive returns a tar file with the programs, their libraries, and a link for each command of BusyBox.
+// programArchive returns a tar file with the binaries, their libraries, and a link for each BusyBox command.
 func programArchive(ctx context.Context, programs []Program) ([]byte, error) {
 	commands, err := exec.CommandContext(ctx, apt.BusyBox.Program, "--list").Output() //nolint:gosec // A fixed path.
 	if err != nil {
@@ -93,7 +94,7 @@ func programArchive(ctx context.Context, programs []Program) ([]byte, error) {
 	files := map[string]string{}
 	for _, p := range programs {
 		files[cmp.Or(p.As, p.File)] = p.File
-		// ldd fails for a static program, which needs no libraries.
+		// ldd fails for a static binary, which needs no libraries.
 		libraries, _ := exec.CommandContext(ctx, "ldd", p.File).Output() //nolint:gosec // The caller names the file.
 		for _, found := range libraryOfLdd.FindAllStringSubmatch(string(libraries), -1) {
 			files[found[1]] = found[1]

@@ -66,8 +66,8 @@ func makeCgroups(ctx context.Context, dir string) error {
 	return nil
 }
 
-// RemoveCgroups removes the cgroups of the plane in dir, whose processes must have ended. [Plane.Stop] does this too, but a
-// killed plane leaves them behind.
+// RemoveCgroups removes the cgroups of the plane in dir, whose processes must have exited. [Plane.Stop] does this too, but a killed plane
+// leaves them behind.
 func RemoveCgroups(dir string) error {
 	all, err := hierarchies()
 	if err != nil {

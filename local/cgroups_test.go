@@ -21,7 +21,7 @@ func TestRemoveCgroupTakesThoseBelowIt(t *testing.T) {
 	}
 }
 
-// What stands for a process that has not ended yet: a cgroup that the kernel does not let go of.
+// A cgroup that cannot be removed simulates a process that has not exited yet.
 func TestRemoveCgroupSaysWhatIsInUse(t *testing.T) {
 	top := filepath.Join(t.TempDir(), "steading-x")
 	if err := os.MkdirAll(top, 0o700); err != nil {

@@ -43,7 +43,7 @@ state = "/run/containerd-state"
     config_path = "${INSIDE}/registries"
 `
 
-// registryConfig has containerd speak plain HTTP to the plane's registry.
+// registryConfig makes containerd use plain HTTP for the plane's registry.
 const registryConfig = `server = "http://${REGISTRY}"
 
 [host."http://${REGISTRY}"]
@@ -70,7 +70,7 @@ const networkConfig = `{
 }
 `
 
-// startContainerd starts Debian's containerd, with runc and the CNI plugins beside it.
+// startContainerd starts Debian's containerd, which uses Debian's runc and CNI plugins.
 func (p *Plane) startContainerd(ctx context.Context) error {
 	for file, content := range map[string]string{
 		"containerd.toml": containerdConfig,

@@ -17,8 +17,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// auditPolicy logs the requests of ServiceAccounts, so that tests can compare granted rights with used ones. It skips Kubernetes'
-// own controllers, which are noisy.
+// auditPolicy logs the requests of ServiceAccounts, so that tests can compare granted permissions with used ones. It skips Kubernetes' own
+// controllers, which are noisy.
 const auditPolicy = `apiVersion: audit.k8s.io/v1
 kind: Policy
 omitStages: [RequestReceived]
@@ -31,8 +31,7 @@ rules:
 // maxPortAttempts limits the attempts to start a component whose port another process has just taken.
 const maxPortAttempts = 5
 
-// startEtcd starts the store and returns its address. Clients need a
-// certificate: its port is open to every user of the machine.
+// startEtcd starts etcd and returns its URL. Clients need a certificate, because the port is reachable by every user of the machine.
 func (p *Plane) startEtcd(ctx context.Context) (string, error) {
 	var url string
 	err := p.startOnFreePorts(ctx, 2, func(port []int) Component {
@@ -125,7 +124,7 @@ func (p *Plane) startControllerManager(ctx context.Context) error {
 				"--leader-elect=false", "--profiling=false",
 				// The node must stay ready when the machine is suspended or overloaded.
 				"--node-monitor-grace-period=10m",
-				// The defaults of 20 and 30 are made for clusters with several masters.
+				// The defaults of 20 and 30 are meant for clusters with several control plane nodes.
 				"--kube-api-qps=200", "--kube-api-burst=400",
 			},
 			Env:   memoryForTime,

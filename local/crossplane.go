@@ -67,7 +67,7 @@ func (p *Plane) startCrossplane(ctx context.Context, args []string) error {
 	return Together(func() error { return p.startCrossplaneCore(ctx, args) }, func() error { return p.startRBACManager(ctx) })
 }
 
-// initCrossplane makes certificates and singletons, as an init container would.
+// initCrossplane creates Crossplane's certificates and singleton objects, as its init container would.
 func (p *Plane) initCrossplane(ctx context.Context) error {
 	return p.waitFor(ctx, time.Minute, func(ctx context.Context) (bool, error) {
 		cmd := exec.CommandContext(ctx, p.tools.Path(Crossplane), "core", "init", //nolint:gosec // The path comes from the toolchain.
@@ -125,8 +125,8 @@ func (p *Plane) startRBACManager(ctx context.Context) error {
 	})
 }
 
-// memoryForTime trades memory for CPU, which is scarcer on a developer's machine. By default, garbage collection takes a quarter
-// of the API server's CPU time.
+// memoryForTime is an environment that trades memory for CPU, which is scarcer on a developer's machine. By default, garbage collection
+// takes a quarter of the API server's CPU time.
 var memoryForTime = []string{"GOGC=300"}
 
 // dumpSecret writes the keys of one of Crossplane's Secrets as files.

@@ -9,14 +9,14 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// ModuleDir is the folder of Steading's module.
+// ModuleDir returns the root directory of Steading's module.
 func ModuleDir(ctx context.Context) (string, error) { return toolchain.ModuleDir(ctx) }
 
 // CacheDir returns a subfolder of Steading's user cache, and creates it if needed.
 func CacheDir(name string) (string, error) { return toolchain.CacheDir(name) }
 
-// Lock takes an exclusive lock on a file until unlock, or until this process ends. Waiting, if not nil, is called once if somebody
-// else holds it.
+// Lock takes an exclusive lock on a file, and holds it until unlock is called or this process exits. waiting, if not nil, is called once if
+// another process holds the lock.
 func Lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
 	return flock.Lock(ctx, path, waiting)
 }

@@ -15,7 +15,7 @@ import (
 func (p *Plane) InstallChart(ctx context.Context, namespace, name string, c *chart.Chart, values map[string]any) error {
 	settings := cli.New()
 	settings.KubeConfig = p.Kubeconfig()
-	settings.KubeContext = p.name // kubectl steading login may have added another, and made it the current one.
+	settings.KubeContext = p.name // kubectl steading login may have changed the current context.
 	h := &action.Configuration{}
 	if err := h.Init(settings.RESTClientGetter(), namespace, "secret", func(string, ...any) {}); err != nil {
 		return fmt.Errorf("cannot install chart %s: %w", name, err)

@@ -13,7 +13,7 @@ var imageFolders = map[Tool]map[string]string{
 	Crossplane: {"/crds": "cluster/crds", "/webhookconfigurations": "cluster/webhookconfigurations"},
 }
 
-// pushNodeImages makes images of those tools that run as pods and pushes them to the plane's registry.
+// pushNodeImages builds images for the tools that run as pods, and pushes them to the plane's registry.
 func (p *Plane) pushNodeImages(ctx context.Context, from *Toolchain, tools ...Tool) error {
 	p.progress("building the images of the cluster's add-ons")
 	for _, tool := range tools {

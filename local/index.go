@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// PushIndex pushes an image of this machine's programs as public images are published: in an index of several architectures. Each
-// entry has the same files, so only this machine's runs.
+// PushIndex pushes an image built from this machine's binaries as a multi-architecture index, the way public images are published. All
+// entries have the same files, so only the entry for this machine's architecture runs.
 func PushIndex(ctx context.Context, to name.Reference, image v1.Image) error {
 	config, err := image.ConfigFile()
 	if err != nil {

@@ -10,20 +10,21 @@ import (
 	"github.com/steading-dev/steading/local/host"
 )
 
-// A Joining has what another machine needs to become the second node of a plane with a real node. The first node is its router, and
-// serves the addresses of Services for it. Nothing provisions its volumes.
+// A Joining holds what another machine needs to become the second node of a plane with a real node. The first node acts as its router, and
+// serves Service IP addresses for it. The second node has no volume provisioner.
 type Joining struct {
-	// Address is the machine's, in a /30 with Gateway.
+	// Address is the machine's IP address, in the same /30 as Gateway.
 	Address, Gateway string
-	// Files belong into the machine's /mnt. Among them are containerd.toml, kubelet.yaml, kubelet.kubeconfig and cgroups.sh, whose
-	// argument is Cgroup.
+	// Files must be written to the machine's /mnt. They include containerd.toml, kubelet.yaml, kubelet.kubeconfig and cgroups.sh, which
+	// takes Cgroup as its argument.
 	Files  map[string]string
 	Cgroup string
-	// Kubelet is the program's path on this machine.
+	// Kubelet is the path of the kubelet binary on this machine.
 	Kubelet string
 }
 
-// Join moves a network interface of this machine, which leads to another machine, to the real node.
+// Join moves link, a network interface that connects this machine to another, into the real node's network namespace. It returns what the
+// other machine needs to join as a node.
 func (p *Plane) Join(ctx context.Context, name, link string) (*Joining, error) {
 	gateway, address, pods := p.subnet.second()
 	move := host.AsRoot(ctx, "ip", "link", "set", link, "netns", strconv.Itoa(p.Supervisor.Pid("namespaces")))

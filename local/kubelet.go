@@ -9,8 +9,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd/api"
 )
 
-// kubeletConfig leaves the machine's settings alone. Eviction is off, because pods are rarely what fills a developer's disk or
-// memory.
+// kubeletConfig does not change the machine's settings. Eviction is off, because pods are rarely the cause of a full disk or exhausted
+// memory on a developer's machine.
 const kubeletConfig = `apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
 authentication:

@@ -92,9 +92,9 @@ func (p *Plane) startKWOK(ctx context.Context) error {
 // remind is the interval between calls of remindKWOK while the node is not ready.
 const remind = 5 * time.Second
 
-// remindKWOK makes KWOK reload its stages by annotating one. KWOK caches them by their list's resource version, which it learns
-// just after the first stage arrives, and reloads only on a change. It can therefore miss stages that exist when it starts (KWOK
-// 0.8.0, pkg/config/resources: dynamic.go and cache.go).
+// remindKWOK annotates a stage to make KWOK reload its stages. KWOK caches them by their list's resource version, which it records just
+// after the first stage arrives, and reloads only on a change. It can therefore miss stages that exist when it starts (KWOK 0.8.0,
+// pkg/config/resources: dynamic.go and cache.go).
 //
 // The annotation avoids the word steading, which the uninstall tests search for.
 func (p *Plane) remindKWOK(ctx context.Context) error {

@@ -17,13 +17,14 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// A Node says what runs a plane's pods.
+// A Node selects what runs a plane's pods.
 type Node string
 
 const (
 	// NodeKWOK simulates pods. It runs no containers and has no requirements.
 	NodeKWOK Node = "kwok"
-	// NodeContainerd runs real containers in separate Linux namespaces. It needs root's rights, and Debian, Ubuntu or the same programs.
+	// NodeContainerd runs real containers in separate Linux namespaces. It needs root privileges, and Debian, Ubuntu or a system with the
+	// same binaries.
 	NodeContainerd Node = "containerd"
 )
 
@@ -88,7 +89,7 @@ func (p *Plane) startCluster(ctx context.Context, o Options, tools []Tool) error
 	return Together(steps...)
 }
 
-// nodeFile returns the path of a node's file as the machine sees it.
+// nodeFile returns the host path of a file in the node's directory.
 func (p *Plane) nodeFile(path string) string { return p.file("node/" + path) }
 
 // startNamespaces starts the process that holds the node's namespaces, and the registry. The registry listens on the machine's
@@ -129,7 +130,7 @@ func (p *Plane) startNamespaces(ctx context.Context) error {
 	return err
 }
 
-// startNode starts containerd, kubelet and kube-proxy, waits for the node, and applies the addons.
+// startNode starts containerd, kubelet and kube-proxy, and waits until the node is ready.
 func (p *Plane) startNode(ctx context.Context) error {
 	p.progress("starting containerd, kubelet and kube-proxy")
 	if err := p.startContainerd(ctx); err != nil {
@@ -147,7 +148,7 @@ func (p *Plane) onNode(name, program string, args ...string) Component {
 	return Component{Name: name, Path: "/bin/sh", Root: true, Args: append([]string{"-c", enter, "sh", p.nodeFile("pid"), program}, args...)}
 }
 
-// settings writes a program's configuration to the node's folder.
+// settings fills in the placeholders of a configuration file, and writes it to the node's directory.
 func (p *Plane) settings(file, content string) error {
 	if err := writePrivate(p.nodeFile(file), []byte(p.filled(content))); err != nil {
 		return fmt.Errorf("cannot write the node's %s: %w", filepath.Base(file), err)

@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// told has all that texts of the node ask for.
+// told returns a Plane with values for all placeholders in the node's configuration templates.
 func told() *Plane {
 	return &Plane{
 		dir: "/plane", subnet: &subnet{n: 200}, registry: &Registry{host: "10.200.255.1:5000"},

@@ -35,12 +35,12 @@ type Options struct {
 	// Dir holds everything the plane writes; it must be empty or absent.
 	// Default: a temporary folder, which Stop removes.
 	Dir string
-	// Node says what runs the pods. Default NodeKWOK.
+	// Node selects what runs the pods. Default NodeKWOK.
 	Node Node
 	// Address is where the API server listens. Default 127.0.0.1. A plane with a real node ignores it.
 	Address string
-	// APIOnly starts only etcd and the API server, so nothing acts on objects: a namespace gets no ServiceAccount, and a deletion
-	// takes no dependents. It is for tests of one reconciler, of schemas and of policies.
+	// APIOnly starts only etcd and the API server, so no controller acts on objects: a namespace gets no ServiceAccount, and deletions do
+	// not cascade. It is for tests of one reconciler, of schemas and of policies.
 	APIOnly bool
 	// APIServerArgs are appended to the arguments of kube-apiserver.
 	APIServerArgs []string
@@ -49,8 +49,7 @@ type Options struct {
 	Crossplane bool
 	// CrossplaneArgs are appended to the arguments of Crossplane's core, and override them.
 	CrossplaneArgs []string
-	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
-	// one of a machine's planes can run it.
+	// FixedPorts allows the use of Crossplane's release binary, which always listens on port 8080. Only one plane per machine can run it.
 	FixedPorts bool
 	// Uplink gives a real node and its pods this machine's network access. Without it, they reach only the machine.
 	Uplink bool
@@ -69,9 +68,8 @@ type Options struct {
 
 // A Plane is a running control plane.
 type Plane struct {
-	// Supervisor runs the plane's components, named like their programs;
-	// Crossplane's are "crossplane" and "crossplane-rbac-manager". More may be
-	// added. They all end with the plane.
+	// Supervisor runs the plane's components, which are named after their binaries. Crossplane's are "crossplane" and
+	// "crossplane-rbac-manager". Callers may add more. All components stop with the plane.
 	Supervisor *Supervisor
 
 	name     string
@@ -99,12 +97,12 @@ type Plane struct {
 	forwardDNS string // the Corefile's line for names outside the cluster
 
 	ending  sync.Once
-	ended   chan struct{} // closed when the plane ends
+	ended   chan struct{} // closed when the plane stops
 	workers sync.WaitGroup
 }
 
-// Start starts a plane and waits until it is usable. It gets missing tools first. Stop the plane when done; it also ends with this
-// process.
+// Start starts a plane and waits until it is usable. It first fetches or builds any missing tools. The caller should stop the plane when
+// done. The plane also exits with this process.
 func Start(ctx context.Context, o Options) (*Plane, error) {
 	p, err := newPlane(o)
 	if err != nil {
@@ -194,7 +192,7 @@ func (p *Plane) startKubernetes(ctx context.Context) error {
 		return fmt.Errorf("cannot read the admin's kubeconfig: %w", err)
 	}
 	p.config = unlimited(config)
-	// Every request for a legacy XRD draws a warning, which users already see in kubectl.
+	// Every request for a legacy XRD triggers a warning, which users already see in kubectl.
 	p.config.WarningHandlerWithContext = rest.NoWarnings{}
 	if p.client, err = client.New(p.config, client.Options{Scheme: scheme}); err != nil {
 		return fmt.Errorf("cannot make a client: %w", err)
@@ -230,7 +228,7 @@ func (p *Plane) waitControllers(ctx context.Context) error {
 	return nil
 }
 
-// Stop ends the plane's processes in order. A temporary folder is removed.
+// Stop stops the plane's processes in order, and removes its directory if that is temporary.
 func (p *Plane) Stop() error {
 	p.ending.Do(func() { close(p.ended) })
 	p.workers.Wait()
@@ -267,7 +265,7 @@ func (p *Plane) ConfigFor(user string, groups ...string) (*rest.Config, error) {
 // Crossplane's packages and XRDs.
 func (p *Plane) Client() client.Client { return p.client }
 
-// Kubeconfig is the path of the administrator's kubeconfig.
+// Kubeconfig returns the path of the administrator's kubeconfig.
 func (p *Plane) Kubeconfig() string { return p.file("admin.kubeconfig") }
 
 // AuditLog returns the path of the audit log: one JSON line for each request of a ServiceAccount outside kube-system.
@@ -276,17 +274,16 @@ func (p *Plane) AuditLog() string { return p.file("audit/audit.log") }
 // CA returns the API server's CA certificate as PEM.
 func (p *Plane) CA() []byte { return p.ca.pem }
 
-// Address returns the address that the API server listens on. Pods of a real node reach this machine there.
+// Address returns the IP address that the API server listens on. Pods of a real node reach this machine at that address.
 func (p *Plane) Address() string { return p.host }
 
 // Registry returns the registry that a real node pulls from, or nil with KWOK.
 func (p *Plane) Registry() *Registry { return p.registry }
 
-// Dir is where the plane keeps everything.
+// Dir returns the directory that contains all of the plane's files.
 func (p *Plane) Dir() string { return p.dir }
 
-// ReservePort returns a port of 127.0.0.1 that nobody listens on and that no
-// other plane takes while this one runs.
+// ReservePort returns a free port on 127.0.0.1, which no other plane takes while this one runs.
 func (p *Plane) ReservePort() (int, error) { return p.ports.reserve() }
 
 func (p *Plane) file(path string) string { return filepath.Join(p.dir, filepath.FromSlash(path)) }

@@ -77,8 +77,7 @@ func startPlane(t *testing.T, o Options) *Plane {
 	return p
 }
 
-// One plane for all that does not disturb each other: starting one takes longer
-// than most of what is looked at.
+// Independent subtests share one plane, because starting a plane takes longer than most of the checks.
 func TestPlane(t *testing.T) {
 	p := startPlane(t, Options{Name: "plane"})
 	t.Run("undisturbed", func(t *testing.T) {
@@ -113,7 +112,7 @@ func runsWorkload(t *testing.T, p *Plane) {
 	})
 }
 
-// Without heartbeats a node is given up after a while, and its pods with it.
+// Without heartbeats, a node is eventually considered lost, together with its pods.
 func hasHeartbeat(t *testing.T, p *Plane) {
 	lease := &coordinationv1.Lease{}
 	key := client.ObjectKey{Namespace: "kube-node-lease", Name: NodeName}

@@ -13,15 +13,15 @@ import (
 	"github.com/steading-dev/steading/local/internal/flock"
 )
 
-// Ports are taken from below Linux's ephemeral range, so that no outgoing
-// connection can sit on the port of a server that is being restarted.
+// Ports are taken from below Linux's ephemeral range, so that no outgoing connection can occupy the port of a server that is being
+// restarted.
 const (
 	firstPort = 20000
 	lastPort  = 32767
 )
 
-// ports reserves TCP ports of 127.0.0.1 for the children of one plane. Planes
-// of other processes respect a reservation; it ends with the process.
+// ports reserves TCP ports on 127.0.0.1 for the child processes of one plane. Planes in other processes respect a reservation, which is
+// released when this process exits.
 type ports struct {
 	dir string
 

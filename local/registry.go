@@ -52,10 +52,10 @@ func startRegistryAt(dir, address string) (*Registry, error) {
 	return r, nil
 }
 
-// Host is the registry's address, the first part of its repositories' names.
+// Host returns the registry's host and port, which prefix the names of its repositories.
 func (r *Registry) Host() string { return r.host }
 
-// Stop the registry.
+// Stop stops the registry.
 func (r *Registry) Stop() error {
 	return errors.Join(r.server.Close(), r.log.Close())
 }

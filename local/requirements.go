@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/local/internal/apt"
 )
 
-// CanRunNode installs the packages that a real node needs. If this machine cannot run one, the error says why and what to do.
+// CanRunNode installs the packages that a real node needs. If this machine cannot run a node, the error gives the reason and the remedy.
 func CanRunNode(ctx context.Context, progress func(string)) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("cannot run a real node: it needs Linux")
@@ -30,7 +30,7 @@ func CanRunExamples(ctx context.Context, progress func(string)) error {
 	return apt.Provide(ctx, progress, "a real node", apt.Examples...)
 }
 
-// InstallPrograms installs Debian's package for each program that is missing. The keys are the programs' paths.
+// InstallPrograms installs the Debian package for each missing binary. packages maps the binaries' paths to package names.
 func InstallPrograms(ctx context.Context, progress func(string), what string, packages map[string]string) error {
 	var needs []apt.Need
 	for _, program := range slices.Sorted(maps.Keys(packages)) {

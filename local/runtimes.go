@@ -20,11 +20,12 @@ import (
 // healthyTimeout is how long Crossplane may take to install a package.
 const healthyTimeout = 4 * time.Minute
 
-// whileInstalling outlasts the writes with which Crossplane installs a revision. On a busy machine they win many times in a row.
+// whileInstalling retries conflicts for longer than Crossplane keeps writing to a revision that it installs. On a busy machine,
+// Crossplane's writes win many times in a row.
 var whileInstalling = wait.Backoff{Duration: 100 * time.Millisecond, Jitter: 1, Steps: 600}
 
-// runtimes points package revisions at the local processes that replace their pods. With --package-runtime=External, Crossplane
-// expects somebody else to do that for each revision.
+// runtimes points package revisions at the local processes that replace their pods. With --package-runtime=External, Crossplane expects an
+// external component to do that for each revision.
 type runtimes struct {
 	plane *Plane
 

@@ -74,7 +74,7 @@ spec:
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
 `
 
-// readyFunction finds every composite ready.
+// readyFunction reports every composite as ready.
 type readyFunction struct {
 	fnv1.UnimplementedFunctionRunnerServiceServer
 }
@@ -180,8 +180,7 @@ func eventuallyReady(t *testing.T, p *Plane, thing string) {
 	})
 }
 
-// serve the function the way its pod would, with the certificate Crossplane
-// expects of it.
+// serve runs the function as its pod would, with the certificate that Crossplane expects.
 func serve(t *testing.T, certs string) string {
 	t.Helper()
 	config, err := certificates.LoadMTLSConfig(certs+"/ca.crt", certs+"/tls.crt", certs+"/tls.key", true)

@@ -6,9 +6,9 @@ import (
 	"github.com/steading-dev/steading/local/internal/apt"
 )
 
-// A Sandbox is a plane without Kubernetes: a folder, ports and a supervisor for other programs, which may run in a node's namespaces.
+// A Sandbox is a plane without Kubernetes: a directory, ports and a supervisor for other processes, which may run in a node's namespaces.
 type Sandbox struct {
-	// Supervisor runs the programs. They end with the sandbox, or with this process.
+	// Supervisor runs the processes. They stop with the sandbox, or when this process exits.
 	Supervisor *Supervisor
 
 	plane *Plane
@@ -29,7 +29,8 @@ func (s *Sandbox) File(path string) string { return s.plane.file(path) }
 // ReservePort returns a free port of 127.0.0.1, which no plane takes while the sandbox runs.
 func (s *Sandbox) ReservePort() (int, error) { return s.plane.ReservePort() }
 
-// StartNode makes the namespaces of a real node, and a registry that it can reach. It needs root, and installs what it needs.
+// StartNode creates the namespaces of a real node, and a registry that the node can reach. It needs root, and installs any missing
+// packages.
 func (s *Sandbox) StartNode(ctx context.Context) (*Registry, error) {
 	if err := apt.Provide(ctx, s.plane.progress, "a node's namespaces", apt.Node...); err != nil {
 		return nil, err
@@ -43,7 +44,7 @@ func (s *Sandbox) OnNode(name, program string, args ...string) Component {
 	return s.plane.onNode(name, program, args...)
 }
 
-// NodeFile returns this machine's path of a file that the node has in ${INSIDE}.
+// NodeFile returns the host path of a file in the node's ${INSIDE} directory.
 func (s *Sandbox) NodeFile(path string) string { return s.plane.nodeFile(path) }
 
 // WriteOnNode writes a file to ${INSIDE}, after passing its content through [Sandbox.Expand].
@@ -52,8 +53,8 @@ func (s *Sandbox) WriteOnNode(path, content string) error { return s.plane.setti
 // Expand replaces ${INSIDE}, ${NODE_ADDRESS} and ${CGROUP} with the node's folder, address and cgroup.
 func (s *Sandbox) Expand(text string) string { return s.plane.filled(text) }
 
-// Stop ends the programs, and removes what they wrote.
+// Stop stops the processes, and removes their files.
 func (s *Sandbox) Stop() error { return s.plane.Stop() }
 
-// Abandon ends the programs after a failed start, and keeps their logs.
+// Abandon stops the processes after a failed start, and keeps their logs.
 func (s *Sandbox) Abandon() error { return s.plane.abandon() }

@@ -21,8 +21,8 @@ const (
 	lastSubnet  = 249
 )
 
-// A subnet holds the addresses of one node's veth pair, pods and Services. A file lock reserves it until it is released or this
-// process ends.
+// A subnet holds the IP addresses of one node's veth pair, pods and Services. A file lock reserves it until it is released or this process
+// exits.
 type subnet struct {
 	n    int
 	held *os.File
@@ -47,7 +47,7 @@ func newSubnet(warn func(string)) (*subnet, error) {
 // chooseSubnet prefers a network that overlaps no route. Otherwise it takes one inside a wider route, such as a VPN's 10.0.0.0/8,
 // because the node's more specific route wins.
 func chooseSubnet(routes []netip.Prefix, warn func(string)) (*subnet, error) {
-	// A route that is wider than all of 10.0.0.0/8 is a default route, or a half of one as VPNs add them.
+	// Ignore routes wider than a /8. They are default routes, or the two halves of a default route that VPNs add.
 	routes = slices.DeleteFunc(slices.Clone(routes), func(r netip.Prefix) bool { return r.Bits() < 8 })
 	s, err := reserveSubnet(routes)
 	if !errors.Is(err, errNoSubnet) {
@@ -100,7 +100,7 @@ func (s *subnet) node() string    { return s.address(255, 2) }
 func (s *subnet) pods() string     { return s.address(0, 0) + "/20" }
 func (s *subnet) services() string { return s.address(128, 0) + "/20" }
 
-// api is the address of the Service kubernetes, always the first. dns is that of CoreDNS.
+// api returns the IP address of the Service "kubernetes", which is always the first. dns returns the IP address of CoreDNS.
 func (s *subnet) api() string { return s.address(128, 1) }
 func (s *subnet) dns() string { return s.address(128, 10) }
 
@@ -134,8 +134,8 @@ func (s *subnet) up(context.Context) error {
 	return fmt.Errorf("interface %s has no address yet", s.link())
 }
 
-// overlaps reports whether a route conflicts with the subnet. That includes the route of a node that was started under another home
-// folder, which holds no lock of ours.
+// overlaps reports whether a route conflicts with the subnet. That includes the route of a node that was started with another home
+// directory, and therefore uses different lock files.
 func (s *subnet) overlaps(routes []netip.Prefix) bool {
 	return slices.ContainsFunc(routes, netip.MustParsePrefix(s.all()).Overlaps)
 }

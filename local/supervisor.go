@@ -23,7 +23,7 @@ const (
 	maxBackoff   = 10 * time.Second
 	// A component that ran this long is not crash-looping.
 	steadyAfter = 30 * time.Second
-	// How long a component may take to end after SIGTERM.
+	// stopGrace is how long a component may take to exit after SIGTERM.
 	stopGrace = 5 * time.Second
 	pollReady = 50 * time.Millisecond
 )
@@ -39,13 +39,14 @@ type Component struct {
 	Dir  string
 	// Ready is the readiness probe, polled after each start. If it is nil, the component is ready at once.
 	Ready func(ctx context.Context) error
-	// Urgent components get the processor before others do, where the user may ask for that.
+	// Urgent components get a higher CPU priority, if the user is permitted to set one.
 	Urgent bool
 	// Root components run as root, also where this process only has root's capabilities.
 	Root bool
 }
 
-// A Supervisor runs components and restarts those that crash. They end when it is closed or its process dies, even by SIGKILL.
+// A Supervisor runs components and restarts those that crash. The components stop when the Supervisor is closed or its process dies, even
+// by SIGKILL.
 type Supervisor struct {
 	logs  string
 	spawn chan func()
@@ -71,13 +72,12 @@ func NewSupervisor(logs string) (*Supervisor, error) {
 // the kernel's default slack of 50 µs, that costs a platform an eighth of two cores.
 const timerSlack = 5 * time.Millisecond
 
-// urgentNice gives a thread three times the usual share. With the usual share, an API server's many clients can take the
-// processor from it on a crowded machine, until their TLS handshakes time out.
+// urgentNice gives a thread three times the default CPU share. On an overloaded machine, an API server with the default share can be
+// starved by its many clients until their TLS handshakes time out.
 const urgentNice = -5
 
-// spawner starts all children. The kernel sends a child its parent-death signal
-// when the thread that started it ends, so that thread has to last as long as
-// the supervisor does. Children inherit its timer slack as well.
+// spawner starts all children. The kernel sends a child its parent-death signal when the thread that started it exits, so that thread must
+// live as long as the supervisor. Children also inherit the thread's timer slack.
 func (s *Supervisor) spawner() {
 	runtime.LockOSThread()
 	_ = unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0) // Only an optimization.
@@ -122,7 +122,7 @@ func (s *Supervisor) Kill(name string) error {
 	return ch.kill()
 }
 
-// Stop a component and keep it stopped until Resume.
+// Stop stops a component and keeps it stopped until Resume.
 func (s *Supervisor) Stop(name string) error {
 	ch, err := s.child(name)
 	if err != nil {
@@ -161,7 +161,7 @@ func (s *Supervisor) WaitReady(ctx context.Context, name string) error {
 	return ch.waitReady(ctx)
 }
 
-// Pid is the process id of a component, 0 while it does not run.
+// Pid returns the process ID of a component, or 0 if it is not running.
 func (s *Supervisor) Pid(name string) int {
 	ch, err := s.child(name)
 	if err != nil {
@@ -181,10 +181,10 @@ func (s *Supervisor) Components() []string {
 	return names
 }
 
-// Log is the path of a component's log.
+// Log returns the path of a component's log.
 func (s *Supervisor) Log(name string) string { return filepath.Join(s.logs, name+".log") }
 
-// Close ends all components, the last started first.
+// Close stops all components, in reverse order of their start.
 func (s *Supervisor) Close() {
 	s.mu.Lock()
 	if s.closed {
@@ -229,15 +229,15 @@ type child struct {
 
 	mu      sync.Mutex
 	process *process      // nil while none runs
-	quit    chan struct{} // closed to end the restarting; nil while stopped
-	done    chan struct{} // closed when restarting has ended
+	quit    chan struct{} // closed to stop the restart loop; nil while stopped
+	done    chan struct{} // closed when the restart loop has returned
 }
 
 // process is one run of a component.
 type process struct {
 	cmd    *exec.Cmd
 	exited chan struct{}
-	err    error // once exited
+	err    error // set once exited is closed
 }
 
 // start launches the component, waits until it is ready, and from then on restarts it when it exits.
@@ -313,7 +313,7 @@ func (c *child) relaunch(quit <-chan struct{}) *process {
 	return p
 }
 
-// launch a process on the supervisor's thread, in a process group of its own.
+// launch starts a process from the supervisor's thread, in its own process group.
 func (c *child) launch() (*process, error) {
 	log, err := os.OpenFile(c.supervisor.Log(c.Name), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 	if err != nil {
@@ -338,7 +338,7 @@ func (c *child) launch() (*process, error) {
 		return nil, fmt.Errorf("cannot start %s: %w", c.Name, err)
 	}
 	if c.Urgent {
-		_ = unix.Setpriority(unix.PRIO_PGRP, cmd.Process.Pid, urgentNice) // Only root may. The group means all threads.
+		_ = unix.Setpriority(unix.PRIO_PGRP, cmd.Process.Pid, urgentNice) // Needs root. PRIO_PGRP covers all threads.
 	}
 	p := &process{cmd: cmd, exited: make(chan struct{})}
 	go func() {

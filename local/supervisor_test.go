@@ -187,7 +187,7 @@ func start(t *testing.T, s *Supervisor, c Component) {
 	}
 }
 
-// alive tells whether a process runs; a zombie does not.
+// alive reports whether a process is running. A zombie is not.
 func alive(pid int) bool {
 	if syscall.Kill(pid, 0) != nil {
 		return false

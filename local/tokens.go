@@ -36,8 +36,8 @@ func newTokens(ctx context.Context, p *Plane) *tokens {
 	return t
 }
 
-// ServiceAccountKubeconfig is the path of a kubeconfig with a token of an
-// existing ServiceAccount. The token is renewed as long as the plane runs.
+// ServiceAccountKubeconfig returns the path of a kubeconfig with a token of an existing ServiceAccount. The token is renewed as long as the
+// plane runs.
 func (p *Plane) ServiceAccountKubeconfig(ctx context.Context, namespace, name string) (string, error) {
 	sa := client.ObjectKey{Namespace: namespace, Name: name}
 	if err := p.tokens.issue(ctx, sa); err != nil {

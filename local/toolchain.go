@@ -7,9 +7,9 @@ import (
 )
 
 type (
-	// A Tool is a program of another project that a plane or a test runs.
+	// A Tool is a third-party binary that a plane or a test runs.
 	Tool = toolchain.Tool
-	// A Toolchain knows where tools are.
+	// A Toolchain holds the paths of tools.
 	Toolchain = toolchain.Toolchain
 )
 
@@ -45,8 +45,8 @@ var (
 	NodeTools = toolchain.NodeTools
 )
 
-// BuildTools returns the tools, and gets those that the user's cache folder does not hold yet. Any number of processes may call it
-// at once. Progress, if not nil, gets a line for every step that takes time.
+// BuildTools returns the tools, and fetches or builds those that are not in the user's cache yet. Any number of processes may call it at
+// once. progress, if not nil, receives a line for every slow step.
 func BuildTools(ctx context.Context, progress func(string), tools ...Tool) (*Toolchain, error) {
 	return toolchain.Get(ctx, toolchain.Options{Progress: progress}, tools...)
 }

@@ -27,8 +27,8 @@ file=$(readlink -m /etc/resolv.conf)
 case $file in /run/* | /mnt/* | /var/lib/*) mkdir -p "${file%/*}" && touch "$file" ;; esac
 [ ! -e "$file" ] || mount --bind /run/uplink-resolv.conf "$file"`
 
-// startUplink lets the node and its pods reach what the machine reaches, except its loopback address. slirp4netns opens ordinary
-// sockets for them, so the machine needs neither forwarding nor packet filter rules.
+// startUplink gives the node and its pods the machine's network access, except to its loopback address. slirp4netns opens ordinary sockets
+// for them, so the machine needs neither forwarding nor packet filter rules.
 func (p *Plane) startUplink(ctx context.Context) error {
 	if err := apt.Provide(ctx, p.progress, "a real node", apt.Uplink); err != nil {
 		return err
@@ -37,7 +37,7 @@ func (p *Plane) startUplink(ctx context.Context) error {
 		return fmt.Errorf("cannot set up the node's uplink: %w", err)
 	}
 	p.forwardDNS = "forward . " + p.subnet.uplinkDNS()
-	// Without either answer, the sandbox stays on.
+	// If either of these lookups fails, the sandbox stays enabled.
 	resolvConf, _ := filepath.EvalSymlinks("/etc/resolv.conf")
 	about, _ := exec.CommandContext(ctx, apt.Uplink.Program, "--version").Output() //nolint:gosec // A fixed path.
 	sandbox := sandboxFlag(resolvConf, string(about))

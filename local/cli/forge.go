@@ -12,7 +12,7 @@ import (
 
 type forgeCommand struct{}
 
-// Run asks the supervisor for a forge with a pool, and prints its progress.
+// Run requests a forge with a runner pool from the supervisor, and prints the progress.
 func (forgeCommand) Run(ctx context.Context, s *state) error {
 	if !s.answers(ctx) {
 		return fmt.Errorf("cannot add a forge to platform %s: %w", s.name, errNotRunning)
@@ -36,7 +36,7 @@ Edit .gitea/workflows/ci.yaml there, and watch: kubectl get runnerpools -n tenan
 const forgePreview = `
 To get a preview, open this pull request. Its link appears in a comment: %s/%s/compare/main...%s`
 
-// addForge does the work of forge and returns the response's final message.
+// addForge implements the forge command, and returns the response's final message.
 func (s *supervisor) addForge(ctx context.Context) message {
 	s.busy.Lock()
 	defer s.busy.Unlock()

@@ -1,4 +1,4 @@
-// Package cli is the command steading-local, which runs Steading on this machine and needs only Go. The platform runs in the
+// Package cli implements the steading-local command, which runs Steading on this machine and needs only Go. The platform runs in the
 // background until the down command stops it.
 package cli
 

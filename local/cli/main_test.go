@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 )
 
-// TestMain lets the test binary be steading-local, which saves linking that.
+// TestMain lets the test binary act as steading-local, which avoids linking a second binary.
 func TestMain(m *testing.M) {
 	if slices.ContainsFunc(os.Args, func(arg string) bool { return strings.HasPrefix(arg, "--state-dir=") }) {
 		Main()
@@ -105,7 +105,7 @@ func TestForeignStateFolderIsLeftAlone(t *testing.T) {
 	}
 }
 
-// command is the program with a state folder of its own, whose path is longer than that of a socket may be.
+// command runs steading-local with its own state directory, whose path is longer than the limit for socket paths.
 type command struct{ path, state string }
 
 func newCommand(t *testing.T) *command {
@@ -126,7 +126,7 @@ func (c *command) want(t *testing.T, line string, code int, text string) {
 	}
 }
 
-// awaitStatus waits until the status command says something.
+// awaitStatus waits until the output of the status command contains text.
 func (c *command) awaitStatus(t *testing.T, text string) {
 	t.Helper()
 	for end := time.Now().Add(time.Minute); ; time.Sleep(50 * time.Millisecond) {
@@ -144,7 +144,7 @@ func (c *command) run(args ...string) (string, int) {
 	out := &bytes.Buffer{}
 	cmd := exec.Command(c.path, append(args, "--state-dir="+c.state)...)
 	cmd.Stdout, cmd.Stderr = out, out
-	_ = cmd.Run() // The exit code tells.
+	_ = cmd.Run() // The exit code is checked instead.
 	return out.String(), cmd.ProcessState.ExitCode()
 }
 

@@ -30,7 +30,7 @@ func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (
 	return local.NodeKWOK, obstacle.Error(), ctx.Err()
 }
 
-// describeNode is the line that tells the user what runs the pods.
+// describeNode returns a message for the user that explains what runs the pods.
 func describeNode(node local.Node, why string) string {
 	if outside, inside := container.ReadOutside(); inside {
 		return "Pods run in real containers, inside the docker container " + outside.Container + ". Pods on the edge cluster are simulated."

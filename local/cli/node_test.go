@@ -9,7 +9,7 @@ import (
 )
 
 func TestAutoSimulatesPodsWhereContainersCannotRun(t *testing.T) {
-	t.Setenv("PATH", t.TempDir()) // Without the system's programs, not even root can run them.
+	t.Setenv("PATH", t.TempDir()) // Without the system's binaries, even root cannot run containers.
 	obstacle := host.CanRunContainers(t.Context())
 	node, why, err := chooseNode(t.Context(), autoNode, func(string) {})
 	if obstacle == nil || err != nil || node != local.NodeKWOK {

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// brokenExample asks for less than the runtime needs.
+// brokenExample requests fewer resources than the runtime needs.
 const brokenExample = `apiVersion: steading.dev/v1alpha1
 kind: Tenant
 metadata: {name: globex, namespace: steading-system}
@@ -23,8 +23,8 @@ metadata: {name: tiny, namespace: tenant-globex}
 spec: {type: runtime, version: 1.4.2, size: {cpu: 1m, memory: 1Mi, storage: 1Mi}}
 `
 
-// The whole life of a platform, as a person lives it: it fails for a reason that
-// is named, is put right, is found to be up already, crashes, and is removed.
+// This test covers a platform's whole lifecycle as a user sees it: it fails with a reported reason, is fixed, is found to be running
+// already, crashes, and is removed.
 func TestPlatformOfAPerson(t *testing.T) {
 	c, broken := newCommand(t), filepath.Join(t.TempDir(), "broken.yaml")
 	if err := os.WriteFile(broken, []byte(brokenExample), 0o600); err != nil {
@@ -33,7 +33,7 @@ func TestPlatformOfAPerson(t *testing.T) {
 
 	var out string
 	var code int
-	// On a busy machine the wait can end before the platform has judged the example.
+	// On a busy machine, the wait can time out before the platform has evaluated the example.
 	for end := time.Now().Add(15 * time.Minute); time.Now().Before(end); {
 		if out, code = c.run("up", "--node=kwok", "--timeout=20s", "--examples="+broken); !strings.Contains(out, "waited 20s") || strings.Contains(out, "BelowFloor") {
 			break
@@ -56,7 +56,7 @@ func TestPlatformOfAPerson(t *testing.T) {
 		t.Fatalf("status: got exit code %d, want 0, with a component of the edge and claim web:\n%s", code, out)
 	}
 
-	// SIGKILL leaves neither processes nor a state that is in the way.
+	// After SIGKILL, no processes remain, and the leftover state does not block the next start.
 	c.killSupervisor(t)
 	for deadline := time.Now().Add(10 * time.Second); len(c.processes(t)) > 0; time.Sleep(50 * time.Millisecond) {
 		if time.Now().After(deadline) {
@@ -75,7 +75,7 @@ func TestPlatformOfAPerson(t *testing.T) {
 	}
 }
 
-// processes whose arguments or environment name the state folder.
+// processes returns the processes whose arguments or environment contain the state directory.
 func (c *command) processes(t *testing.T) []string {
 	t.Helper()
 	dirs, err := filepath.Glob("/proc/[0-9]*")

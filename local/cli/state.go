@@ -24,7 +24,7 @@ import (
 )
 
 const (
-	// supervisorStart is how long a supervisor may take to answer.
+	// supervisorStart is how long a new supervisor may take to respond.
 	supervisorStart = 15 * time.Second
 	// supervisorStop is how long a supervisor may take to stop its processes.
 	supervisorStop = 30 * time.Second
@@ -61,7 +61,7 @@ func (s *state) socket() (path string, done func(), err error) {
 	return fmt.Sprintf("/proc/self/fd/%d/control.sock", d.Fd()), func() { _ = d.Close() }, nil
 }
 
-// ensureSupervisor starts a supervisor unless one answers.
+// ensureSupervisor starts a supervisor unless one already responds.
 func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 	if s.answers(ctx) {
 		return nil
@@ -108,7 +108,7 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 	return nil
 }
 
-// clear removes what a dead supervisor left behind. It refuses a folder that holds something else.
+// clear removes the files of a supervisor that has exited. It fails if the directory contains anything other than a platform's state.
 func (s *state) clear(ctx context.Context) error {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
@@ -177,7 +177,7 @@ func (s *state) status(ctx context.Context) (*report, error) {
 	return got, err
 }
 
-// down ends the supervisor, by force if it does not answer, and removes the state.
+// down stops the supervisor, kills it if it does not respond, and removes the state.
 func (s *state) down(ctx context.Context) (ran bool, err error) {
 	if _, err := os.Stat(s.lock()); err != nil {
 		return false, nil // No platform.

@@ -33,7 +33,7 @@ type message struct {
 
 func progressMessage(l console.Line) message { return message{Line: l.Text, Detail: l.Detail} }
 
-// upRequest asks a supervisor to install and apply.
+// upRequest is a request to the supervisor to install the platform and apply the examples.
 type upRequest struct {
 	Node     local.Node    `json:"node"`
 	Examples string        `json:"examples"`
@@ -46,7 +46,7 @@ type report struct {
 	Edge       string           `json:"edge,omitempty"`
 	Kubectl    string           `json:"kubectl"`
 	Bin        string           `json:"bin"`
-	InDocker   bool             `json:"inDocker,omitempty"` // Only Kubeconfig and Bin are paths of the user's machine then.
+	InDocker   bool             `json:"inDocker,omitempty"` // If true, only Kubeconfig and Bin are paths on the user's machine.
 	Registry   string           `json:"registry"`
 	Page       string           `json:"page"`
 	Login      string           `json:"login,omitempty"`
@@ -74,8 +74,9 @@ func (c *superviseCommand) Run(ctx context.Context, s *state) error {
 // A Start starts a platform, as [platform.Start] does.
 type Start func(context.Context, platform.Options) (*platform.Platform, error)
 
-// Supervise makes this process the supervisor of a state folder, with an edge, until the down command or ctx ends it. The up command
-// then uses it in place of one in the background. It lets a test adjust the platform of make up, and reach into it.
+// Supervise makes this process the supervisor of a state directory, with an edge cluster, until the down command runs or ctx is canceled.
+// The up command then uses this process instead of starting a background supervisor. This lets a test customize and access the platform of
+// make up.
 func Supervise(ctx context.Context, name, dir string, start Start) error {
 	s, err := newState(name, dir)
 	if err != nil {
@@ -155,7 +156,7 @@ func (s *supervisor) stop() error {
 		return nil
 	}
 	err := p.Stop()
-	if s.node == local.NodeContainerd && os.Geteuid() != 0 { // The down command lacks the rights that sudo has given to this process.
+	if s.node == local.NodeContainerd && os.Geteuid() != 0 { // The down command does not have the privileges that sudo gave this process.
 		err = errors.Join(err, os.RemoveAll(s.state.platform()))
 	}
 	return err
@@ -177,7 +178,7 @@ func (s *supervisor) up(ctx context.Context, w http.ResponseWriter, r *http.Requ
 	s.follow(w, r, func() message { return s.install(ctx, req) })
 }
 
-// follow answers with the progress of some work, and then with its final message.
+// follow runs work, streams its progress to the response, and then sends its final message.
 func (s *supervisor) follow(w http.ResponseWriter, r *http.Request, work func() message) {
 	lines := s.listen()
 	defer s.ignore(lines)
@@ -202,7 +203,7 @@ func (s *supervisor) follow(w http.ResponseWriter, r *http.Request, work func() 
 	}
 }
 
-// install does the work of up and returns the response's final message.
+// install implements the up command, and returns the response's final message.
 func (s *supervisor) install(ctx context.Context, req upRequest) message {
 	s.busy.Lock()
 	defer s.busy.Unlock()

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 )
 
-// One node is not silently taken for another: what was asked for would look like what it is not.
+// Requesting a different node type for a running platform must fail. Otherwise the user would assume that the requested type is in use.
 func TestNodeOfARunningPlatformStays(t *testing.T) {
 	s := &supervisor{node: local.NodeKWOK, platform: &platform.Platform{}}
 	m := s.install(t.Context(), upRequest{Node: local.NodeContainerd})

@@ -44,7 +44,7 @@ func printComponents(w io.Writer, components []component) {
 	_ = t.Flush()
 }
 
-// printAccess ends with the lines that the user has to paste.
+// printAccess prints how to access the platform, ending with the lines that the user must paste into a shell.
 func printAccess(w io.Writer, r *report) {
 	if r.Page != "" {
 		line(w, "Web UI: "+r.Page)

@@ -1,5 +1,5 @@
-// Package console keeps the output of make up short. It prints steps and warnings at once, and shows a detail only while a step
-// takes long. It imports no other module, so it works before Go has compiled Steading.
+// Package console prints the progress of make up. It prints steps and warnings immediately, and shows details only while a step takes a
+// long time. It imports no other module, so it works before Go has compiled Steading.
 package console
 
 import (
@@ -32,7 +32,7 @@ type Printer struct {
 	mu sync.Mutex // protects the fields below, and writes to out
 	// silence is nil after Stop.
 	silence *time.Timer
-	// detail is the latest one since the last step.
+	// detail is the latest detail line since the last step.
 	detail string
 }
 

@@ -28,10 +28,10 @@ const (
 	ModulesVolume = "steading-modules"
 )
 
-// idle is the container's first process. It collects the processes that have lost their parent.
+// idle is the script of the container's first process, which reaps orphaned processes.
 const idle = `trap 'exit 0' TERM; while :; do sleep 86400 & wait $!; done`
 
-// handedOn are the user's variables that apply in the container too.
+// handedOn lists the user's environment variables that are passed to the container.
 var handedOn = []string{
 	"HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY", "http_proxy", "https_proxy", "no_proxy", "CI",
 	"STEADING_SOURCES", "STEADING_MIRROR", "STEADING_GCFLAGS", "STEADING_BUILDS", "STEADING_MEMORY_CHECK",
@@ -40,7 +40,7 @@ var handedOn = []string{
 // A Container holds the user's platform.
 type Container struct {
 	name string
-	// dir gets the kubeconfig and the plugin. It exists from Start until Remove.
+	// dir receives the kubeconfig and the plugin. It exists from Start until Remove.
 	dir string
 }
 
@@ -53,7 +53,7 @@ func OfUser() (*Container, error) {
 	return &Container{name: "steading-" + strconv.Itoa(os.Getuid()), dir: filepath.Join(cache, "steading", "container")}, nil
 }
 
-// Check returns nil if docker can run the container. Otherwise the error says why not.
+// Check returns nil if docker can run the container, and otherwise an error with the reason.
 func Check(ctx context.Context) error {
 	if _, err := exec.LookPath("docker"); err != nil {
 		return errors.New("docker is not installed")
@@ -65,7 +65,7 @@ func Check(ctx context.Context) error {
 	if endpoint != "" && !strings.HasPrefix(endpoint, "unix://") {
 		return errors.New("docker's daemon is not at a local socket, so it may see neither this folder nor localhost")
 	}
-	// Some versions of docker info end with 0 although no daemon answers.
+	// Some versions of docker info exit with 0 even if no daemon responds.
 	if _, err := docker(ctx, "version"); err != nil {
 		return fmt.Errorf("docker's daemon does not answer: %w", err)
 	}
@@ -82,7 +82,7 @@ func Memory(ctx context.Context) int64 {
 	return total
 }
 
-// Started reports whether the container was started and not removed. It asks docker nothing.
+// Started reports whether the container was started and not removed. It does not query docker.
 func (c *Container) Started() bool {
 	_, err := os.Stat(c.dir)
 	return err == nil
@@ -115,7 +115,7 @@ func (c *Container) Start(ctx context.Context, source string) error {
 		"--volume=" + source + ":/src:ro", "--workdir=/src", "--volume=" + c.dir + ":" + c.dir, "--env=" + outsideVariable + "=" + string(outside),
 		"--volume=" + CacheVolume + ":/cache", "--env=XDG_CACHE_HOME=/cache", "--volume=" + ModulesVolume + ":/modules", "--env=GOMODCACHE=/modules",
 		"--env=GOFLAGS=-trimpath", "--env=CGO_ENABLED=0", // As in the Makefile.
-		"--volume=/cache/steading/planes", // The platform's data goes with the container.
+		"--volume=/cache/steading/planes", // The platform's data is removed with the container.
 	}
 	for _, port := range ports {
 		args = append(args, fmt.Sprintf("--publish=127.0.0.1:%d:%d", port, port-insideOffset))
@@ -137,7 +137,7 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 	if !c.Runs(ctx) {
 		return fmt.Errorf("the docker container %s does not run; `make up` starts it", c.name)
 	}
-	// These two may be set in Go's own file. Values stay out of the arguments, since a proxy's may hold a password.
+	// These two variables may be set in Go's env file. Values are kept out of the arguments, because a proxy URL may contain a password.
 	env := os.Environ()
 	flags := []string{"exec"}
 	for _, name := range []string{"GOPROXY", "GOSUMDB"} {
@@ -159,7 +159,7 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 // Load copies a file of docker save, or an image that docker has or can pull, into the platform's registry.
 func (c *Container) Load(ctx context.Context, image string) error {
 	if image == "" || !c.Runs(ctx) {
-		return c.Launch(ctx, "load", image) // It says what is wrong.
+		return c.Launch(ctx, "load", image) // Launch reports the problem.
 	}
 	file := image
 	if info, err := os.Stat(image); (err != nil || info.IsDir()) && !strings.HasSuffix(image, ".tar") {
@@ -170,7 +170,7 @@ func (c *Container) Load(ctx context.Context, image string) error {
 		}
 	}
 	inside := "/tmp/image-" + strconv.Itoa(os.Getpid()) + ".tar"
-	file, err := filepath.Abs(file) // To docker cp, a relative path with a colon names a container.
+	file, err := filepath.Abs(file) // docker cp treats a relative path with a colon as a container.
 	if err != nil {
 		return err
 	}
@@ -178,7 +178,7 @@ func (c *Container) Load(ctx context.Context, image string) error {
 		return fmt.Errorf("cannot read image %s: %w", image, err)
 	}
 	err = c.Launch(ctx, "load", inside)
-	_, _ = docker(ctx, "exec", c.name, "rm", inside) // It goes with the container at the latest.
+	_, _ = docker(ctx, "exec", c.name, "rm", inside) // On error, it is removed with the container.
 	return err
 }
 
@@ -192,7 +192,7 @@ func save(ctx context.Context, image, file string) error {
 	return err
 }
 
-// Remove ends the container, and removes it with the platform's data.
+// Remove stops the container, and removes it with the platform's data.
 func (c *Container) Remove(ctx context.Context) error {
 	if _, err := docker(ctx, "rm", "--force", "--volumes", c.name); err != nil && !strings.Contains(strings.ToLower(err.Error()), "no such container") {
 		return fmt.Errorf("cannot remove the docker container %s: %w", c.name, err)
@@ -200,7 +200,7 @@ func (c *Container) Remove(ctx context.Context) error {
 	return os.RemoveAll(c.dir)
 }
 
-// Forget removes the folder of a container that does not run, when the next platform does without docker.
+// Forget removes a stopped container and its directory when the next platform does not use docker. It ignores errors from docker.
 func (c *Container) Forget(ctx context.Context) error {
 	_, _ = docker(ctx, "rm", "--force", "--volumes", c.name) // Docker may be gone.
 	return os.RemoveAll(c.dir)
@@ -210,7 +210,7 @@ func command(ctx context.Context, args ...string) *exec.Cmd {
 	return exec.CommandContext(ctx, "docker", args...) //nolint:gosec // The user's docker, with our arguments.
 }
 
-// docker returns what the command prints. Its complaint is the error.
+// docker runs a docker command and returns its stdout. If the command fails, the error contains its stderr.
 func docker(ctx context.Context, args ...string) (string, error) {
 	out, err := command(ctx, args...).Output()
 	if exit, ok := errors.AsType[*exec.ExitError](err); ok && len(exit.Stderr) > 0 {

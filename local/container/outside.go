@@ -14,8 +14,8 @@ import (
 
 const outsideVariable = "STEADING_OUTSIDE"
 
-// Published ports lie below those that a plane takes. Docker sends each to the port that is insideOffset lower, because the
-// container's own servers have the same numbers on its loopback address, so that their links hold on both sides.
+// Published ports are below the range that a plane uses. Docker maps each to the container port that is insideOffset lower, because the
+// container's own servers listen on the published numbers on its loopback address, so that their URLs work both inside and outside.
 const (
 	firstPort    = 19000
 	lastPort     = 19999
@@ -23,16 +23,16 @@ const (
 	portCount    = 8
 )
 
-// Outside is the user's machine, as the platform in the container knows it.
+// Outside describes the user's machine to the platform that runs in the container.
 type Outside struct {
 	// Container is docker's name of the container.
 	Container string `json:"container"`
-	// Dir is a folder of the user's, which has the same path in the container.
+	// Dir is a directory on the user's machine that is mounted at the same path in the container.
 	Dir string `json:"dir"`
-	// OS and Arch are Go's names.
+	// OS and Arch are the machine's GOOS and GOARCH.
 	OS   string `json:"os"`
 	Arch string `json:"arch"`
-	// Ports of the machine's 127.0.0.1 that lead into the container.
+	// Ports are the ports on the machine's 127.0.0.1 that are published from the container.
 	Ports []int `json:"ports"`
 }
 
@@ -45,7 +45,7 @@ func ReadOutside() (o *Outside, inside bool) {
 	return o, true
 }
 
-// Write gives the user a file at a path below Dir.
+// Write writes a file at a path below Dir, owned by the user.
 func (o *Outside) Write(path string, content []byte, mode os.FileMode) error {
 	dir, err := os.Stat(o.Dir)
 	if err != nil {
@@ -56,12 +56,12 @@ func (o *Outside) Write(path string, content []byte, mode os.FileMode) error {
 		return err
 	}
 	if owner, ok := dir.Sys().(*syscall.Stat_t); ok {
-		_ = os.Chown(file+".new", int(owner.Uid), int(owner.Gid)) // A virtual machine's shared folder may refuse, and maps owners itself.
+		_ = os.Chown(file+".new", int(owner.Uid), int(owner.Gid)) // A VM's shared folder may reject this, and maps owners itself.
 	}
 	return os.Rename(file+".new", file)
 }
 
-// Forward passes the connections to one of Ports on to an address in the container, until the listener is closed.
+// Forward proxies connections from one of Ports to an address in the container, until the listener is closed.
 func (o *Outside) Forward(port int, to string) (net.Listener, error) {
 	l, err := net.Listen("tcp", ":"+strconv.Itoa(port-insideOffset)) //nolint:noctx // Returns at once.
 	if err != nil {
@@ -89,13 +89,13 @@ func pass(from net.Conn, address string) {
 	go func() {
 		_, _ = io.Copy(to, from)
 		if tcp, ok := to.(*net.TCPConn); ok {
-			_ = tcp.CloseWrite() // The answer may still come.
+			_ = tcp.CloseWrite() // The response may still arrive.
 		}
 	}()
 	_, _ = io.Copy(from, to)
 }
 
-// freePorts returns the first ports that nothing listens on, so that addresses are usually the same after each start.
+// freePorts returns the first free ports of the range, so that URLs usually stay the same across starts.
 func freePorts(ctx context.Context) ([]int, error) {
 	var ports []int
 	for port := firstPort; port <= lastPort && len(ports) < portCount; port++ {

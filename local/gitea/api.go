@@ -13,7 +13,7 @@ import (
 	"strings"
 )
 
-// Call the API as the administrator. Body and answer are JSON, and may be nil.
+// Call calls the API as the administrator. body and answer are encoded and decoded as JSON, and may be nil.
 func (s *Server) Call(ctx context.Context, method, path string, body, answer any) error {
 	raw, err := s.send(ctx, method, path, body)
 	if err != nil || answer == nil {
@@ -33,7 +33,7 @@ func (s *Server) send(ctx context.Context, method, path string, body any) ([]byt
 	}
 	req.Header.Set("Content-Type", "application/json")
 	switch {
-	case strings.HasSuffix(path, "/tokens"): // No token may make another.
+	case strings.HasSuffix(path, "/tokens"): // A token cannot be used to create a token.
 		req.SetBasicAuth(Administrator, s.Password)
 	case s.token != "":
 		req.Header.Set("Authorization", "token "+s.token)
@@ -59,7 +59,7 @@ func (s *Server) NewToken(ctx context.Context, scope string) (string, error) {
 	return answer.Token, err
 }
 
-// A Repository is a private one of the organization.
+// A Repository is a private repository of the organization.
 type Repository struct {
 	server *Server
 	// Name is owner/name.
@@ -78,12 +78,12 @@ func (r Repository) PushWorkflow(ctx context.Context, workflow string) error {
 	return err
 }
 
-// A Job is one of a workflow's run.
+// A Job is a job of a workflow run.
 type Job struct {
 	ID     int64  `json:"id"`
 	Name   string `json:"name"`
 	Status string `json:"status"`
-	// Conclusion is empty until the job has ended.
+	// Conclusion is empty until the job has finished.
 	Conclusion string `json:"conclusion"`
 	Attempts   int64  `json:"run_attempt"`
 	RunnerID   int64  `json:"runner_id"`

@@ -30,7 +30,7 @@ const (
 	component = "gitea"
 )
 
-// settings keep the server from asking the internet.
+// settings is the server's app.ini. It prevents the server from accessing the internet.
 const settings = `WORK_PATH = %s
 RUN_USER = nobody
 [server]
@@ -69,18 +69,19 @@ type Options struct {
 	Logs string
 	// Host is the IPv4 address of this machine to listen on.
 	Host string
-	// Progress gets progress lines while the program is first fetched. Optional.
+	// Progress receives progress lines while the binary is fetched for the first time. Optional.
 	Progress func(string)
-	// ZombieTimeout is how long a job may go without a report before the server fails it. Zero: a minute, in place of Gitea's ten.
+	// ZombieTimeout is how long a job may go without reporting before the server fails it. The default is one minute, instead of Gitea's
+	// ten.
 	ZombieTimeout time.Duration
-	// OIDC makes it an identity provider.
+	// OIDC enables the server's OpenID Connect identity provider.
 	OIDC bool
 }
 
-// A Server ends with this process at the latest.
+// A Server is a running Gitea. It exits with this process at the latest.
 type Server struct {
 	URL string
-	// CA signed the server's certificate, as PEM.
+	// CA is the PEM certificate that signed the server's certificate.
 	CA []byte
 	// Password of the administrator.
 	Password string
@@ -92,7 +93,7 @@ type Server struct {
 	releasePort func()
 }
 
-// Start a server. That needs root, since the server runs as nobody.
+// Start starts a server. It requires root, because the server runs as the user "nobody".
 func Start(ctx context.Context, o Options) (*Server, error) {
 	s := &Server{Password: rand.Text()}
 	if err := s.start(ctx, o); err != nil {
@@ -125,7 +126,7 @@ func (s *Server) start(ctx context.Context, o Options) error {
 	return s.Call(ctx, http.MethodPost, "/orgs", map[string]string{"username": Organization}, nil)
 }
 
-// install fills a folder that nobody can enter, which a platform's folder and the user's cache are not.
+// install sets up a temporary directory that the user "nobody" can access, unlike a platform's directory or the user's cache.
 func (s *Server) install(ctx context.Context, o Options) error {
 	tools, err := local.BuildTools(ctx, o.Progress, local.Gitea)
 	if err != nil {
@@ -160,7 +161,7 @@ func (s *Server) install(ctx context.Context, o Options) error {
 	return nil
 }
 
-// asNobody returns the arguments of setpriv that run a command of Gitea, which does not run as root.
+// asNobody returns the setpriv arguments that run a Gitea command as the user "nobody", because Gitea does not run as root.
 func (s *Server) asNobody(args ...string) []string {
 	return slices.Concat([]string{
 		"--reuid=nobody", "--regid=nogroup", "--clear-groups", "--pdeathsig=keep", "env", "USER=nobody", "HOME=" + s.dir,
@@ -177,15 +178,15 @@ func (s *Server) run(ctx context.Context, program string, args ...string) error 
 	return nil
 }
 
-// Certificate is the server's, for another server at the same address that its clients are to trust.
+// Certificate returns the server's certificate, for use by another server at the same IP address that the same clients must trust.
 func (s *Server) Certificate() (tls.Certificate, error) {
 	return tls.LoadX509KeyPair(filepath.Join(s.dir, "cert.pem"), filepath.Join(s.dir, "key.pem"))
 }
 
-// Client trusts the server's CA.
+// Client returns an HTTP client that trusts the server's CA.
 func (s *Server) Client() *http.Client { return s.client }
 
-// Crash kills the server, and waits until it is back.
+// Crash kills the server, and waits until it has restarted.
 func (s *Server) Crash(ctx context.Context) error {
 	if err := s.supervisor.Kill(component); err != nil {
 		return err
@@ -193,7 +194,7 @@ func (s *Server) Crash(ctx context.Context) error {
 	return s.supervisor.WaitReady(ctx, component)
 }
 
-// Stop the server, and remove its data.
+// Stop stops the server, and removes its data.
 func (s *Server) Stop() {
 	if s.supervisor != nil {
 		s.supervisor.Close()

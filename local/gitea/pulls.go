@@ -6,7 +6,7 @@ import (
 	"net/http"
 )
 
-// Commit writes files to a branch, and returns the commit. A new branch begins at from, which is otherwise empty.
+// Commit writes files to a branch, and returns the commit. If from is not empty, the branch is created from it.
 func (r Repository) Commit(ctx context.Context, branch, from string, files map[string]string) (string, error) {
 	type file struct {
 		Operation string `json:"operation"`
@@ -34,26 +34,26 @@ func (r Repository) Commit(ctx context.Context, branch, from string, files map[s
 	return answer.Commit.SHA, err
 }
 
-// A PullRequest is one for the branch main.
+// A PullRequest is a pull request against the branch main.
 type PullRequest struct {
 	Repository `json:"-"`
 
 	Number int `json:"number"`
 }
 
-// Open a pull request for a branch.
+// Open opens a pull request for a branch.
 func (r Repository) Open(ctx context.Context, branch, title string) (PullRequest, error) {
 	p := PullRequest{Repository: r}
 	err := r.server.Call(ctx, http.MethodPost, "/repos/"+r.Name+"/pulls", map[string]string{"head": branch, "base": "main", "title": title}, &p)
 	return p, err
 }
 
-// SetState takes open or closed.
+// SetState sets the pull request's state to "open" or "closed".
 func (p PullRequest) SetState(ctx context.Context, state string) error {
 	return p.server.Call(ctx, http.MethodPatch, fmt.Sprintf("/repos/%s/pulls/%d", p.Name, p.Number), map[string]string{"state": state}, nil)
 }
 
-// Comments returns the text of each.
+// Comments returns the text of each comment on the pull request.
 func (p PullRequest) Comments(ctx context.Context) (texts []string, _ error) {
 	var all []struct {
 		Body string `json:"body"`

@@ -1,4 +1,4 @@
-// Package host tells whether this machine can run real containers. It imports no other module, so make up can ask before Go has
+// Package host detects whether this machine can run real containers. It imports no other module, so make up can use it before Go has
 // fetched any.
 package host
 
@@ -27,7 +27,7 @@ test -w /sys/fs/cgroup/cgroup.procs || test -w /sys/fs/cgroup/memory/cgroup.proc
 test "$(stat -f -c %T "$1")" != overlayfs || { echo "$1 is on overlayfs, where containerd cannot keep images"; exit 1; }
 unshare --mount --net --pid --fork --mount-proc true`
 
-// CanRunContainers returns nil if this process can run a node on this machine. Otherwise the error says why it cannot.
+// CanRunContainers returns nil if this process can run a node on this machine, and otherwise an error with the reason.
 func CanRunContainers(ctx context.Context) error {
 	if !HasPackages() {
 		return errors.New("this system is neither Debian 12 or newer, nor Ubuntu 22.04 or newer")
@@ -47,13 +47,13 @@ func CanRunContainers(ctx context.Context) error {
 	return nil
 }
 
-// HasPackages reports whether apt has what a node needs on this machine, at the paths where the node looks.
+// HasPackages reports whether this machine's distribution has apt packages that install a node's binaries at the expected paths.
 func HasPackages() bool {
 	release, err := os.ReadFile("/etc/os-release")
 	return err == nil && hasPackages(string(release))
 }
 
-// oldest has the first major version with containerd 1.6, which the kubelet needs.
+// oldest maps each distribution to its first major version with containerd 1.6, which the kubelet needs.
 var oldest = map[string]int{"debian": 12, "ubuntu": 22}
 
 func hasPackages(release string) bool {
@@ -71,7 +71,7 @@ func hasPackages(release string) bool {
 // capSysAdmin is CAP_SYS_ADMIN in a set of capabilities.
 const capSysAdmin = 1 << 21
 
-// Privileged reports whether this process has root's rights: as root, or as a user to whom make up has handed them through sudo.
+// Privileged reports whether this process has root privileges: it runs as root, or make up has given it root's capabilities through sudo.
 func Privileged() bool { return os.Geteuid() == 0 || Capabilities()&capSysAdmin != 0 }
 
 var effective = regexp.MustCompile(`(?m)^CapEff:\s*(\w+)`)

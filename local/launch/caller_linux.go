@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/local/host"
 )
 
-// runAsCaller runs a command of launch as the user who has called sudo, and hands on root's capabilities. Go's caches, the kubeconfig
-// and the plugin then belong to the user, and only the node's programs become root again.
+// runAsCaller runs a launch command as the user who invoked sudo, but with root's capabilities. Go's caches, the kubeconfig and the plugin
+// then belong to the user, and only the node's processes run as root again.
 func runAsCaller(args []string) error {
 	uid, noUser := strconv.ParseUint(os.Getenv("SUDO_UID"), 10, 32)
 	gid, noGroup := strconv.ParseUint(os.Getenv("SUDO_GID"), 10, 32)
@@ -34,7 +34,7 @@ func runAsCaller(args []string) error {
 	return cmd.Run()
 }
 
-// groupsOf returns the groups of a user, as far as the machine's files know them.
+// groupsOf returns the groups of a user that are listed in the machine's local files.
 func groupsOf(uid string) []uint32 {
 	u, err := user.LookupId(uid)
 	if err != nil {

@@ -20,23 +20,24 @@ const (
 	nodeKWOK       = "kwok"
 )
 
-// A way to run the platform.
+// A way is a mode in which to run the platform.
 type way int
 
 const (
-	asItRuns       way = iota // update the one that runs on this machine
-	withContainers            // with the rights that this process has
+	asItRuns       way = iota // update the platform that already runs on this machine
+	withContainers            // with this process's current privileges
 	withSudo
 	inDocker
 	simulated
 )
 
-// A machine has what the choice of a way depends on. The functions cost time, or the user's attention.
+// A machine holds the facts that determine how the platform is run. Checks that are slow or prompt the user are functions, so that they run
+// only when needed.
 type machine struct {
 	linux, hasPackages, privileged, hasSudo bool
-	// runsHere and runsInDocker tell where a platform runs already.
+	// runsHere and runsInDocker indicate where a platform is already running.
 	runsHere, runsInDocker bool
-	// containers and docker return why they cannot be used.
+	// containers and docker return an error with the reason if that option cannot be used.
 	containers, docker func() error
 	agreesToSudo       func() bool
 	say                func(string)
@@ -54,7 +55,7 @@ func thisMachine(ctx context.Context, box *container.Container) machine {
 	}
 }
 
-// choose returns the way for a value of NODE.
+// choose returns how to run the platform for a value of NODE.
 func (m machine) choose(node string) (way, error) {
 	switch {
 	case !slices.Contains([]string{nodeAuto, nodeContainerd, nodeDocker, nodeKWOK}, node):

@@ -12,7 +12,7 @@ func TestWhereThePlatformRuns(t *testing.T) {
 	works := func() error { return nil }
 	cases := map[string]struct {
 		node string
-		// has changes an ordinary user's Ubuntu, without docker, whose user declines sudo.
+		// has modifies the default machine: Ubuntu without docker, with an unprivileged user who declines sudo.
 		has  func(*machine)
 		want way
 		said string

@@ -29,13 +29,15 @@ mount --bind "$3" /run/cache/steading/tools
 docker volume create -o type=none -o o=rbind -o device=/run/cache ` + container.CacheVolume + `
 docker volume create -o type=none -o o=bind -o device="$4" ` + container.ModulesVolume
 
-// The daemon has namespaces of its own, and the user works in them. So localhost is the daemon's, as on a laptop.
+// The docker daemon has its own namespaces, and the user's commands run in them. The user and the daemon therefore share localhost, as on a
+// laptop.
 func TestAUserOfDockerFollowsTheTutorial(t *testing.T) {
 	ada, progress := newPerson(t), func(line string) { t.Log(line) }
 	_, err := local.BuildTools(t.Context(), progress, slices.Concat(local.AllTools, local.NodeTools)...)
 	must(t, err)
-	must(t, exec.Command("go", "run", "../cmd/prepare", "tests").Run()) // The daemon reaches no source of programs.
-	// Debian 12's daemon cannot start a privileged container on a machine that withholds a capability. Newer ones ask only for what they have.
+	must(t, exec.Command("go", "run", "../cmd/prepare", "tests").Run()) // The daemon cannot download any binaries.
+	// Debian 12's daemon cannot start a privileged container on a machine where a capability is unavailable. Newer daemons request only the
+	// capabilities that they have.
 	debian13 := fetchDebian13(t)
 	daemon, err := hosts.StartDockerOf(t.Context(), progress, filepath.Join(debian13, "dockerd"))
 	must(t, err)
@@ -71,7 +73,7 @@ func TestItCompilesOnMacOS(t *testing.T) {
 	output(t, "env", "GOOS=darwin", "GOARCH=arm64", "go", "build", "-o", os.DevNull, "../cmd/launch")
 }
 
-// fetchDebian13 returns a folder with its dockerd, and with image.tar. No test reaches a public registry.
+// fetchDebian13 returns a directory with Debian 13's dockerd and image.tar, so that no test needs a public registry.
 func fetchDebian13(t *testing.T) string {
 	t.Helper()
 	script, err := os.ReadFile("testdata/base.sh")

@@ -1,5 +1,5 @@
-// Package launch decides where the platform of make up runs: on this machine, with root's rights if need be, or in a docker
-// container. It imports no other module, so it asks before Go has compiled for minutes, and it compiles on macOS.
+// Package launch decides where the platform of make up runs: on this machine, with root privileges if necessary, or in a docker container.
+// It imports no other module, so it can prompt the user before Go spends minutes compiling, and it compiles on macOS.
 package launch
 
 import (
@@ -63,7 +63,7 @@ func run(args []string) error {
 func up(ctx context.Context, box *container.Container, node string) error {
 	m := thisMachine(ctx, box)
 	chosen, err := m.choose(node)
-	if err := cmp.Or(ctx.Err(), err); err != nil { // An interrupt at the question is no answer.
+	if err := cmp.Or(ctx.Err(), err); err != nil { // An interrupt at the prompt must not count as an answer.
 		return err
 	}
 	if !m.runsHere && !m.runsInDocker {
@@ -125,7 +125,7 @@ func down(ctx context.Context, box *container.Container) error {
 
 // stateDir is the folder of the platform that steading-local runs by default.
 func stateDir() string {
-	planes, _ := toolchain.CacheDir("planes") // container.OfUser has found the cache.
+	planes, _ := toolchain.CacheDir("planes") // Cannot fail: container.OfUser has found the cache.
 	return filepath.Join(planes, "steading")
 }
 
@@ -142,7 +142,7 @@ func platformRuns() bool {
 	return errors.Is(err, flock.ErrLocked)
 }
 
-// steadingLocal replaces this process with that program.
+// steadingLocal replaces this process with steading-local.
 func steadingLocal(args ...string) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("the platform is not running: start it with `make up`")
@@ -150,7 +150,7 @@ func steadingLocal(args ...string) error {
 	return become("go", slices.Concat([]string{"run", "-trimpath"}, toolchain.BuildFlags(), []string{"./local/cmd/steading-local"}, args)...)
 }
 
-// become replaces this process with a program.
+// become replaces this process with the given command.
 func become(program string, args ...string) error {
 	path, err := exec.LookPath(program)
 	if err != nil {

@@ -12,13 +12,13 @@ import (
 
 const (
 	gibibyte = 1 << 30
-	// minMemory admits a machine with 4 GiB, whose kernel reports somewhat less.
+	// minMemory is low enough for a machine with 4 GiB, whose kernel reports somewhat less.
 	minMemory = 3.5 * gibibyte
 	// memoryCheckVariable turns the check off with the value false.
 	memoryCheckVariable = "STEADING_MEMORY_CHECK"
 )
 
-// checkMemory fails before Go compiles on a machine where the compilers or the pods would be killed later.
+// checkMemory fails early, before Go compiles, on a machine where the compilers or the pods would later be OOM-killed.
 func checkMemory(ctx context.Context, chosen way) error {
 	if os.Getenv(memoryCheckVariable) == "false" {
 		return nil
@@ -31,7 +31,7 @@ func checkMemory(ctx context.Context, chosen way) error {
 	return enoughMemory(totalMemory(string(meminfo)), "this machine", "Use a larger one; under WSL, raise memory in .wslconfig")
 }
 
-// enoughMemory accepts 0 bytes, which stands for an unknown size.
+// enoughMemory returns an error if total is below minMemory. A total of 0 means that the size is unknown, and is accepted.
 func enoughMemory(total int64, machine, remedy string) error {
 	if total == 0 || total >= minMemory {
 		return nil

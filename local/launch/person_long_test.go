@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// ordinary is the number of a user and a group that own nothing on this machine.
+// ordinary is a UID and GID that own nothing on this machine.
 const ordinary = "4242"
 
 // prepareHome fills the home $1 of the user $2 with a clone, and with a copy-on-write view of Go's cache $3. Without that, Go would
@@ -26,7 +26,7 @@ chown -R "$2:$2" .
 mkdir work
 mount -t overlay -o "lowerdir=$3,upperdir=$1/compiled,workdir=$1/work" overlay .cache/go-build`
 
-// A person has a home with a clone, and nothing else.
+// A person is a test user whose home contains only a clone of the repository.
 type person struct {
 	*testing.T
 	home string
@@ -52,7 +52,7 @@ func newPerson(t *testing.T) person {
 // types runs command lines in the clone, and expects texts in their output.
 func (u person) types(lines string, texts ...string) string {
 	u.Helper()
-	// The user has a name, which ssh and sudo need, in a file that only these lines see.
+	// ssh and sudo need a user name. It is defined in a passwd file that is visible only to these commands.
 	const become = `{ cat /etc/passwd; echo "ada:*:$1:$1::$2:/bin/bash"; } >"$2/passwd"
 exec unshare --mount sh -ec 'mount --bind "$2/passwd" /etc/passwd; mount --bind -o ro "$5" "$2/go/pkg/mod"; cd "$2/clone"
 exec setpriv --reuid="$1" --regid="$1" --clear-groups env -i HOME="$2" TMPDIR="$2/tmp" PATH="$3" STEADING_SOURCES=conda,build STEADING_BUILDS=false bash -ec "$4"' sh "$@"`
@@ -83,12 +83,12 @@ func (u person) wantOwnHome() {
 	}
 }
 
-// exports are the lines that make up asks the user to paste.
+// exports returns the export lines that make up prints for the user to paste.
 func exports(printed string) string {
 	return strings.Join(regexp.MustCompile(`(?m)^export .*\n`).FindAllString(strings.ReplaceAll(printed, "\r", ""), -1), "")
 }
 
-// visitHello opens the address of the first example.
+// visitHello returns a command that fetches the URL of the first example.
 func visitHello(printed string) string {
 	return "curl -fsS --retry 60 --retry-delay 1 --retry-all-errors " + regexp.MustCompile(`http://web\.globex-hello\.localhost:\d+`).FindString(printed)
 }

@@ -17,7 +17,7 @@ const question = `Real containers need root privileges. With sudo, make up insta
 platform keeps these privileges until make down. Its files stay yours. Without sudo it uses docker, or simulates pods.
 Use sudo? [Y/n] `
 
-// agreesToSudo asks the user. Without a terminal the answer is no.
+// agreesToSudo prompts the user for permission to use sudo. Without a terminal, it returns false.
 func agreesToSudo(ctx context.Context) bool {
 	in, err := os.Stdin.Stat()
 	null, _ := os.Stat(os.DevNull)
@@ -42,10 +42,11 @@ func isYes(answer string) bool {
 	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer))) //nolint:gocritic // Any beginning of yes.
 }
 
-// kept matches the variables that Go, the toolchain and the installers read. Sudo drops all that it is not told to keep.
+// kept matches the environment variables that Go, the toolchain and the installers read. sudo drops every variable that is not explicitly
+// preserved.
 var kept = regexp.MustCompile(`^((GO|CGO_|STEADING_|XDG_|SSL_CERT_|MAMBA_|CONDA)\w*|(?i:(https?|no)_proxy)|CI|TMPDIR)$`)
 
-// sudo replaces this process with one that runs a command of launch as the same user, with root's rights.
+// sudo replaces this process with one that runs a launch command as the same user, with root privileges.
 func sudo(args ...string) error {
 	self, err := os.Executable()
 	if err != nil {
@@ -56,7 +57,7 @@ func sudo(args ...string) error {
 
 func sudoArguments(environ []string, self string, args []string) []string {
 	var flags, names []string
-	// Sudo always replaces these two. A user's PATH lacks the folders of iptables and of dpkg's helpers.
+	// sudo always overrides PATH and HOME. A user's PATH does not include the directories of iptables and of dpkg's helpers.
 	set := []string{"env"}
 	for _, variable := range environ {
 		switch name, _, _ := strings.Cut(variable, "="); {

@@ -23,7 +23,8 @@ func TestAUserAgreesToSudo(t *testing.T) {
 	ada.shell = func(script string, args ...string) (string, error) { return runHere(withSudoers+script, args...) }
 	tools, err := local.CacheDir("tools")
 	must(t, err)
-	// Only root's rights open this machine's programs. So the user's kubectl does not work here, and the test calls the plugin itself.
+	// This machine's binaries are accessible only with root privileges. The user's kubectl therefore does not work here, and the test calls
+	// the plugin directly.
 	ada.types("mkdir -p ~/.cache/steading && ln -s " + tools + " ~/.cache/steading/tools")
 	t.Cleanup(func() { ada.types("make down") })
 

@@ -20,7 +20,8 @@ import (
 // buildingTenant is the example whose environments run on the real node.
 const buildingTenant = "globex"
 
-// StartBuilds has builders run an image of this platform's registry. The first time, BuildKit is compiled for it, which takes minutes.
+// StartBuilds pushes the builder image to this platform's registry, and configures builders to use it. The first call compiles BuildKit,
+// which takes minutes.
 func (p *Platform) StartBuilds(ctx context.Context) error {
 	if _, err := p.Registry.PushBuildKit(ctx, p.say); err != nil {
 		return err
@@ -45,7 +46,8 @@ func (p *Platform) AllowBuilds(ctx context.Context, tenant string) error {
 	return p.patchSpec(ctx, steading.GroupVersion.WithKind(steading.TenantKind), named, fmt.Sprintf(spec, p.Registry.Host()+"/"+tenant))
 }
 
-// ensureBuilds is the step of make up. It leaves BuildKit to the first build. Other examples may lack the tenant.
+// ensureBuilds is the make up step that enables builds. BuildKit is not compiled until the first build. The tenant may not exist if other
+// examples are used.
 func (p *Platform) ensureBuilds(ctx context.Context) error {
 	if err := p.useBuilderImage(ctx); err != nil {
 		return err
@@ -65,7 +67,7 @@ func (p *Platform) ensureBuilds(ctx context.Context) error {
 	return client.IgnoreNotFound(p.AllowBuilds(ctx, buildingTenant))
 }
 
-// pushBuildKit reports its progress to the platform's log too.
+// pushBuildKit pushes the builder image, and reports progress both to the callback and to the platform's log.
 func (p *Platform) pushBuildKit(ctx context.Context, progress func(string)) error {
 	_, err := p.Registry.PushBuildKit(ctx, func(line string) {
 		p.say(line)

@@ -95,7 +95,8 @@ func pullChart(ref string) (*chart.Chart, error) {
 	return c, nil
 }
 
-// runWith gives a process arguments and variables that the chart has no value for. Crossplane reads them when it installs the package.
+// runWith sets arguments and environment variables for which the chart has no value in a process's DeploymentRuntimeConfig. Crossplane
+// reads them when it installs the package.
 func (p *Platform) runWith(ctx context.Context, process string, args, env []string) error {
 	const container = "/spec/deploymentTemplate/spec/template/spec/containers/0"
 	var steps []map[string]any

@@ -44,10 +44,10 @@ type Claim struct {
 	Reason  string    `json:"reason,omitempty"`
 	Message string    `json:"message,omitempty"`
 	Created time.Time `json:"created"`
-	// URL is an Environment's address, if this machine can open it.
+	// URL is an Environment's URL, if it is reachable from this machine.
 	URL string `json:"url,omitempty"`
 
-	// exposing is true while its routes are being made, which Ready does not wait for.
+	// exposing is true while the environment's routes are being created. Ready does not wait for them.
 	exposing bool
 }
 
@@ -55,9 +55,9 @@ func (c Claim) String() string {
 	return fmt.Sprintf("%s %s/%s", c.GVK.Kind, c.Namespace, c.Name)
 }
 
-// ApplyClaims applies a YAML file, or a folder's YAML files in lexical order, with the ${EDGE_...} placeholders filled in. It
-// waits until all claims are ready and returns their last states. The error names each claim that was refused or is not ready in
-// time, and why.
+// ApplyClaims applies a YAML file, or a directory's YAML files in lexical order, with the ${EDGE_...} placeholders filled in. It waits
+// until all claims are ready and returns their last states. The error names each claim that was rejected or is not ready in time, with the
+// reason.
 func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
 	p.say("applying " + path)
 	todo, err := p.examples(ctx, path)
@@ -67,7 +67,8 @@ func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Dur
 	return p.applyAll(ctx, todo, within, addressTimeout)
 }
 
-// applyAll gives the claims within to be ready, and of that time at most forAddresses to get their addresses.
+// applyAll applies the objects and waits for the claims to be ready. within is the overall timeout, of which at most forAddresses is spent
+// waiting for the claims' URLs.
 func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructured, within, forAddresses time.Duration) ([]Claim, error) {
 	if err := p.fill(ctx, todo); err != nil {
 		return nil, err
@@ -94,7 +95,7 @@ func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructur
 	}
 }
 
-// withAddresses waits for the addresses of ready claims, and returns their states.
+// withAddresses waits until ready claims have their URLs, and returns their states.
 func (p *Platform) withAddresses(ctx context.Context, claims []Claim, within time.Duration) []Claim {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
@@ -258,7 +259,8 @@ func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]st
 	}
 }
 
-// waitingFor words an apply error as progress. Each start waits for its tenants' namespaces, which should not read like a failure.
+// waitingFor formats an apply error as a progress message. Every start waits for the tenants' namespaces, which should not look like a
+// failure.
 func waitingFor(obstacle error) string {
 	if status, ok := errors.AsType[*kerrors.StatusError](obstacle); ok && kerrors.IsNotFound(status) {
 		if d := status.ErrStatus.Details; d != nil && d.Kind == "namespaces" {
@@ -292,7 +294,7 @@ func notReady(claims []Claim, within time.Duration) error {
 func stateOf(u *unstructured.Unstructured) Claim {
 	c := Claim{GVK: u.GroupVersionKind(), Namespace: u.GetNamespace(), Name: u.GetName(), Created: u.GetCreationTimestamp().Time}
 	c.Phase, _, _ = unstructured.NestedString(u.Object, "status", "phase")
-	// A stopped environment keeps the phase Running, and the table has no column for its power.
+	// A stopped environment keeps the phase Running, and the table has no column for its power state.
 	if power, _, _ := unstructured.NestedString(u.Object, "status", "power"); c.Phase == "Running" && power == "Stopped" {
 		c.Phase = power
 	}

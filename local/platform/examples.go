@@ -53,7 +53,7 @@ func (p *Platform) applyFirst(ctx context.Context, path string, within time.Dura
 	if err != nil {
 		return nil, err
 	}
-	claims, err := p.applyAll(ctx, withTenants(all, len(own)), within, within) // The first address waits for the gate to start.
+	claims, err := p.applyAll(ctx, withTenants(all, len(own)), within, within) // The first URL has to wait for the gate to start.
 	for _, c := range claims {
 		if c.URL != "" {
 			p.announce("The first example is running at " + c.URL + p.browserHint())
@@ -62,7 +62,7 @@ func (p *Platform) applyFirst(ctx context.Context, path string, within time.Dura
 	return claims, err
 }
 
-// browserHint is for Safari, which leaves *.localhost to macOS. That resolves such names only from version 26.
+// browserHint returns a hint for Safari users. Safari relies on macOS to resolve *.localhost, which works only from macOS 26.
 func (p *Platform) browserHint() string {
 	if o := p.options.Outside; o != nil && o.OS == "darwin" {
 		return " (before macOS 26, open it in Chrome or Firefox: Safari does not resolve *.localhost)"
@@ -70,7 +70,7 @@ func (p *Platform) browserHint() string {
 	return ""
 }
 
-// withTenants returns the last n objects, after the Tenants that they belong to.
+// withTenants returns the last n objects, preceded by the Tenants that they belong to.
 func withTenants(all []*unstructured.Unstructured, n int) []*unstructured.Unstructured {
 	others, last := all[:len(all)-n], all[len(all)-n:]
 	var tenants []*unstructured.Unstructured

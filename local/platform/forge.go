@@ -24,24 +24,24 @@ var (
 	forgeWorkflow string
 )
 
-// forgeTimeout is how long the pool may take to be ready, and then its first jobs to end.
+// forgeTimeout is how long the pool may take to be ready, and also how long its first jobs may take to finish.
 const forgeTimeout = 10 * time.Minute
 
-// A Forge is a Gitea beside a platform, with a runner pool that serves its organization.
+// A Forge is a Gitea server that runs alongside a platform, with a runner pool that serves its organization.
 type Forge struct {
 	*gitea.Server
 	// Example is the repository with a first workflow.
 	Example gitea.Repository
 	// Image has the runner, BusyBox, git and curl.
 	Image string
-	// Shop is the repository whose pull requests get previews. It has no name on a platform without builds.
+	// Shop is the repository whose pull requests get previews. Its Name is empty on a platform without builds.
 	Shop gitea.Repository
 
-	// front is nil there too.
+	// front serves the plugin and the login service to jobs. It is nil on a platform without builds.
 	front *http.Server
 }
 
-// Stop the server, and remove its data.
+// Stop stops the server, and removes its data.
 func (f *Forge) Stop() {
 	if f.front != nil {
 		_ = f.front.Close() // It holds no data.
@@ -49,8 +49,8 @@ func (f *Forge) Stop() {
 	f.Server.Stop()
 }
 
-// StartForge starts a Gitea, applies a pool for it, pushes a workflow and waits until its jobs have passed. A later call only
-// waits for the jobs that are there. A platform with builds also gets previews.
+// StartForge starts a Gitea, applies a runner pool for it, pushes a workflow and waits until its jobs have passed. A later call only waits
+// for the existing jobs. On a platform with builds, it also sets up previews.
 func (p *Platform) StartForge(ctx context.Context) error {
 	if !p.real() {
 		return errors.New("cannot run jobs on simulated pods: run `make down`, and then `make up NODE=containerd`")
@@ -75,7 +75,7 @@ func (p *Platform) StartForge(ctx context.Context) error {
 	return p.startPreviews(ctx)
 }
 
-// equip gives a new server its pool and its example.
+// equip creates the runner pool and the example repository for a new server.
 func (p *Platform) equip(ctx context.Context, f *Forge) error {
 	tools, err := local.BuildTools(ctx, p.say, local.GiteaRunner)
 	if err != nil {
@@ -108,7 +108,7 @@ func (p *Platform) equip(ctx context.Context, f *Forge) error {
 	return f.Example.PushWorkflow(ctx, forgeWorkflow)
 }
 
-// followJobs reports on a repository's jobs until all have ended. It fails unless the newest has passed.
+// followJobs reports the progress of a repository's jobs until all have finished. It fails unless the newest job has passed.
 func (p *Platform) followJobs(ctx context.Context, r gitea.Repository) error {
 	ctx, cancel := context.WithTimeout(ctx, forgeTimeout)
 	defer cancel()

@@ -18,8 +18,8 @@ import (
 
 const pluginPath = "/kubectl-steading.tar.gz"
 
-// serveJobs gives jobs the plugin's archive and the login, at an address that pods reach and with the certificate that they trust. The
-// login's own address is on localhost.
+// serveJobs serves the plugin's archive and proxies the login service for CI jobs, at an IP address that pods can reach and with a
+// certificate that they trust. The login service's own URL is on localhost.
 func (p *Platform) serveJobs(ctx context.Context, f *Forge) (*url.URL, error) {
 	login, err := url.Parse(p.Login())
 	certificate, failure := f.Certificate()
@@ -51,7 +51,7 @@ func (p *Platform) serveJobs(ctx context.Context, f *Forge) (*url.URL, error) {
 	return &url.URL{Scheme: "https", Host: l.Addr().String()}, nil
 }
 
-// writeArchive packs a program as a release does, but spends no time on compression.
+// writeArchive packs a binary in the format of a release, but without compression, to save time.
 func writeArchive(to io.Writer, program string) error {
 	content, err := os.ReadFile(program) //nolint:gosec // The platform has built it.
 	if err != nil {

@@ -21,13 +21,13 @@ var shopCompose string
 const (
 	// ShopBranch has a change for which no pull request is open yet.
 	ShopBranch = "new-greeting"
-	// shopSize is that of the seed and of each preview.
+	// shopSize is the size of the seed environment and of each preview.
 	shopSize = "--cpu 200m --memory 128Mi --storage 4Gi"
 	shopPage = "<h1>%s</h1>\n<p><a href=\"data/orders.txt\">The orders</a> are a copy of those in shop-main.</p>\n"
 )
 
-// startPreviews gives the forge a repository whose pull requests get previews, by the steps and the workflow of the manual. It needs
-// builds, backups and the login. A later call does nothing.
+// startPreviews creates a repository whose pull requests get previews, using the steps and the workflow from the documentation. It needs
+// builds, backups and the login service. A later call does nothing.
 func (p *Platform) startPreviews(ctx context.Context) error {
 	f := p.Forge
 	if f.Shop.Name != "" {
@@ -62,7 +62,7 @@ func (p *Platform) startPreviews(ctx context.Context) error {
 	return err
 }
 
-// seed runs shop-main with some data and a backup, and returns the invitation of CI.
+// seed starts shop-main with some data and a backup, and returns the invitation for CI.
 func (p *Platform) seed(ctx context.Context) (*url.URL, error) {
 	dir := filepath.Join(p.dir, "gitea", "shop")
 	if err := errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "compose.yaml"), []byte(shopCompose), 0o600)); err != nil {
@@ -98,7 +98,7 @@ func (p *Platform) fillShop(ctx context.Context, shop gitea.Repository) error {
 	if err != nil {
 		return err
 	}
-	// Only this machine reaches the links, so they need no login. The base image is in a registry with a private address.
+	// Only this machine can reach the URLs, so they need no sign-in. The base image is in a registry with a private IP address.
 	flags := shopSize + " --access Public --allow " + strings.Replace(p.Registry.Host(), ":", "/32:", 1)
 	_, err = shop.Commit(ctx, "main", "", map[string]string{
 		".gitea/workflows/preview.yaml": strings.Replace(string(workflow), "--memory 2Gi", flags, 1),

@@ -24,8 +24,8 @@ import (
 // ingressClass is the class of the Ingresses that the platform serves by itself.
 const ingressClass = "steading-local"
 
-// An ingress serves the plane's Ingresses on a port of this machine. It stands in for a real controller, which make up would have to
-// download. Browsers and curl resolve *.localhost by themselves, so there is no DNS either.
+// An ingress serves the plane's Ingresses on a port of this machine. It replaces a real ingress controller, which make up would have to
+// download. Browsers and curl resolve *.localhost themselves, so no DNS server is needed either.
 type ingress struct {
 	objects client.Reader
 	port    int
@@ -79,7 +79,7 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		Transport: direct, FlushInterval: -1,
 		Rewrite: func(r *httputil.ProxyRequest) {
 			r.Out.URL.Scheme, r.Out.URL.Host = "http", target
-			r.Out.URL.RawQuery = r.In.URL.RawQuery // The proxy has dropped one that Go cannot parse, such as x=1;y.
+			r.Out.URL.RawQuery = r.In.URL.RawQuery // ReverseProxy drops a query that Go cannot parse, such as x=1;y.
 			r.SetXForwarded()
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
@@ -88,7 +88,7 @@ func (i *ingress) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}).ServeHTTP(w, r)
 }
 
-// direct ignores HTTP_PROXY, and keeps no connection: an open one would count as use of the environment.
+// direct is a transport that ignores HTTP_PROXY and disables keep-alives, because an open connection would count as use of the environment.
 var direct = &http.Transport{DisableKeepAlives: true, DisableCompression: true, DialContext: (&net.Dialer{Timeout: 10 * time.Second}).DialContext}
 
 // find returns the address of the Service whose rule has the host and the longest prefix of the path.

@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// LoginAccount names the login's ServiceAccount, and its process.
+// LoginAccount is the name of the login service's ServiceAccount and of its process.
 const LoginAccount = "steading-login"
 
-// AllowLogin installs the rights that the chart adds with login.apiServer.
+// AllowLogin installs the permissions that the chart adds when login.apiServer is set.
 func (p *Platform) AllowLogin(ctx context.Context) error {
 	files, err := manifests(filepath.Join(p.source, "cluster", "install", "login"))
 	if err != nil {
@@ -27,7 +27,7 @@ func (p *Platform) AllowLogin(ctx context.Context) error {
 	return p.Plane.ApplyFiles(ctx, files...)
 }
 
-// Login is the login's URL. It is empty before [Platform.StartLogin].
+// Login returns the login service's URL, or "" before [Platform.StartLogin].
 func (p *Platform) Login() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -37,7 +37,7 @@ func (p *Platform) Login() string {
 	return "http://login.localhost:" + strconv.Itoa(p.loginPort)
 }
 
-// StartLogin runs the login for invitations. It is a process, so that it also works with simulated pods.
+// StartLogin starts the login service for invitations. It runs as a local process, so that it also works with simulated pods.
 func (p *Platform) StartLogin(ctx context.Context) error {
 	program, err := p.buildProgram(ctx, "steading-gate", "./package/images/gate")
 	if err != nil {

@@ -19,10 +19,10 @@ import (
 	"github.com/steading-dev/steading/internal/builderimage"
 )
 
-// demandInterval is how often the platform looks for a first builder. It also limits how often progress is written to the Tenants.
+// demandInterval is how often the platform polls for the first builder. It also limits how often progress is written to the Tenants.
 const demandInterval = 3 * time.Second
 
-// onDemand prepares the builders' image once a builder exists, and reports the state on all Tenants until then.
+// onDemand prepares the builder image once a builder exists, and reports the state on all Tenants until the image is ready.
 type onDemand struct {
 	client  client.Client
 	prepare func(ctx context.Context, progress func(string)) error
@@ -95,7 +95,8 @@ func (d *onDemand) startIfNeeded(ctx context.Context) {
 	})
 }
 
-// hasBuilder is false if the API server does not respond. The next poll asks again.
+// hasBuilder reports whether any Environment is a builder. It returns false if the API server does not respond, and the next poll tries
+// again.
 func (d *onDemand) hasBuilder(ctx context.Context) bool {
 	all, _ := d.list(ctx, steading.EnvironmentKind, metav1.NamespaceAll)
 	return slices.ContainsFunc(all, func(e unstructured.Unstructured) bool {
@@ -104,7 +105,7 @@ func (d *onDemand) hasBuilder(ctx context.Context) bool {
 	})
 }
 
-// publish writes the state to the Tenants that show another one.
+// publish writes the current state to each Tenant whose annotation differs.
 func (d *onDemand) publish(ctx context.Context) error {
 	d.publishing.Lock()
 	defer d.publishing.Unlock()

@@ -18,13 +18,13 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// Access has the files with which the user's machine reaches the platform.
+// Access holds the paths of the files that the user's machine needs to access the platform.
 type Access struct {
-	// Kubeconfig is the administrator's. Bin is the folder with the plugin.
+	// Kubeconfig is the administrator's kubeconfig. Bin is the directory that contains the plugin.
 	Kubeconfig, Bin string
 }
 
-// Access is complete once [Platform.StartPage] has run.
+// Access returns the paths for accessing the platform. All files exist once [Platform.StartPage] has run.
 func (p *Platform) Access() Access {
 	if o := p.options.Outside; o != nil {
 		return Access{Kubeconfig: filepath.Join(o.Dir, "kubeconfig"), Bin: filepath.Join(o.Dir, "bin")}
@@ -40,7 +40,7 @@ func (p *Platform) userPort() (int, error) {
 	return p.publishPort(func(port int) string { return "127.0.0.1:" + strconv.Itoa(port) })
 }
 
-// publishPort leads the next free port of the user's machine to an address in the container.
+// publishPort forwards the next unused published port of the user's machine to an address in the container.
 func (p *Platform) publishPort(to func(port int) string) (int, error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -97,7 +97,7 @@ func (p *Platform) handOver(ctx context.Context) error {
 		if err == nil {
 			err = o.Write("bin/"+name, program, 0o700)
 		}
-		if err != nil && !errors.Is(err, os.ErrNotExist) { // The cache may lack crossplane.
+		if err != nil && !errors.Is(err, os.ErrNotExist) { // crossplane may not be in the cache.
 			return err
 		}
 	}
@@ -105,7 +105,7 @@ func (p *Platform) handOver(ctx context.Context) error {
 }
 
 func (p *Platform) handOverKubeconfig() error {
-	if p.pagePort != 0 { // The user has it, and may have added logins.
+	if p.pagePort != 0 { // Already written, and the user may have added contexts.
 		return nil
 	}
 	server, err := p.userServer()

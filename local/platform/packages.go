@@ -14,7 +14,7 @@ const packageVersion = "v0.999.0"
 // repository is the path prefix of all artifacts in the registry.
 const repository = "steading-dev"
 
-// pushed are references to what the registry holds.
+// pushed holds references to the artifacts in the registry.
 type pushed struct {
 	packages                      map[string]string // by digest, so that any change is a new revision
 	chartRepository, chartVersion string

@@ -18,13 +18,14 @@ const (
 	pluginPackage = "./kubectl/cmd/kubectl-steading"
 )
 
-// pageAddress matches the line that the plugin prints at each start.
+// pageAddress matches the web UI's URL, which the plugin prints at each start.
 var pageAddress = regexp.MustCompile(`(?m)^http://127\.0\.0\.1:\S+$`)
 
-// Bin is the folder with kubectl and its plugin, once [Platform.StartPage] has run.
+// Bin returns the directory that contains kubectl and its plugin once [Platform.StartPage] has run.
 func (p *Platform) Bin() string { return filepath.Join(p.dir, "bin") }
 
-// StartPage builds the kubectl plugin and serves its page as the administrator. A later call restarts it if the plugin has changed.
+// StartPage builds the kubectl plugin and serves its web UI as the administrator. A later call restarts the web UI if the plugin has
+// changed.
 func (p *Platform) StartPage(ctx context.Context) error {
 	p.say("building kubectl-steading")
 	plugin, err := p.buildProgram(ctx, "kubectl-steading", pluginPackage)
@@ -54,7 +55,7 @@ func (p *Platform) StartPage(ctx context.Context) error {
 	})
 }
 
-// linkCrossplane puts Crossplane's command line tool into Bin, if the cache has it. It takes minutes to compile.
+// linkCrossplane links Crossplane's command line tool into Bin, but only if it is cached, because it takes minutes to compile.
 func (p *Platform) linkCrossplane(ctx context.Context) error {
 	cache, err := toolchain.Open(ctx, toolchain.Options{})
 	if err != nil {
@@ -73,7 +74,7 @@ func (p *Platform) link(program, name string) error {
 	return nil
 }
 
-// Page is the address of the page, with its secret. It is empty before [Platform.StartPage].
+// Page returns the URL of the web UI, including its secret, or "" before [Platform.StartPage].
 func (p *Platform) Page() string {
 	log, _ := os.ReadFile(p.Plane.Supervisor.Log(page))
 	all := pageAddress.FindAll(log, -1)

@@ -43,7 +43,7 @@ var providers = map[string]string{
 	BackupProvider:  "./providers/backup/cmd",
 }
 
-// Processes are the function and the providers, by the names of their packages.
+// Processes returns the package names of the function and the providers.
 func Processes() []string { return append(slices.Sorted(maps.Keys(providers)), Function) }
 
 // Options of a platform.
@@ -53,28 +53,27 @@ type Options struct {
 	// Dir holds everything the platform writes; it must be empty or absent.
 	// Default: a temporary folder, which Stop removes.
 	Dir string
-	// Node says what runs the control plane's pods; the edge always uses KWOK. On a real node, Crossplane and our packages run as
-	// pods and are installed the way users install them. Default [local.NodeKWOK].
+	// Node selects what runs the control plane's pods. The edge cluster always uses KWOK. On a real node, Crossplane and Steading's
+	// packages run as pods and are installed the way users install them. Default [local.NodeKWOK].
 	Node local.Node
-	// Source is the folder of the module that is installed. Default: the one that the
-	// working folder is in.
+	// Source is the directory of the module to install. It defaults to the module that contains the working directory.
 	Source string
-	// Providers that are built and run, beside the function. The kinds of the others
-	// are installed too, but nothing reconciles them. A suite names those that it
-	// needs, so that a change to another does not run it again. Default: all but
-	// [EngineProvider] and [BackupProvider]. A real node always runs all.
+	// Providers lists the providers to build and run in addition to the function. The kinds of the other providers are installed too, but
+	// nothing reconciles them. A test suite lists only those that it needs, so that a change to another provider does not rerun the suite.
+	// Default: all but [EngineProvider] and [BackupProvider]. A real node always runs all providers.
 	Providers []string
 	// Backups starts an S3 server and makes it the destination of backups. On a real node only.
 	Backups bool
-	// Builds has [Platform.Complete] turn on builds in the cluster, for the tenant globex. On a real node only.
+	// Builds makes [Platform.Complete] enable in-cluster builds for the tenant globex. On a real node only.
 	Builds bool
-	// Uplink lets a real node and its pods reach what this machine reaches.
+	// Uplink gives a real node and its pods the same network access as this machine.
 	Uplink bool
 	// Addresses exposes environments at http://SERVICE.TENANT-NAME.localhost:PORT, and turns the gate on. On a real node only.
 	Addresses bool
 	// Edge starts a second control plane, a cluster for tenants to register.
 	Edge bool
-	// Gradual leaves out of Start what the first link does not need, such as the edge and backups. [Platform.Complete] adds it.
+	// Gradual makes Start skip everything that the first example's URL does not need, such as the edge cluster and backups.
+	// [Platform.Complete] adds those parts later.
 	Gradual bool
 	// SingleReplica runs one pod of the function and of each provider, which leaves more of a small machine to environments.
 	SingleReplica bool
@@ -82,29 +81,28 @@ type Options struct {
 	Outside *container.Outside
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
 	FunctionArgs, ProviderArgs []string
-	// APIServerArgs follow the arguments of the control plane's kube-apiserver.
+	// APIServerArgs are appended to the arguments of the control plane's kube-apiserver.
 	APIServerArgs []string
-	// CrossplaneArgs follow the arguments of Crossplane's core.
+	// CrossplaneArgs are appended to the arguments of Crossplane's core.
 	CrossplaneArgs []string
 	// ProviderEnv is added to the environment of every provider, as KEY=value.
 	ProviderEnv []string
-	// ImageTags of the canonical image in the registry: the versions that
-	// environments may ask for. Default: 1.4.2 and 1.4.3.
+	// ImageTags are the tags of the canonical image in the registry, which are the versions that environments may request. Default: 1.4.2
+	// and 1.4.3.
 	ImageTags []string
-	// RunnerImage holds forgejo-runner, for runner pools that name none. Default:
-	// Forgejo's own, which KWOK does not pull.
+	// RunnerImage is the forgejo-runner image for runner pools that specify none. It defaults to Forgejo's own image, which KWOK does not
+	// pull.
 	RunnerImage string
 	// RegistryCA holds extra PEM certificates that provider-runtime trusts when it pulls charts. Optional, and only for a real
 	// node.
 	RegistryCA []byte
-	// FixedPorts allows Crossplane's release binary, which listens on port 8080. Only
-	// one of a machine's planes can run it.
+	// FixedPorts allows the use of Crossplane's release binary, which always listens on port 8080. Only one plane per machine can run it.
 	FixedPorts bool
 	// Progress gets a line for every step that takes time. Optional.
 	Progress func(string)
-	// Console gets the same lines without the time, and with the steps and warnings distinguished from the details. Optional.
+	// Console receives the same lines as Progress, without the time, and with steps and warnings distinguished from details. Optional.
 	Console func(console.Line)
-	// Front puts a proxy before the control plane's API server; see [local.Options]. Optional.
+	// Front puts a proxy in front of the control plane's API server; see [local.Options]. Optional.
 	Front func(namespace, account, server string, ca []byte) (string, []byte, error)
 }
 
@@ -112,7 +110,7 @@ type Options struct {
 type Platform struct {
 	// Plane is the control plane, and the platform's own cluster.
 	Plane *local.Plane
-	// Edge is the second control plane, nil unless asked for.
+	// Edge is the second control plane. It is nil unless Options.Edge is set.
 	Edge *local.Plane
 	// Registry holds the packages, the runtime chart and the canonical image.
 	Registry *local.Registry
@@ -129,7 +127,7 @@ type Platform struct {
 	began   atomic.Pointer[time.Time] // start of the current Start or Install
 
 	reporting sync.Mutex // orders the lines of progress, and protects the fields below
-	steps     int        // up to the end of Complete
+	steps     int        // total number of steps until Complete returns
 	finished  int
 
 	canBuild atomic.Bool // whether builders have an image, or get one on demand
@@ -146,17 +144,17 @@ type Platform struct {
 	forwards  []net.Listener // one for each port of Options.Outside that is in use
 
 	publishing sync.Mutex // protects serverPort
-	serverPort int        // of the API server, on the machine outside
+	serverPort int        // the API server's port on the user's machine
 
 	// With a real node only: the artifacts published last, and their patch version.
 	published *build.Artifacts
 	serial    int
-	// base is the image below the default runtime's.
+	// base is the base image of the default runtime image.
 	base string
 }
 
-// Start a platform and wait until it takes claims. Stop it when done; it also
-// ends with this process.
+// Start starts a platform and waits until it accepts claims. The caller should stop the platform when done. It also exits with this
+// process.
 func Start(ctx context.Context, o Options) (*Platform, error) {
 	p, err := newPlatform(ctx, o)
 	if err != nil {
@@ -259,7 +257,7 @@ func (p *Platform) startEdge(ctx context.Context, address string) error {
 	return err
 }
 
-// ensureEdge starts the edge unless it runs.
+// ensureEdge starts the edge cluster unless it is already running.
 func (p *Platform) ensureEdge(ctx context.Context) error {
 	if p.Edge != nil {
 		return nil
@@ -282,7 +280,7 @@ type built struct {
 	pushed   pushed
 }
 
-// build compiles the programs and pushes the packages to the registry.
+// build compiles the binaries and pushes the packages to the registry.
 func (p *Platform) build(ctx context.Context) (b built, err error) {
 	if b.programs, err = p.buildPrograms(ctx); err != nil {
 		return b, err
@@ -361,10 +359,10 @@ func manifests(path string) ([]string, error) {
 	return files, nil
 }
 
-// Kubectl is the path of a kubectl of the version that the planes run.
+// Kubectl returns the path of a kubectl that matches the planes' Kubernetes version.
 func (p *Platform) Kubectl() string { return p.tools.Path(local.Kubectl) }
 
-// Stop ends all processes of the platform. A temporary folder is removed.
+// Stop stops all processes of the platform, and removes its directory if that is temporary.
 func (p *Platform) Stop() error {
 	if p.buildKit != nil {
 		p.buildKit.stop()

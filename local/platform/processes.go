@@ -88,20 +88,20 @@ func (p *Platform) runProvider(ctx context.Context, b built, name string) error 
 	}
 	args := []string{"--health-address=" + health, "--metrics-address=" + metrics}
 	if name == Provider {
-		args = append(args, "--no-read-images") // Simulated pods run no image, so no registry is asked.
+		args = append(args, "--no-read-images") // Simulated pods run no image, so no registry is queried.
 	}
 	ctx, cancel := context.WithTimeout(ctx, providerReady)
 	defer cancel()
 	return p.run(ctx, local.Component{
 		Name: name, Path: b.programs[name],
 		Args: slices.Concat(args, relay, p.options.ProviderArgs),
-		// A process that was killed is back sooner with a short lease.
+		// A short lease lets a killed process resume sooner.
 		Env:   append([]string{"KUBECONFIG=" + kubeconfig, "POD_NAMESPACE=" + names.SystemNamespace, "LEASE_DURATION=15s"}, p.options.ProviderEnv...),
 		Ready: ready("http://" + health + "/readyz"),
 	})
 }
 
-// run starts a component. It restarts a running one only if its program, arguments or environment changed.
+// run starts a component. It restarts a running component only if its binary, arguments or environment changed.
 func (p *Platform) run(ctx context.Context, c local.Component) error {
 	info, err := os.Stat(c.Path)
 	if err != nil {
@@ -128,7 +128,7 @@ func (p *Platform) run(ctx context.Context, c local.Component) error {
 	return nil
 }
 
-// launch is what a component was started with.
+// A launch records the binary, arguments and environment that a component was started with.
 type launch struct {
 	path      string
 	args, env []string
@@ -154,7 +154,7 @@ func (p *Platform) addresses(component string) (first, second string, err error)
 	return a[0], a[1], nil
 }
 
-// installPackage asks Crossplane to install a package. The platform runs its process.
+// installPackage creates the object that makes Crossplane install a package. The platform runs the package's process itself.
 func (p *Platform) installPackage(ctx context.Context, kind, name, ref string) error {
 	return p.Plane.Apply(ctx, &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "pkg.crossplane.io/v1",

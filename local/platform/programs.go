@@ -22,7 +22,7 @@ func (p *Platform) buildPrograms(ctx context.Context) (programs, error) {
 	for _, name := range p.options.Providers {
 		sources[name] = providers[name]
 	}
-	if slices.Contains(p.options.Providers, EngineProvider) { // It looks for the shim in its own folder.
+	if slices.Contains(p.options.Providers, EngineProvider) { // The provider expects the shim next to its binary.
 		sources["steading-shim-"+runtime.GOARCH] = "./providers/engine/process/shim"
 	}
 	built := programs{}
@@ -37,7 +37,7 @@ func (p *Platform) buildPrograms(ctx context.Context) (programs, error) {
 	return built, nil
 }
 
-// buildProgram builds a program into the platform's folder. It leaves the file alone if the program has not changed.
+// buildProgram builds a binary into the platform's directory. It does not rewrite the file if the binary has not changed.
 func (p *Platform) buildProgram(ctx context.Context, name, pkg string) (string, error) {
 	b, err := build.Options{RepoDir: p.source, BuildFlags: toolchain.BuildFlags()}.Binary(ctx, pkg)
 	if err != nil {

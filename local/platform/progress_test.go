@@ -15,7 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 )
 
-// listening is a platform that was begun an hour ago, and what it said.
+// listening returns a platform that started an hour ago, and the progress lines that it reports.
 func listening(t *testing.T) (*Platform, *[]string) {
 	t.Helper()
 	said := []string{}

@@ -21,7 +21,7 @@ func (p *Platform) PublishPackages(ctx context.Context) (*build.Artifacts, error
 	return a, nil
 }
 
-// Published is what was published last.
+// Published returns the most recently published artifacts.
 func (p *Platform) Published() *build.Artifacts { return p.published }
 
 // sameAsPublished reports whether the source tree builds to the digests that were published last.

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// real is whether a real node runs the pods.
+// real reports whether a real node runs the pods.
 func (p *Platform) real() bool { return p.options.Node == local.NodeContainerd }
 
 // startReal starts a plane with a real node and the optional edge, and installs Steading the way users do.

@@ -9,7 +9,7 @@ import (
 )
 
 // StartStandby starts another replica of provider-runtime, with args appended, and waits until it is ready. The replicas share a
-// ServiceAccount and compete for one lease. The supervisor knows the new one by name.
+// ServiceAccount and compete for one lease. name is the new replica's component name in the supervisor.
 func (p *Platform) StartStandby(ctx context.Context, name string, args ...string) error {
 	p.mu.Lock()
 	first, runs := p.launched[Provider]

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// A step adds something to a platform that runs. Each make up runs it again, so it leaves alone what is there.
+// A step adds a feature to a running platform. Every make up runs it again, so it must be idempotent.
 type step struct {
 	name   string
 	wanted func(*Platform) bool
@@ -18,7 +18,7 @@ type step struct {
 	optional bool
 }
 
-// later lists what the first link does not need. These steps run side by side, and each gets its own tools.
+// later lists the steps that the first example's URL does not need. They run concurrently, and each fetches its own tools.
 var later = []step{
 	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).offerPage},
 	{name: "the login service", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
@@ -27,8 +27,8 @@ var later = []step{
 	{name: "remote builds", wanted: func(p *Platform) bool { return p.real() && p.options.Builds }, run: (*Platform).ensureBuilds, optional: true},
 }
 
-// Complete follows [Start] with Options.Gradual, or [Platform.Install]. It applies the first examples and prints their URLs. Then it
-// adds what Start has left out, and meanwhile does what [Platform.ApplyClaims] does.
+// Complete is called after [Start] with Options.Gradual, or after [Platform.Install]. It applies the first examples and prints their URLs.
+// It then runs the steps that Start skipped, and concurrently applies all examples as [Platform.ApplyClaims] does.
 func (p *Platform) Complete(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
 	if p.real() {
 		if claims, err := p.applyFirst(ctx, examples, within); err != nil {
@@ -41,7 +41,7 @@ func (p *Platform) Complete(ctx context.Context, examples string, within time.Du
 	return claims, err
 }
 
-// runBeside runs steps side by side with other work. Warnings come last, so that no progress hides them.
+// runBeside runs steps concurrently with work. Warnings are printed last, so that progress lines do not hide them.
 func (p *Platform) runBeside(ctx context.Context, steps []step, work func() error) error {
 	all, warnings := []func() error{work}, make(chan string, len(steps))
 	for _, s := range steps {
@@ -66,7 +66,7 @@ func (p *Platform) runBeside(ctx context.Context, steps []step, work func() erro
 	return err
 }
 
-// applyRest starts the edge, which some examples register, and applies all of them.
+// applyRest starts the edge cluster, which some examples register, and applies all examples.
 func (p *Platform) applyRest(ctx context.Context, examples string, within time.Duration) ([]Claim, error) {
 	if p.options.Edge {
 		if err := p.ensureEdge(ctx); err != nil {
@@ -85,7 +85,7 @@ func (p *Platform) laterSteps() []step {
 	return slices.DeleteFunc(slices.Clone(later), func(s step) bool { return !s.wanted(p) })
 }
 
-// plan counts the steps up to the end of [Platform.Complete], given the number of those before it.
+// plan sets the total number of steps until [Platform.Complete] returns. before is the number of steps that precede Complete.
 func (p *Platform) plan(before int) {
 	p.reporting.Lock()
 	defer p.reporting.Unlock()
@@ -99,7 +99,7 @@ func (p *Platform) plan(before int) {
 	}
 }
 
-// offerPage tells the user that work can begin, although slower steps go on.
+// offerPage starts the web UI, and notifies the user that the platform is usable while slower steps continue.
 func (p *Platform) offerPage(ctx context.Context) error {
 	if err := p.StartPage(ctx); err != nil {
 		return err

@@ -16,8 +16,8 @@ import (
 // Configuration names the package that pulls in the others as dependencies.
 const Configuration = "configuration-steading"
 
-// InstallVersion installs or upgrades the packages through their Configuration, and waits until they are healthy. An installed
-// provider that the version lacks is left alone.
+// InstallVersion installs or upgrades the packages through their Configuration, and waits until they are healthy. An installed provider
+// that is not part of the version is left unchanged.
 func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error {
 	p.say("installing " + a.Packages[Configuration].Tagged())
 	ours := &unstructured.Unstructured{Object: map[string]any{

@@ -1,5 +1,5 @@
-// Package prepare gets the programs of a control plane for make up or for the tests. It imports no other module, so it shows
-// progress while Go fetches and compiles Steading's.
+// Package prepare fetches or builds the binaries of a control plane, for make up or for the tests. It imports no other module, so it can
+// show progress while Go fetches and compiles Steading's dependencies.
 package prepare
 
 import (
@@ -21,13 +21,14 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// ours are the programs of Steading that the first link needs. The gate is missing, because it is compiled with a tag.
+// ours lists Steading's binaries that the first example's URL needs. The gate is omitted, because it is compiled with a build tag.
 var ours = []string{
 	"./local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./providers/engine/process/shim",
 	"./package/images/agent", "./package/images/devops", "./package/images/unit",
 }
 
-// forTests are the tools of make test. A suite that compiled one itself would wait for it in silence, starved by other suites.
+// forTests lists the tools of make test. A suite that compiled a tool itself would wait without output, while competing with other suites
+// for CPU.
 var forTests = slices.Concat(toolchain.AllTools, []toolchain.Tool{toolchain.Crank, toolchain.S3})
 
 // Main runs the command, and exits if it fails.
@@ -64,7 +65,7 @@ func run() error {
 	}
 }
 
-// timed returns a function that prints lines with the time since now.
+// timed returns a function that prints lines prefixed with the time elapsed since the call to timed.
 func timed() func(string) {
 	began := time.Now()
 	return func(line string) { fmt.Printf("%6.1fs  %s\n", time.Since(began).Seconds(), line) }
@@ -117,7 +118,7 @@ func build(ctx context.Context, tools []toolchain.Tool, progress func(string)) e
 		}
 	})
 	if !slices.Contains(tools, toolchain.KWOK) {
-		compiling.Go(func() { cache.Fetch(ctx, toolchain.KWOK) }) // For the edge. The platform itself asks no release site.
+		compiling.Go(func() { cache.Fetch(ctx, toolchain.KWOK) }) // For the edge cluster. The platform itself queries no release site.
 	}
 	if _, err := cache.Get(ctx, tools...); err != nil {
 		fail(err)

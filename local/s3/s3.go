@@ -21,13 +21,13 @@ import (
 type Options struct {
 	// Dir holds the objects and the log. A new server keeps the objects that are already there.
 	Dir string
-	// Address to listen on. Port 0 is a free one. The default is 127.0.0.1:0.
+	// Address is the address to listen on. Port 0 selects a free port. The default is 127.0.0.1:0.
 	Address string
 	// Progress gets progress lines while the server is first built. Optional.
 	Progress func(string)
 }
 
-// A Server speaks plain HTTP. It ends with this process at the latest.
+// A Server is an S3 server that uses plain HTTP. It exits with this process at the latest.
 type Server struct {
 	Endpoint, Region, Bucket, AccessKeyID, SecretAccessKey string
 	// Objects is the folder that holds the bucket's objects as files.
@@ -37,7 +37,7 @@ type Server struct {
 	releasePort func()
 }
 
-// Start a server and create its bucket.
+// Start starts a server and creates its bucket.
 func Start(ctx context.Context, o Options) (*Server, error) {
 	s := &Server{Region: "us-east-1", Bucket: "backups", AccessKeyID: "steading", SecretAccessKey: rand.Text()}
 	if err := s.start(ctx, o); err != nil {
@@ -102,7 +102,7 @@ func (s *Server) reserve(address string) (string, error) {
 	return net.JoinHostPort(host, strconv.Itoa(free)), err
 }
 
-// Stop the server. Its objects stay.
+// Stop stops the server. Its objects are kept.
 func (s *Server) Stop() {
 	if s.supervisor != nil {
 		s.supervisor.Close()

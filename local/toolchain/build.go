@@ -12,12 +12,12 @@ func (c *Cache) moduleDir(r recipe) string {
 	return filepath.Join(c.root, "local", "tools", r.module)
 }
 
-// buildFolders says where the tools are once they are built.
+// buildFolders returns the cache directory of each tool when it is built from source.
 func (c *Cache) buildFolders(tools []Tool) (map[Tool]string, error) {
 	dirs := map[Tool]string{}
 	for _, tool := range tools {
 		r := recipes[tool]
-		// go.sum follows from go.mod.
+		// go.sum is determined by go.mod, so it need not be hashed.
 		files := []string{filepath.Join(c.moduleDir(r), "go.mod")}
 		if own, ok := strings.CutPrefix(r.command, modulePath+"/"); ok {
 			files = append(files, filepath.Join(c.root, own, "main.go"))
@@ -57,12 +57,12 @@ func (c *Cache) build(ctx context.Context, tools []Tool, dirs map[Tool]string) e
 	return nil
 }
 
-// copyAssets keeps folders of a tool's module beside the program, so that a warm start needs neither Go's cache nor the network.
+// copyAssets copies directories of a tool's module next to its binary, so that a warm start needs neither Go's cache nor the network.
 func (c *Cache) copyAssets(ctx context.Context, r recipe, to string) error {
 	if len(r.assets) == 0 {
 		return nil
 	}
-	// The module of a prebuilt program has not been downloaded yet.
+	// The module of a prebuilt binary has not been downloaded yet.
 	if _, err := runGo(ctx, c.moduleDir(r), nil, "mod", "download", r.source); err != nil {
 		return err
 	}

@@ -16,13 +16,13 @@ import (
 type Options struct {
 	// Releases enables downloads from release sites by default, unless CI=true. Tests leave it false.
 	Releases bool
-	// FixedPorts allows programs that always listen on the same port. Only one platform of a machine can run those.
+	// FixedPorts allows binaries that always listen on the same port. Only one platform per machine can run them.
 	FixedPorts bool
 	// Progress gets a line for every step that takes time, one call at a time. Optional.
 	Progress func(string)
 }
 
-// A Cache gets tools into the user's cache folder. Any number of processes may use that folder at once.
+// A Cache fetches or builds tools into the user's cache directory. Any number of processes may use that directory at once.
 type Cache struct {
 	settings
 	options   Options
@@ -30,14 +30,14 @@ type Cache struct {
 	dir       string
 	goVersion string
 	pins      pins
-	timeout   time.Duration // for the first answer of a source
+	timeout   time.Duration // for a source's first response
 
 	saying sync.Mutex
 	// compiling lets one go command compile at a time. Two would both compile the packages that they share.
 	compiling sync.Mutex
 }
 
-// Open the user's cache, with the settings of the environment.
+// Open opens the user's cache, with the settings from the environment variables.
 func Open(ctx context.Context, o Options) (*Cache, error) {
 	c := &Cache{options: o, timeout: 10 * time.Second}
 	var err error
@@ -68,20 +68,20 @@ func Get(ctx context.Context, o Options, tools ...Tool) (*Toolchain, error) {
 	return c.Get(ctx, tools...)
 }
 
-// A Toolchain knows where tools are.
+// A Toolchain holds the paths of tools.
 type Toolchain struct {
 	dirs map[Tool]string
 }
 
-// Path of the tool's program. The name of its folder changes whenever the program does.
+// Path returns the path of the tool's binary. The name of its directory changes whenever the binary does.
 func (t *Toolchain) Path(tool Tool) string { return filepath.Join(t.dirs[tool], string(tool)) }
 
-// Asset is the path of a folder of the tool's module, such as its CRDs.
+// Asset returns the path of a directory from the tool's module, such as its CRDs.
 func (t *Toolchain) Asset(tool Tool, path string) string {
 	return filepath.Join(t.dirs[tool], "assets", filepath.FromSlash(path))
 }
 
-// Get returns the tools. It fetches all that are missing at once, and compiles meanwhile. The first failure ends the rest.
+// Get returns the tools. It fetches all missing tools concurrently, and compiles at the same time. The first failure cancels the rest.
 func (c *Cache) Get(ctx context.Context, tools ...Tool) (*Toolchain, error) {
 	byProject := map[string][]Tool{}
 	for _, tool := range tools {
@@ -187,7 +187,8 @@ func (c *Cache) cached(p project, wanted []Tool) map[Tool]string {
 	return built
 }
 
-// fetchFirst returns the folders of the wanted tools from the first source that has them prebuilt, or else why none has.
+// fetchFirst fetches the wanted tools from the first source that has them prebuilt, and returns their directories. If no source has them,
+// it returns the reasons.
 func (c *Cache) fetchFirst(ctx context.Context, p project, wanted []Tool) (map[Tool]string, string) {
 	var reasons strings.Builder
 	for _, o := range c.offers(p) {

@@ -16,12 +16,12 @@ import (
 func goCommand(ctx context.Context, dir string, defaults []string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, "go", args...) //nolint:gosec // Our own arguments.
 	cmd.Dir = dir
-	// The user's GOFLAGS and GOWORK must not affect these builds. Cgo is off, so that the programs run in scratch images.
+	// The user's GOFLAGS and GOWORK must not affect these builds. Cgo is off, so that the binaries run in scratch images.
 	cmd.Env = slices.Concat(defaults, os.Environ(), []string{"GOFLAGS=", "GOWORK=off", "CGO_ENABLED=0"})
 	return cmd
 }
 
-// runGo returns what the go command prints.
+// runGo runs the go command and returns its stdout.
 func runGo(ctx context.Context, dir string, defaults []string, args ...string) (string, error) {
 	out, err := output(goCommand(ctx, dir, defaults, args...))
 	if err != nil {

@@ -19,7 +19,7 @@ var (
 	compileDefaults = []string{"GOGC=400", "GOMEMLIMIT=2GiB"}
 )
 
-// Compile puts packages of Steading's module into Go's build cache. It takes turns with the builds of [Cache.Get].
+// Compile compiles packages of Steading's module into Go's build cache. It is serialized with the builds of [Cache.Get].
 func (c *Cache) Compile(ctx context.Context, packages ...string) error {
 	if err := c.compile(ctx, "steading", c.root, BuildFlags(), packages...); err != nil {
 		return fmt.Errorf("cannot build steading: %w", err)
@@ -27,7 +27,7 @@ func (c *Cache) Compile(ctx context.Context, packages ...string) error {
 	return nil
 }
 
-// compile downloads modules at once, then compiles under the lock. Linking uses only one core, so it happens later, outside the
+// compile downloads modules without the lock, and then compiles under it. Linking uses only one core, so it happens later, outside the
 // lock.
 func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, packages ...string) error {
 	list := goCommand(ctx, dir, fetchDefaults, slices.Concat([]string{"list", "-deps"}, commonFlags, packages)...)
@@ -48,7 +48,7 @@ func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, p
 	return nil
 }
 
-// link writes the program of a package that is compiled with the same flags.
+// link links a package's binary. The package must have been compiled with the same flags.
 func (c *Cache) link(ctx context.Context, name, dir string, flags []string, pkg, file string) error {
 	defer c.report(name, func() string { return "linking" })()
 	_, err := runGo(ctx, dir, compileDefaults, slices.Concat([]string{"build", "-o", file}, commonFlags, flags, []string{pkg})...)

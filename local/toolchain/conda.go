@@ -11,11 +11,11 @@ import (
 	"runtime"
 )
 
-// installFactor times Cache.timeout is the timeout of a conda installer. We cannot probe the channel, because only the installer
-// knows its address, and micromamba overruns its own timeout if the channel does not respond. Other programs compile meanwhile.
+// installFactor times Cache.timeout is the timeout of a conda installer. The channel cannot be probed first, because its URL is in the
+// installer's configuration, and micromamba overruns its own timeout if the channel does not respond. Other tools compile in the meantime.
 const installFactor = 18
 
-// fetchConda puts conda-forge's programs of the project into dir.
+// fetchConda installs the project's binaries from conda-forge into dir, and verifies them.
 func (c *Cache) fetchConda(ctx context.Context, p project, dir string) error {
 	if err := c.installConda(ctx, p, dir); err != nil {
 		return err
@@ -28,7 +28,7 @@ func (c *Cache) fetchConda(ctx context.Context, p project, dir string) error {
 	return nil
 }
 
-// installConda creates a conda environment, moves the programs into dir and removes the rest, which they do not need.
+// installConda creates a conda environment, moves the binaries into dir, and removes the rest, which they do not need.
 func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	installer, err := findInstaller()
 	if err != nil {

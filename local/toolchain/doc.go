@@ -1,8 +1,7 @@
-// Package toolchain gets the programs that a local control plane runs, and keeps them in the user's cache folder.
+// Package toolchain fetches or builds the binaries that a local control plane runs, and stores them in the user's cache directory.
 //
-// A program comes from the first source that has it: its project's release, conda-forge, or its Go module below
-// local/tools. A prebuilt program is taken only if pins.txt has its checksum. A cached program comes before all sources, so
-// a second start needs no network.
+// A binary comes from the first source that has it: its project's release, conda-forge, or its Go module below local/tools. A prebuilt
+// binary is used only if pins.txt has its checksum. A cached binary takes precedence over all sources, so a second start needs no network.
 //
-// The package imports the standard library alone. It runs, and reports progress, before Go has fetched any module.
+// The package imports only the standard library, so it runs and reports progress before Go has fetched any module.
 package toolchain

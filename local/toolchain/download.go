@@ -17,7 +17,7 @@ const (
 	// stallFactor times Cache.timeout is how long a started download may stall. It is generous, because giving up costs minutes
 	// of compiling.
 	stallFactor = 2
-	// maxDownload keeps a wrong server from filling the disk.
+	// maxDownload prevents a misbehaving server from filling the disk.
 	maxDownload = 1 << 30
 )
 
@@ -42,7 +42,7 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	// Otherwise Go decompresses an archive served with Content-Encoding, which changes its checksum.
 	req.Header.Set("Accept-Encoding", "identity")
 	c.say(name, "downloading %s", req.URL.Redacted())
-	// Use a new connection, so that the TLS handshake counts as the first answer.
+	// Use a new connection, so that the TLS handshake counts as the first response.
 	client := &http.Client{Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}}
 	resp, err := client.Do(req)
 	if err != nil {

@@ -19,11 +19,11 @@ import (
 	"time"
 )
 
-// A machine has an empty cache, a mirror of the release sites, and a source tree with tiny modules in place of the tools'.
-// Every program prints its source and its name.
+// A machine has an empty cache, a mirror of the release sites, and a source tree with tiny modules in place of the tools' modules. Every
+// binary prints its source and its name.
 type machine struct {
 	*Cache
-	files    map[string][]byte // of the mirror, by address
+	files    map[string][]byte // the mirror's files, by URL
 	serve    func(w http.ResponseWriter, r *http.Request, file []byte)
 	requests atomic.Int64
 	said     strings.Builder

@@ -12,8 +12,7 @@ import (
 	"github.com/steading-dev/steading/local/internal/flock"
 )
 
-// ModuleDir is the folder of Steading's module: tools, manifests and our own
-// programs are built from it.
+// ModuleDir returns the root directory of Steading's module, from which tools, manifests and Steading's own binaries are built.
 func ModuleDir(ctx context.Context) (string, error) {
 	out, err := runGo(ctx, "", nil, "list", "-m", "-f", "{{.Dir}}", modulePath)
 	if err != nil {
@@ -32,7 +31,7 @@ func CacheDir(name string) (string, error) {
 	return dir, os.MkdirAll(dir, 0o700)
 }
 
-// folder returns the cache folder for a set of programs. Its name depends on their source and on a hash of content.
+// folder returns the cache directory for a set of binaries. Its name depends on their source and on a hash of content.
 func (c *Cache) folder(name string, source Source, content ...string) string {
 	sum := sha256.Sum256([]byte(strings.Join(content, "\x00")))
 	return filepath.Join(c.dir, name+"-"+string(source)+"-"+hex.EncodeToString(sum[:8]))

@@ -9,17 +9,18 @@ import (
 	"testing"
 )
 
-// unaligned are the folders, or single modules in a folder, that keep versions of their own. They cost make up no second compilation.
+// unaligned lists the directories, or single modules in a directory, that may use different versions. They cause no additional compilation
+// in make up.
 var unaligned = []string{
 	"argocd", "external-secrets", "function-patch-and-transform", "provider-kubernetes", // Written for older Kubernetes libraries.
 	"gitea-runner", // Only make forge and its tests build it.
 	"buildkit",     // Needs a newer gRPC and containerd.
 	"crank github.com/crossplane/crossplane-runtime/v2", "crank github.com/mattn/go-runewidth", "openfga github.com/spf13/cast",
-	"addons github.com/coreos/go-systemd/v22", // Of ours only the shim imports it.
-	"addons k8s.io/component-helpers",         // There only the provisioner imports a small package of it.
+	"addons github.com/coreos/go-systemd/v22", // In Steading, only the shim imports it.
+	"addons k8s.io/component-helpers",         // In addons, only the provisioner imports one small package of it.
 }
 
-// One module at another version makes Go compile again all that imports it, which may be most of Kubernetes' libraries.
+// A single module at a different version makes Go recompile everything that imports it, which may be most of Kubernetes' libraries.
 func TestTheToolsUseOurVersionsOfModules(t *testing.T) {
 	ours, err := requirements(t.Context(), "../..")
 	check(t, err)
@@ -40,7 +41,7 @@ func TestTheToolsUseOurVersionsOfModules(t *testing.T) {
 	}
 }
 
-// A released program runs with the CRDs and charts of its module.
+// A released binary runs with the CRDs and charts of its module, so their versions must match.
 func TestReleasesAndModulesHaveTheSameVersion(t *testing.T) {
 	for folder, want := range map[string]struct{ module, version string }{
 		"etcd":       {"go.etcd.io/etcd/server/v3", etcdVersion},

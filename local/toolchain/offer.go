@@ -44,7 +44,7 @@ func (c *Cache) offers(p project) []offer {
 	return offers
 }
 
-// FixedPortsFree reports whether nothing listens on the ports that released programs need.
+// FixedPortsFree reports whether the fixed ports that released binaries need are free.
 func FixedPortsFree(ctx context.Context) bool {
 	for _, p := range projects {
 		if p.port == "" {

@@ -17,7 +17,7 @@ import (
 //go:embed pins.txt
 var pinned string
 
-// pins maps a file's address to its checksum: SHA-256 or SHA-512, whichever the project publishes.
+// pins maps a file's URL to its checksum: SHA-256 or SHA-512, whichever the project publishes.
 type pins map[string]string
 
 // parsePins parses lines in the format of sha256sum, and skips comments.
@@ -37,7 +37,7 @@ func parsePins(text string) (pins, error) {
 	return all, nil
 }
 
-// String is the text of pins.txt.
+// String returns the content of pins.txt.
 func (p pins) String() string {
 	var text strings.Builder
 	text.WriteString("# Checksums of prebuilt programs. A file without one is never fetched. `go run ./local/cmd/pin` writes this list.\n")

@@ -19,7 +19,7 @@ func (c *Cache) say(name, format string, args ...any) {
 	c.options.Progress(name + ": " + fmt.Sprintf(format, args...))
 }
 
-// sayLeft says that a project's tools are there, and which projects are not yet.
+// sayLeft reports that a project's tools are ready, and lists the projects that are still pending.
 func (c *Cache) sayLeft(name string, left []string) {
 	if len(left) == 0 {
 		c.say(name, "ready")

@@ -11,9 +11,9 @@ import (
 type project struct {
 	name  string
 	tools []Tool
-	// release is the address, without scheme, of the only tool or of a .tar.gz with all of them. ARCH stands for the architecture.
+	// release is the URL, without scheme, of the only tool or of a .tar.gz with all tools. ARCH is a placeholder for the architecture.
 	release string
-	// port is a fixed port that the released program listens on.
+	// port is a fixed port that the released binary listens on.
 	port string
 	// conda lists conda-forge's packages with the tools, all at one version.
 	conda []string
@@ -27,7 +27,8 @@ var condaVersion = map[string]string{"amd64": "1.34.3=h6950dcc_0"}
 // giteaVersion is the version and the build of conda-forge's Gitea, by architecture.
 var giteaVersion = map[string]string{"amd64": "1.25.5=h6950dcc_0"}
 
-// traefikVersion is the same for Traefik. It has to read the version of the Gateway API that the tests install.
+// traefikVersion is the version and the build of conda-forge's Traefik, by architecture. It must support the version of the Gateway API
+// that the tests install.
 var traefikVersion = map[string]string{"amd64": "3.6.12=h1266ff2_0"}
 
 // projects lists the projects with prebuilt tools. conda-forge's etcd is 3.4, too old for the API server's consistent reads from
@@ -53,7 +54,7 @@ var projects = []project{
 	},
 	{
 		name: "gitea", tools: []Tool{Gitea}, conda: []string{"gitea"},
-		// The installer writes its prefix into this program. With a fixed one, the checksum is the same everywhere.
+		// The installer writes its prefix into this binary. A fixed prefix makes the checksum the same everywhere.
 		condaArgs: []string{"--relocate-prefix=/opt/gitea"},
 	},
 	{name: "traefik", tools: []Tool{Traefik}, conda: []string{"traefik"}},

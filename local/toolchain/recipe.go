@@ -14,14 +14,14 @@ const (
 const kubernetesLDFlags = "-X k8s.io/component-base/version.gitVersion=" + kubernetesVersion +
 	" -X k8s.io/component-base/version.gitMajor=1 -X k8s.io/component-base/version.gitMinor=35"
 
-// recipe says how a tool is built. The linker flags set the version that it reports; Crossplane refuses packages if its own is
-// unset.
+// A recipe describes how a tool is built. The linker flags set the version that the tool reports. Crossplane rejects packages if its own
+// version is unset.
 type recipe struct {
 	module  string // folder below local/tools
 	source  string // path of the module that holds the assets
-	command string // package of the program
+	command string // main package of the binary
 	ldflags string
-	assets  []string // folders of the source module which are kept beside the program
+	assets  []string // directories of the source module that are copied next to the binary
 }
 
 var recipes = map[Tool]recipe{

@@ -15,7 +15,7 @@ import (
 	"strings"
 )
 
-// fetchRelease puts the project's released programs into dir. Nothing is unpacked before it is verified.
+// fetchRelease downloads the project's released binaries into dir. Nothing is unpacked before it is verified.
 func (c *Cache) fetchRelease(ctx context.Context, p project, dir string) error {
 	address, file := p.releaseFile(runtime.GOARCH), filepath.Join(dir, "download")
 	if err := c.download(ctx, p.name, address, file); err != nil {

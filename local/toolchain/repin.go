@@ -14,8 +14,8 @@ import (
 
 var architectures = []string{"amd64", "arm64"}
 
-// Repin rewrites pins.txt: it fetches the files that have no pin, and drops the pins of files that are no longer used. It never
-// changes a pin. A file that it cannot fetch is an error, and the other pins are written all the same.
+// Repin rewrites pins.txt: it fetches the files that have no pin, and drops the pins of files that are no longer used. It never changes an
+// existing pin. If a file cannot be fetched, Repin returns an error but still writes the other pins.
 func (c *Cache) Repin(ctx context.Context) error {
 	next := pins{}
 	var errs []error

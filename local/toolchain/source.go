@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// A Source is where programs come from.
+// A Source is where tool binaries come from.
 type Source string
 
 // The sources.
@@ -23,17 +23,17 @@ const (
 const (
 	// SourcesVariable lists the sources that may be used, separated by commas. They are tried in the order of the constants.
 	SourcesVariable = "STEADING_SOURCES"
-	// MirrorVariable is a URL that stands in for the release sites: https://HOST/PATH is fetched from URL/HOST/PATH.
+	// MirrorVariable is the URL of a mirror of the release sites: https://HOST/PATH is fetched from URL/HOST/PATH.
 	MirrorVariable = "STEADING_MIRROR"
-	// KubernetesVariable names a folder with the programs of Kubernetes. It overrides all sources for them.
+	// KubernetesVariable names a directory with the Kubernetes binaries. For those binaries, it overrides all sources.
 	KubernetesVariable = "STEADING_KUBERNETES"
 )
 
 // settings are the user's choices, with defaults.
 type settings struct {
-	allowed []Source // sources whose cached programs may be used
-	asked   []Source // sources to fetch missing programs from
-	site    string   // URL prefix of release addresses
+	allowed []Source // sources whose cached binaries may be used
+	asked   []Source // sources to fetch missing binaries from
+	site    string   // prefix of release URLs
 }
 
 func readSettings(releases bool) (settings, error) {

@@ -1,6 +1,6 @@
 package toolchain
 
-// A Tool is a program of another project that a plane or a test runs.
+// A Tool is a third-party binary that a plane or a test runs.
 type Tool string
 
 // The tools of planes and tests. Kubectl is there for users; a plane does not run it.
@@ -15,7 +15,7 @@ const (
 	// ExternalSecrets is the controller of the External Secrets operator, which no
 	// plane runs by itself.
 	ExternalSecrets Tool = "external-secrets"
-	// Crank is Crossplane's command line tool, with which tests look at a plane.
+	// Crank is Crossplane's command line tool, which tests use to inspect a plane.
 	Crank Tool = "crank"
 	// ArgoCD is one binary that picks its role from the name it is called by. It runs Kustomize and caches in ArgoCDRedis.
 	// ArgoCDHealth evaluates health checks with Argo CD's own code. Only tests run them.
@@ -64,5 +64,5 @@ var AllTools = []Tool{Etcd, KubeAPIServer, ControllerManager, Scheduler, Kubectl
 // NodeTools lists the extra tools of a real node.
 var NodeTools = []Tool{Kubelet, KubeProxy, Pause, CoreDNS, Provisioner, NetworkPolicies}
 
-// FirstTools lists the tools that make up needs on a real node before the first link answers.
+// FirstTools lists the tools that make up needs on a real node before the first example's URL responds.
 var FirstTools = []Tool{Etcd, KubeAPIServer, ControllerManager, Scheduler, Kubectl, Crossplane, Kubelet, KubeProxy, Pause, CoreDNS, Provisioner}

@@ -1,4 +1,4 @@
-// Command launch is what make up, down, status, load and forge run.
+// Command launch implements the Makefile targets up, down, status, load and forge.
 package main
 
 import "github.com/steading-dev/steading/local/launch"

@@ -1,4 +1,4 @@
-// Command pin writes the checksums of prebuilt programs: see contributing/versions.md.
+// Command pin writes the checksums of prebuilt binaries. See contributing/versions.md.
 package main
 
 import "github.com/steading-dev/steading/local/toolchain/pin"

@@ -1,4 +1,4 @@
-// Command prepare gets the programs of a control plane, for make up or for the tests.
+// Command prepare fetches or builds the binaries of a control plane, for make up or for the tests.
 package main
 
 import "github.com/steading-dev/steading/local/prepare"

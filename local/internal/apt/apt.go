@@ -18,11 +18,11 @@ import (
 // CNIPlugins is where Debian installs the CNI plugins.
 const CNIPlugins = "/usr/lib/cni"
 
-// A Need is a program and the Debian package that provides it.
+// A Need is a binary and the Debian package that provides it.
 type Need struct{ Program, Package string }
 
 var (
-	// Node lists the programs of every real node.
+	// Node lists the binaries that every real node needs.
 	Node = []Need{
 		{"/usr/bin/containerd", "containerd"},
 		{"/usr/sbin/runc", "runc"},
@@ -38,14 +38,14 @@ var (
 	Uplink = Need{"/usr/bin/slirp4netns", "slirp4netns"}
 	// BusyBox is the shell of the images that a platform builds.
 	BusyBox = Need{"/bin/busybox", "busybox"}
-	// Examples lists the programs of the node of make up.
+	// Examples lists the binaries that the node of make up needs.
 	Examples = slices.Concat(Node, []Need{Uplink, BusyBox})
 )
 
-// movable are the programs that are called by name alone.
+// movable lists the binaries that are looked up in PATH, so their location may vary.
 var movable = map[string]bool{"/usr/sbin/runc": true, "/usr/sbin/ip": true}
 
-// met reports whether the machine has the program. Some are in /usr/bin elsewhere, such as the runc of Docker's own packages.
+// met reports whether the machine has the binary. Some packages install it in /usr/bin instead, such as the runc of Docker's own packages.
 func (n Need) met() bool {
 	return exists(n.Program) || movable[n.Program] && exists("/usr/bin/"+filepath.Base(n.Program))
 }
@@ -91,7 +91,8 @@ func missingPackages(needs []Need) []string {
 	return missing
 }
 
-// install installs packages without starting their daemons: the node runs its own containerd. It removes none, such as Docker's.
+// install installs packages without starting their daemons, because the node runs its own containerd. It never removes packages, such as
+// Docker's.
 func install(ctx context.Context, packages []string) error {
 	policy, err := keepStopped()
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package flock locks files, so that processes of one machine take turns.
+// Package flock provides file locks for mutual exclusion between the processes of one machine.
 package flock
 
 import (
@@ -10,9 +10,8 @@ import (
 	"time"
 )
 
-// Lock takes an exclusive lock on a file, which is made if need be. It is held
-// until unlock or until this process ends. Waiting, if not nil, is called once
-// if somebody else holds it.
+// Lock takes an exclusive lock on a file, which it creates if necessary. The lock is held until unlock is called or this process exits.
+// waiting, if not nil, is called once if another process holds the lock.
 func Lock(ctx context.Context, path string, waiting func()) (unlock func(), err error) {
 	for first := true; ; first = false {
 		f, err := Try(path)

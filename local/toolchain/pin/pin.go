@@ -1,4 +1,4 @@
-// Package pin is the command that writes the checksums of prebuilt programs into local/toolchain/pins.txt. A maintainer runs it after
+// Package pin implements the command that writes the checksums of prebuilt binaries to local/toolchain/pins.txt. A maintainer runs it after
 // changing a version, and compares the new checksums with those that the projects publish.
 package pin
 

@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins the External Secrets operator that contexts get their credentials from in tests.
+// Package tools pins the External Secrets operator, which provides the credentials of Contexts in tests.
 package tools
 
 import _ "github.com/external-secrets/external-secrets"

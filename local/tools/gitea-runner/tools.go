@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins the runner that pools for Gitea are tested with.
+// Package tools pins the Gitea runner that runner pools are tested with.
 package tools
 
 import _ "gitea.com/gitea/runner"

@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins the OpenFGA that its recipe is tested against.
+// Package tools pins the OpenFGA version that the OpenFGA backup recipe is tested against.
 package tools
 
 import _ "github.com/openfga/openfga/cmd/openfga"

@@ -1,4 +1,4 @@
-// Command coredns is CoreDNS with the plugins that the addons' Corefile names, and no others: a tenth of what it is with all.
+// Command coredns is CoreDNS with only the plugins that the addons' Corefile uses. It is a tenth of the size of the full build.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Command pause keeps a pod's namespaces until it is told to end, and waits for processes that lost their parent.
+// Command pause holds a pod's namespaces open until it is terminated, and reaps orphaned processes.
 package main
 
 import (

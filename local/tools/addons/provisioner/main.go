@@ -1,4 +1,5 @@
-// Command provisioner makes a folder of the node a volume for each claim of its class, and removes it with the volume.
+// Command provisioner creates a directory on the node as the volume for each PersistentVolumeClaim of its class, and removes the directory
+// with the volume.
 package main
 
 import (
@@ -18,7 +19,7 @@ import (
 	"sigs.k8s.io/sig-storage-lib-external-provisioner/v13/controller"
 )
 
-// name of the provisioner, which its StorageClass gives too.
+// name is the provisioner's name, as specified in its StorageClass.
 const name = "steading.dev/folder"
 
 func main() {
@@ -35,20 +36,20 @@ func main() {
 	if err != nil {
 		klog.Fatalf("cannot make a client: %v", err)
 	}
-	// There is one of it, so that nothing is gained by electing it.
+	// There is only one replica, so leader election is unnecessary.
 	controller.NewProvisionController(ctx, client, name, folders(*folder), controller.LeaderElection(false)).Run(ctx)
 }
 
-// folders below one folder.
+// folders provisions volumes as subdirectories of one directory.
 type folders string
 
-// Provision makes a folder. Whoever the pod runs as may write there, as on other volumes without an owner of their own.
+// Provision creates a directory that is writable for any user that the pod runs as, like other volumes without an owner.
 func (f folders) Provision(_ context.Context, o controller.ProvisionOptions) (*corev1.PersistentVolume, controller.ProvisioningState, error) {
 	path := filepath.Join(string(f), o.PVName)
 	if err := os.MkdirAll(path, 0o777); err != nil {
 		return nil, controller.ProvisioningFinished, fmt.Errorf("cannot make volume %s: %w", o.PVName, err)
 	}
-	if err := os.Chmod(path, 0o777); err != nil { // Whatever the umask is.
+	if err := os.Chmod(path, 0o777); err != nil { // Override the umask.
 		return nil, controller.ProvisioningFinished, fmt.Errorf("cannot open volume %s to pods: %w", o.PVName, err)
 	}
 	return &corev1.PersistentVolume{
@@ -62,7 +63,7 @@ func (f folders) Provision(_ context.Context, o controller.ProvisionOptions) (*c
 	}, controller.ProvisioningFinished, nil
 }
 
-// Delete the folder of a volume.
+// Delete removes the directory of a volume.
 func (f folders) Delete(_ context.Context, v *corev1.PersistentVolume) error {
 	if err := os.RemoveAll(filepath.Join(string(f), v.Name)); err != nil {
 		return fmt.Errorf("cannot remove volume %s: %w", v.Name, err)

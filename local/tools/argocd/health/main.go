@@ -1,6 +1,6 @@
-// Command argocd-health asks Argo CD what it makes of objects. It reads, as JSON, the data of a ConfigMap argocd-cm and
-// objects from its standard input, and writes an answer an object to its standard output. Settings are read, scripts run and
-// exclusions matched by Argo CD's own code.
+// Command argocd-health reports how Argo CD assesses objects. It reads the data of the argocd-cm ConfigMap and a list of objects as JSON
+// from standard input, and writes one result per object to standard output. It uses Argo CD's own code to read the settings, run the
+// scripts and match exclusions.
 package main
 
 import (
@@ -24,13 +24,13 @@ import (
 
 const namespace = "argocd"
 
-// question is what is asked.
+// question is the command's input.
 type question struct {
 	Settings map[string]string `json:"settings"`
 	Objects  []map[string]any  `json:"objects"`
 }
 
-// answers to it.
+// answers is the command's output.
 type answers struct {
 	// Keys that have a health script in the settings: "group/kind".
 	Keys     []string `json:"keys"`
@@ -38,14 +38,14 @@ type answers struct {
 	Objects  []answer `json:"objects"`
 }
 
-// answer about an object.
+// answer is the result for one object.
 type answer struct {
-	// Lua is what the script of the object's kind returns, absent when the kind has none.
+	// Lua is the result of the health script for the object's kind. It is nil if the kind has no script.
 	Lua *health.HealthStatus `json:"lua,omitempty"`
-	// Shown is what Argo CD makes of it: of an object that is being deleted it does not ask the script.
+	// Shown is the health that Argo CD displays. Argo CD does not run the script for an object that is being deleted.
 	Shown *health.HealthStatus `json:"shown,omitempty"`
 	Error string               `json:"error,omitempty"`
-	// Excluded is whether the kind is not looked at.
+	// Excluded is true if Argo CD's settings exclude the kind.
 	Excluded bool `json:"excluded"`
 }
 

@@ -1,5 +1,5 @@
-// Command argocd-redis is the cache that Argo CD's processes share, in memory: it serves Redis' protocol at the address given
-// until it is ended.
+// Command argocd-redis is an in-memory cache for Argo CD's processes. It serves the Redis protocol at the given address until it is
+// terminated.
 package main
 
 import (

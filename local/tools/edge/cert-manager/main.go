@@ -1,9 +1,9 @@
-// Command cert-manager runs those controllers of cert-manager that get certificates from a ClusterIssuer by ACME. The project's own
-// command is not a part of its Go module. Challenges are checked at the given name server alone.
+// Command cert-manager runs the cert-manager controllers that obtain certificates from a ClusterIssuer by ACME. The project's own command
+// is not part of its Go module. Challenges are checked only at the given name server.
 //
 //	cert-manager KUBECONFIG NAMESERVER [SOLVER-IMAGE]
 //
-// With flags instead, it is the program of that image, which answers one HTTP-01 challenge.
+// With flags instead of arguments, it acts as the binary of the solver image, which serves one HTTP-01 challenge.
 package main
 
 import (

@@ -1,5 +1,6 @@
-// Command external-dns does what external-dns does with --source=crd --registry=txt --policy=sync --provider=rfc2136, by that
-// project's source, planner, registry and provider. Its own loop is in a package that links the clients of two dozen clouds.
+// Command external-dns behaves like the upstream external-dns with --source=crd --registry=txt --policy=sync --provider=rfc2136, using that
+// project's source, planner, registry and provider. It has its own control loop, because the upstream loop is in a package that links the
+// clients of two dozen cloud providers.
 //
 //	external-dns KUBECONFIG NAMESERVER ZONE
 package main

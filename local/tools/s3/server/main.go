@@ -1,5 +1,5 @@
-// Command server serves a folder by S3, with the Versity gateway. The gateway's own command also links its test suite and
-// backends for clouds, which take long to compile.
+// Command server serves a directory over S3, using the Versity gateway. The gateway's own command also links its test suite and cloud
+// backends, which take a long time to compile.
 //
 //	AWS_ACCESS_KEY_ID=... AWS_SECRET_ACCESS_KEY=... server FOLDER ADDRESS
 package main
