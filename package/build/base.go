@@ -11,7 +11,7 @@ import (
 const (
 	// certificates is the path of the CA bundle in an image.
 	certificates = "/etc/ssl/certs/ca-certificates.crt"
-	// home of the user that our binaries run as.
+	// home is the home directory of the user that Steading's binaries run as.
 	home = "/home/steading"
 )
 

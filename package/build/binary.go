@@ -15,7 +15,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// Binary builds a command into a static program for this machine. It reads only RepoDir and BuildFlags.
+// Binary builds a main package into a static binary for this machine. It reads only RepoDir and BuildFlags.
 func (o Options) Binary(ctx context.Context, pkg string) ([]byte, error) {
 	return o.binary(ctx, pkg, v1.Platform{OS: runtime.GOOS, Architecture: runtime.GOARCH})
 }
@@ -34,9 +34,9 @@ func (o Options) binary(ctx context.Context, pkg string, p v1.Platform) ([]byte,
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // A temporary folder.
 	out := filepath.Join(dir, "binary")
-	// Unlike go build, go run caches the linked program. With -exec=cp it copies the program and does not run it.
+	// Unlike go build, go run caches the linked binary. With -exec=cp it copies the binary instead of running it.
 	args := []string{"run", "-exec=cp", "-trimpath", "-buildvcs=false", "-ldflags=-s -w"}
-	if name := path.Base(pkg); name == pluginName || name == GateImage { // The gate serves the plugin's page.
+	if name := path.Base(pkg); name == pluginName || name == GateImage { // The gate serves the plugin's web UI.
 		args = append(args, "-tags="+pluginTag)
 	}
 	cmd := exec.CommandContext(ctx, "go", slices.Concat(args, o.BuildFlags, []string{pkg, out})...) //nolint:gosec // G204: a package of ours.

@@ -16,7 +16,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
-// Options say what to build, from where, and what to call it.
+// Options specify what to build, from which source tree, and under which names.
 type Options struct {
 	// RepoDir is the root of Steading's source tree.
 	RepoDir string
@@ -24,17 +24,18 @@ type Options struct {
 	Registry string
 	// Repository is the path prefix of all artifacts, such as steading-dev.
 	Repository string
-	// Flat puts every artifact directly below Repository, for a registry that allows no further level. Docker Hub implies it.
+	// Flat puts every artifact directly below Repository, for a registry that does not allow nested repositories. It is implied for Docker
+	// Hub.
 	Flat bool
-	// Version of the packages, of the chart that is installed with them, and of the canonical image unless ImageTags are
-	// given: v0.1.0.
+	// Version is the version of the packages and of the chart that is installed with them, such as v0.1.0. It is also the canonical image's
+	// tag unless ImageTags is set.
 	Version string
-	// ImageTags of the canonical image, all of the same build.
+	// ImageTags are the tags of the canonical image. All refer to the same build.
 	ImageTags []string
-	// Base is the image below the canonical one, which gives it a shell and tools. Empty: the canonical image has none.
+	// Base is the base image of the canonical image, which provides a shell and tools. If it is empty, the canonical image has neither.
 	Base string
-	// Platforms to build for: linux/amd64, linux/arm64. Several make an index. Default: linux on this machine's
-	// architecture.
+	// Platforms are the platforms to build for, such as linux/amd64 and linux/arm64. More than one produces an image index. The default is
+	// linux on this machine's architecture.
 	Platforms []string
 	// External leaves the binaries out of the packages, for a Crossplane that runs with --package-runtime=External.
 	External bool
@@ -42,11 +43,11 @@ type Options struct {
 	WithoutSetup bool
 	// BuildFlags are further flags of go build. A release has none.
 	BuildFlags []string
-	// Uncompressed stores programs in their layers as they are. That is faster for a registry on this machine.
+	// Uncompressed stores binaries in their layers without compression, which is faster for a registry on this machine.
 	Uncompressed bool
 	// Progress gets a line for each step. Optional.
 	Progress func(what string)
-	// Compiled gets each program that goes into an artifact. Optional.
+	// Compiled is called with each binary that goes into an artifact. Optional.
 	Compiled func(program []byte) error
 }
 
@@ -54,27 +55,27 @@ type Options struct {
 const (
 	// DevopsImage is the canonical runtime image.
 	DevopsImage = "devops"
-	// AgentImage has the program that the runtime chart copies into pods.
+	// AgentImage contains the binary that the runtime chart copies into pods.
 	AgentImage = "agent"
-	// UnitImage has the program that dumps and restores the data of environments.
+	// UnitImage contains the binary that dumps and restores the data of environments.
 	UnitImage = "unit"
-	// GateImage has the proxy and the login in front of exposed services.
+	// GateImage contains the auth proxy and the login service for exposed services.
 	GateImage = "gate"
-	// SetupImage has the hook by which the chart installs the packages.
+	// SetupImage contains the chart's hook, which installs the packages.
 	SetupImage = "setup"
 	// RuntimeChart is the chart that environments are deployed from.
 	RuntimeChart = "charts/runtime"
-	// SteadingChart is the chart of what a control plane needs besides the packages.
+	// SteadingChart is the chart with the objects that a control plane needs in addition to the packages.
 	SteadingChart = "charts/steading"
 	// ComponentCharts is the prefix of the component charts' repositories.
 	ComponentCharts = "components"
 )
 
-// An Artifact is something built that a registry can hold.
+// An Artifact is a built image, chart or package that can be pushed to a registry.
 type Artifact struct {
-	// Repository with registry, without tag: ghcr.io/steading-dev/devops.
+	// Repository includes the registry but no tag, such as ghcr.io/steading-dev/devops.
 	Repository string
-	// Tags it gets.
+	// Tags are the tags to push.
 	Tags []string
 	// Digest of its manifest or index: sha256:...
 	Digest string
@@ -84,35 +85,35 @@ type Artifact struct {
 	content remote.Taggable
 }
 
-// Pinned is the artifact's reference by digest.
+// Pinned returns the artifact's reference by digest.
 func (a Artifact) Pinned() string { return a.Repository + "@" + a.Digest }
 
-// Tagged is the artifact's reference by its first tag.
+// Tagged returns the artifact's reference by its first tag.
 func (a Artifact) Tagged() string { return a.Repository + ":" + a.Tags[0] }
 
-// Artifacts are all that Steading is installed from.
+// Artifacts holds all artifacts that are needed to install Steading.
 type Artifacts struct {
 	// Image is the canonical runtime image.
 	Image Artifact
-	// Install is the chart of what a control plane needs besides the packages. Its first tag is its version.
+	// Install is the chart with the objects that a control plane needs in addition to the packages. Its first tag is its version.
 	Install Artifact
 	// Chart is the runtime chart. Its first tag is its version.
 	Chart Artifact
 	// Agent is the image that the runtime chart needs, tagged with the chart's version. It is empty if the source tree has none.
 	Agent Artifact
-	// Unit is the image that backups need, tagged and left empty in the same way.
+	// Unit is the image that backups need. It is tagged, or empty, like Agent.
 	Unit Artifact
-	// Gate is the image that a login and waking need, tagged and left empty in the same way.
+	// Gate is the image that is needed for sign-in and for starting environments on request. It is tagged, or empty, like Agent.
 	Gate Artifact
 	// Setup is the image of the chart's hook. It is empty with External or WithoutSetup, and if the source tree has none.
 	Setup Artifact
-	// Components are charts that environments may have beside the runtime.
+	// Components are the charts that environments can install in addition to the runtime.
 	Components []Artifact
 	// Packages for Crossplane, by name: function-steading, provider-runtime.
 	Packages map[string]Artifact
 }
 
-// All artifacts in the order in which they are pushed.
+// All returns all artifacts, in the order in which they are pushed.
 func (a *Artifacts) All() []Artifact {
 	all := append([]Artifact{a.Image, a.Install, a.Chart}, a.Components...)
 	for _, image := range []Artifact{a.Agent, a.Unit, a.Gate, a.Setup} {
@@ -199,7 +200,7 @@ func (a *Artifacts) buildHelpers(ctx context.Context, o Options) (err error) {
 // version matches the tags that Crossplane can resolve as package versions.
 var version = regexp.MustCompile(`^v[0-9]+\.[0-9]+\.[0-9]+(-[0-9A-Za-z.-]+)?$`)
 
-// complete the options with their defaults, and check them.
+// complete validates the options and fills in their defaults.
 func (o Options) complete() (Options, error) {
 	if !version.MatchString(o.Version) {
 		return o, fmt.Errorf("cannot build version %q: give a semantic version with a v in front, such as v0.1.0", o.Version)

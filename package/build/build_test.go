@@ -354,7 +354,7 @@ func TestPushSaysWhereItCouldNot(t *testing.T) {
 	}
 }
 
-// What is checked in can be built, and the chart that is pulled renders as the one that is checked in.
+// The checked-in source tree builds, and the pulled chart renders the same objects as the checked-in chart.
 func TestOurOwnTreeBuilds(t *testing.T) {
 	o := options("../..")
 	o.Registry, o.External = serve(t), true

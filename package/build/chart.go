@@ -43,7 +43,7 @@ const (
 // Chart packages the runtime chart the way helm push does. Its tag is the chart's own version.
 func Chart(o Options) (Artifact, error) { return packageChart(o, runtimeChartName, RuntimeChart) }
 
-// Components packages the charts that environments may have beside the runtime, by name.
+// Components packages the charts that environments can install in addition to the runtime, sorted by name.
 func Components(o Options) ([]Artifact, error) {
 	folders, err := os.ReadDir(filepath.Join(o.RepoDir, chartFolder, componentCharts))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -142,7 +142,7 @@ func (o Options) packageFiles(name, repository string, files []*loader.BufferedF
 	return o.artifact(repository, []string{strings.ReplaceAll(c.Metadata.Version, "+", "_")}, img)
 }
 
-// chartArchive is a chart's package. Chart.yaml comes first since files are sorted.
+// chartArchive returns a chart's .tgz archive. Chart.yaml comes first, because files is sorted.
 func chartArchive(name string, files []*loader.BufferedFile) ([]byte, error) {
 	entries := make([]entry, 0, len(files))
 	for _, f := range files {

@@ -22,7 +22,7 @@ import (
 	helm "helm.sh/helm/v3/pkg/registry"
 )
 
-// serve a registry for the test, and return its host.
+// serve starts a registry for the test, and returns its host.
 func serve(t *testing.T) string {
 	t.Helper()
 	s := httptest.NewServer(registry.New(registry.Logger(log.New(io.Discard, "", 0))))
@@ -36,13 +36,13 @@ metadata:
   name: things.test.steading.dev
 `
 
-// described is what every package says about itself.
+// described holds the annotations that every package must have.
 const described = "  annotations:\n    meta.crossplane.io/maintainer: a\n    meta.crossplane.io/source: b\n    meta.crossplane.io/license: c\n    meta.crossplane.io/description: d\n"
 
-// pipeline of a function of ours and of one that is not.
+// pipeline uses one of Steading's functions and one third-party function.
 const pipeline = "spec:\n  pipeline:\n  - step: compose\n    functionRef:\n      name: function-test\n  - step: ready\n    functionRef:\n      name: function-auto-ready\n"
 
-// tree writes a small source tree shaped like ours, with files changed or, when empty, left out.
+// tree writes a small source tree with the same layout as Steading's. change overrides files, and an empty value omits the file.
 func tree(t *testing.T, change map[string]string) string {
 	t.Helper()
 	meta := func(kind, name, more string) string {
@@ -90,7 +90,7 @@ func tree(t *testing.T, change map[string]string) string {
 		if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		// Files that were touched at other times are the same files.
+		// Modification times must not affect the result.
 		if err := os.Chtimes(file, time.Time{}, time.Now().Add(-time.Hour)); err != nil {
 			t.Fatal(err)
 		}
@@ -102,7 +102,7 @@ func options(dir string) Options {
 	return Options{RepoDir: dir, Registry: "127.0.0.1:5000", Repository: "steading-dev", Version: "v0.1.0", Platforms: []string{"linux/amd64"}}
 }
 
-// pull what a registry has for the platform.
+// pull pulls the image for a platform from a registry.
 func pull(t *testing.T, ref string, p v1.Platform) v1.Image {
 	t.Helper()
 	r, err := name.ParseReference(ref, name.StrictValidation)
@@ -116,7 +116,7 @@ func pull(t *testing.T, ref string, p v1.Platform) v1.Image {
 	return img
 }
 
-// pulledChart is a chart that was pushed, as Helm's own client pulls it.
+// pulledChart pulls a pushed chart with Helm's own client.
 func pulledChart(t *testing.T, a Artifact) *chart.Chart {
 	t.Helper()
 	client, err := helm.NewClient(helm.ClientOptPlainHTTP())
@@ -134,7 +134,7 @@ func pulledChart(t *testing.T, a Artifact) *chart.Chart {
 	return c
 }
 
-// entries of all layers of an image but those that a package adds to its runtime.
+// entries calls each for the entries of an image's layers, except the layers that a package adds to its runtime image.
 func entries(t *testing.T, img v1.Image, each func(*tar.Header, io.Reader)) {
 	t.Helper()
 	m, err := img.Manifest()
@@ -167,7 +167,7 @@ func entries(t *testing.T, img v1.Image, each func(*tar.Header, io.Reader)) {
 	}
 }
 
-// files of an image's runtime, with their modes. All were made at the same time.
+// files returns the files of an image's runtime with their modes, and checks that all have the same timestamp.
 func files(t *testing.T, img v1.Image) map[string]int64 {
 	t.Helper()
 	modes := map[string]int64{}
@@ -180,7 +180,7 @@ func files(t *testing.T, img v1.Image) map[string]int64 {
 	return modes
 }
 
-// file of an image's runtime.
+// file returns the content of a file of an image's runtime.
 func file(t *testing.T, img v1.Image, name string) []byte {
 	t.Helper()
 	var found []byte
@@ -205,7 +205,7 @@ func packageYAML(t *testing.T, img v1.Image) string {
 	return annotated(t, img, "base", "package.yaml")
 }
 
-// annotated is the file of the layer that is annotated as kind.
+// annotated returns a file from the layer that is annotated as kind.
 func annotated(t *testing.T, img v1.Image, kind, file string) string {
 	t.Helper()
 	m, err := img.Manifest()

@@ -16,10 +16,10 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// sourceURL is where images come from.
+// sourceURL is the source repository that images name in their metadata.
 const sourceURL = "https://github.com/steading-dev/steading"
 
-// imageFolder has a command for each image.
+// imageFolder contains a main package for each image.
 const imageFolder = "./package/images/"
 
 // Image builds the canonical runtime image.
@@ -31,7 +31,7 @@ func Image(ctx context.Context, o Options) (Artifact, error) {
 	return o.image(ctx, DevopsImage, o.ImageTags)
 }
 
-// optionalImage builds an image if the source tree has it: that of an earlier release may not.
+// optionalImage builds an image if the source tree has it. The source tree of an earlier release may not.
 func (o Options) optionalImage(ctx context.Context, name string, tags []string) (Artifact, error) {
 	if _, err := os.Stat(path.Join(o.RepoDir, imageFolder, name)); errors.Is(err, fs.ErrNotExist) {
 		return Artifact{}, nil
@@ -82,7 +82,7 @@ func (o Options) runtimeImage(ctx context.Context, pkg, command string, p v1.Pla
 	return o.programImage(command, b, p, more...)
 }
 
-// programImage builds an image from baseEntries, the program and any further entries.
+// programImage builds an image from baseEntries, the binary and any further entries.
 func (o Options) programImage(command string, program []byte, p v1.Platform, more ...entry) (v1.Image, error) {
 	base, err := layer(baseEntries()...)
 	if err != nil {

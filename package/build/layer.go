@@ -19,7 +19,7 @@ var epoch = time.Unix(0, 0).UTC()
 // nonRoot is the user and group that our binaries run as.
 const nonRoot = 65532
 
-// An entry of a layer. One without content and with a trailing slash is a folder.
+// An entry is a file or directory of a layer. A directory has no content and a name with a trailing slash.
 type entry struct {
 	name    string
 	mode    int64

@@ -20,13 +20,13 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// Files of a package's folder that describe it: to Crossplane, and to people.
+// The files in a package's directory that describe the package, for Crossplane and for users.
 const (
 	metadataFile = "crossplane.yaml"
 	readmeFile   = "README.md"
 )
 
-// metadata of a package, as Crossplane types it: a Provider, Function or Configuration.
+// metadata is a package's metadata as one of Crossplane's types: a Provider, Function or Configuration.
 type metadata struct {
 	pkgmetav1.Pkg
 
@@ -35,7 +35,7 @@ type metadata struct {
 
 func (m metadata) name() string { return m.GetName() }
 
-// command is the folder of the package's runtime, empty if it has none.
+// command returns the directory of the package's main package, or "" if it has no runtime.
 func (m metadata) command() string {
 	switch m.kind {
 	case pkgmetav1.ProviderKind:
@@ -101,7 +101,7 @@ func readPackage(o Options, name string) ([]byte, metadata, error) {
 	return stream, m, nil
 }
 
-// marshal a package's metadata and objects as a stream of documents.
+// marshal encodes a package's metadata and objects as a stream of YAML documents.
 func marshal(m metadata, objects []map[string]any) ([]byte, error) {
 	all := []any{m.Pkg}
 	for _, o := range objects {
@@ -155,7 +155,7 @@ func readMetadata(file string) (metadata, error) {
 	return m, nil
 }
 
-// What registries and Crossplane's tools show of a package.
+// Annotations that registries and Crossplane's tools display for a package.
 const (
 	annotationPrefix = "meta.crossplane.io/"
 	annotationReadme = annotationPrefix + "readme"
@@ -178,7 +178,7 @@ func (m metadata) describe(readme string) error {
 	return nil
 }
 
-// readObjects of a package, in the order of their files.
+// readObjects returns a package's objects, in the order of their files.
 func readObjects(repoDir string, m metadata) ([]map[string]any, error) {
 	dirs, kinds := m.contents()
 	var out []map[string]any

@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// parse a package's stream with Crossplane's own parser, which refuses what it does not know.
+// parse parses a package's stream with Crossplane's own parser, which rejects unknown kinds.
 func parse(t *testing.T, stream string) *parser.Package {
 	t.Helper()
 	meta, objects := runtime.NewScheme(), runtime.NewScheme()

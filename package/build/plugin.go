@@ -21,7 +21,8 @@ import (
 
 const (
 	pluginName = "kubectl-steading"
-	// pluginTag leaves out methods of apis that only providers call. Their imports would be a third of the plugin.
+	// pluginTag is a build tag that excludes the methods in apis that only providers call. Their imports would be a third of the plugin's
+	// size.
 	pluginTag = "steading_plugin"
 )
 
@@ -32,7 +33,7 @@ type Plugin struct {
 	URL string
 	// Platforms as os/arch.
 	Platforms []string
-	// Compiled gets each program. Optional.
+	// Compiled is called with each binary. Optional.
 	Compiled func(program []byte) error
 }
 

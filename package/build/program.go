@@ -60,7 +60,7 @@ func (p Program) image() (v1.Image, error) {
 	return Options{Uncompressed: true}.programImage(p.Name, b, v1.Platform{OS: "linux", Architecture: runtime.GOARCH}, files...)
 }
 
-// entries of the program's folders.
+// entries returns the layer entries for p.Folders.
 func (p Program) entries() ([]entry, error) {
 	var all []entry
 	for to, from := range p.Folders {
@@ -84,7 +84,7 @@ func (p Program) entries() ([]entry, error) {
 	return all, nil
 }
 
-// wantStatic refuses a dynamically linked binary, because the image has no loader.
+// wantStatic rejects a dynamically linked binary, because the image has no loader.
 func wantStatic(file string) error {
 	f, err := elf.Open(file)
 	if err != nil {

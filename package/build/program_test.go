@@ -73,7 +73,7 @@ func TestProgramImageRefusesWhatCannotRunInIt(t *testing.T) {
 	}
 }
 
-// program that is linked statically.
+// program returns the path of a statically linked binary.
 func program(t *testing.T) string {
 	t.Helper()
 	b, err := Options{RepoDir: tree(t, nil)}.binary(context.WithoutCancel(t.Context()), "./functions/cmd", v1.Platform{OS: "linux", Architecture: "amd64"})

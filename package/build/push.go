@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
-// Push an artifact under all its tags, with the credentials that docker has for its registry.
+// Push pushes an artifact under all its tags, using docker's credentials for its registry.
 func Push(ctx context.Context, a Artifact) error {
 	repo, err := name.NewRepository(a.Repository, name.StrictValidation)
 	if err != nil {

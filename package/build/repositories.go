@@ -10,13 +10,13 @@ import (
 	"strings"
 )
 
-// dockerHub lists the names of a registry whose repositories have only an account and a name.
+// dockerHub lists the hostnames of Docker Hub, whose repository names consist of only an account and a name.
 var dockerHub = []string{"docker.io", "index.docker.io", "registry-1.docker.io"}
 
 func (o Options) flat() bool { return o.Flat || slices.Contains(dockerHub, o.Registry) }
 
-// repositoryOf returns where an artifact is published. Flat, charts/runtime becomes runtime-chart. A component's chart keeps its
-// name, which claims and backups know it by.
+// repositoryOf returns the repository to which an artifact is published. In a flat layout, charts/runtime becomes runtime-chart. A
+// component's chart keeps its name, because claims and backups refer to it by that name.
 func (o Options) repositoryOf(artifact string) string {
 	if !o.flat() {
 		return path.Join(o.path(), artifact)

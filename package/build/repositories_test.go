@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// serveTwoLevels starts a registry that answers a third level of a name with 401, as Docker Hub does.
+// serveTwoLevels starts a registry that returns 401 for repository names with three levels, as Docker Hub does.
 func serveTwoLevels(t *testing.T) string {
 	t.Helper()
 	backend := registry.New(registry.Logger(log.New(io.Discard, "", 0)))

@@ -12,9 +12,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// Two copies of this tree in different places, each built with a build cache of its own, make the same packages. The first cache
-// is the one of whoever tests, which may hold what was built of other copies. The second is empty: to fill it takes two cores
-// about 8 minutes for each architecture.
+// Two copies of this tree in different directories, each built with its own build cache, produce the same packages. The first cache is the
+// user's, which may contain results from other copies. The second is empty, and filling it takes about 8 minutes per architecture on two
+// cores.
 func TestTwoClonesMakeTheSamePackages(t *testing.T) {
 	build := func(where string) map[string]string {
 		dir := filepath.Join(t.TempDir(), where)
@@ -37,7 +37,7 @@ func TestTwoClonesMakeTheSamePackages(t *testing.T) {
 	}
 }
 
-// copyTree copies what git would clone, and what is not yet committed.
+// copyTree copies the files that git would clone, plus uncommitted changes.
 func copyTree(t *testing.T, to string) {
 	t.Helper()
 	const root = "../.."

@@ -32,7 +32,7 @@ func Save(a Artifact, dir string) error {
 	return nil
 }
 
-// images of all platforms.
+// images returns the artifact's images for all platforms.
 func (a Artifact) images() ([]v1.Image, error) {
 	switch c := a.content.(type) {
 	case v1.Image:

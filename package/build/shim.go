@@ -8,8 +8,8 @@ import (
 	"path"
 )
 
-// shims builds the program that a provider uploads to bare machines, if it has one. Each image gets it for every platform of the
-// build, because a machine's architecture need not be the provider's.
+// shims builds the shim binary that a provider uploads to machines, if the provider has one. Each image gets the shim for every platform of
+// the build, because a machine's architecture may differ from the provider's.
 func (o Options) shims(ctx context.Context, command string) ([]entry, error) {
 	pkg := path.Join(path.Dir(command), "process", "shim")
 	if _, err := os.Stat(path.Join(o.RepoDir, pkg)); errors.Is(err, fs.ErrNotExist) {

@@ -50,7 +50,7 @@ func (o Options) nameFunctions(objects []map[string]any) error {
 	return nil
 }
 
-// functionRefs of all steps of a Composition's pipeline.
+// functionRefs returns the function references of all steps of a Composition's pipeline.
 func functionRefs(composition map[string]any) []map[string]any {
 	spec, _ := composition["spec"].(map[string]any)
 	pipeline, _ := spec["pipeline"].([]any)
@@ -64,7 +64,7 @@ func functionRefs(composition map[string]any) []map[string]any {
 	return refs
 }
 
-// isOwn is whether a package of that name is in the source tree.
+// isOwn reports whether the source tree contains a package with that name.
 func (o Options) isOwn(pkg string) bool {
 	if pkg == "" || pkg != path.Base(pkg) || pkg == "." {
 		return false
@@ -73,8 +73,8 @@ func (o Options) isOwn(pkg string) bool {
 	return err == nil
 }
 
-// InstalledName is what Crossplane calls one of our packages that it installs as a dependency of another: after its
-// repository's path, without the registry. For ghcr.io/steading-dev/function-steading it is steading-dev-function-steading.
+// InstalledName returns the name that Crossplane gives one of Steading's packages when it installs the package as a dependency. The name is
+// derived from the repository's path, without the registry: ghcr.io/steading-dev/function-steading becomes steading-dev-function-steading.
 func (o Options) InstalledName(pkg string) (string, error) {
 	r, err := name.NewRepository(path.Join(o.path(), pkg), name.StrictValidation)
 	if err != nil {

@@ -15,8 +15,8 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// A Configuration depends on the packages beside it, wherever it is, and its Compositions call the function by the name
-// that it is installed under.
+// A Configuration depends on the packages in its own registry, whichever that is, and its Compositions refer to the function by its
+// installed name.
 func TestPackagesAreStampedForTheirRegistry(t *testing.T) {
 	cases := map[string]struct {
 		reason               string
@@ -63,7 +63,7 @@ func TestPackagesAreStampedForTheirRegistry(t *testing.T) {
 	}
 }
 
-// The cases are those of crossplane-runtime's own test of ToDNSLabel, and more of its edges, with what it makes of them.
+// The cases are those of crossplane-runtime's own test of ToDNSLabel, plus more edge cases with ToDNSLabel's results.
 func TestDNSLabelIsCrossplanes(t *testing.T) {
 	cases := map[string]struct{ reason, repository, want string }{
 		"ReplaceAll":          {"All valid symbols are replaced with a dash.", "-hi/my.name/is-", "hi-my-name-is"},
@@ -81,7 +81,7 @@ func TestDNSLabelIsCrossplanes(t *testing.T) {
 	}
 }
 
-// What our own Compositions call is there once the Configuration is installed from where releases are.
+// The function that Steading's Compositions refer to exists once the Configuration is installed from the release registry.
 func TestOurCompositionsCallOurFunction(t *testing.T) {
 	o := options("../..")
 	o.Registry = "ghcr.io"
@@ -111,7 +111,7 @@ func TestOurCompositionsCallOurFunction(t *testing.T) {
 	}
 }
 
-// An example is what a person copies, so the API server has to take it.
+// Users copy the example, so the API server must accept it.
 func TestExampleOfTheProvidersConfigIsOne(t *testing.T) {
 	m, err := readMetadata("../provider-runtime/" + metadataFile)
 	if err != nil {

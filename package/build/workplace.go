@@ -19,7 +19,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// workplace puts the default runtime's image on top of Options.Base, whose shell and tools make it a place to work.
+// workplace builds the default runtime image on top of Options.Base, which provides a shell and tools for interactive use.
 func (o Options) workplace(ctx context.Context, p v1.Platform) (v1.Image, error) {
 	ref, err := name.ParseReference(o.Base)
 	if err != nil {
@@ -44,7 +44,8 @@ func (o Options) workplace(ctx context.Context, p v1.Platform) (v1.Image, error)
 	return image, nil
 }
 
-// stack returns an image with the layers of both. It runs as own does, in the home and with the base's variables.
+// stack returns an image with the layers of base and own. It uses own's configuration, with the home as the working directory and base's
+// environment variables added.
 func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 	below, errBelow := base.ConfigFile()
 	above, errAbove := own.ConfigFile()
@@ -69,7 +70,7 @@ func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 		}
 		for _, l := range layers {
 			kind, err := l.MediaType()
-			if kind == types.DockerLayer { // The same bytes, under the name that an OCI manifest needs.
+			if kind == types.DockerLayer { // OCI manifests need another media type for the same bytes.
 				kind = types.OCILayer
 			}
 			if err == nil {
@@ -84,7 +85,7 @@ func stack(p v1.Platform, base, own v1.Image) (v1.Image, error) {
 	return annotated.(v1.Image), nil //nolint:forcetypeassert // It returns the kind that it got.
 }
 
-// variablesOn keeps the base's PATH and adds to it. For any other variable, own wins.
+// variablesOn merges two images' environment variables. It keeps the base's PATH, or uses a default. For any other variable, own wins.
 func variablesOn(base, own []string) []string {
 	search := "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 	var all []string
@@ -100,7 +101,7 @@ func variablesOn(base, own []string) []string {
 	return slices.Concat([]string{"PATH=" + search}, all, own)
 }
 
-// systemOn returns the base's accounts with ours added, which logs in with bash if the base has it.
+// systemOn returns the base image's passwd and group files with the user steading added. Its login shell is bash if the base image has it.
 func systemOn(base v1.Image) ([]entry, error) {
 	files := mutate.Extract(base)
 	defer files.Close() //nolint:errcheck // It is only read.

@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/types"
 )
 
-// Crossplane reads package.yaml from the layer that is annotated as base. The examples layer is for people and their tools.
-// Config labels repeat the annotations by layer digest, because tarballs lose annotations.
+// Crossplane reads package.yaml from the layer that is annotated as base. The examples layer is for users and their tools. Config labels
+// repeat the annotations by layer digest, because tarballs lose annotations.
 const (
 	xpkgAnnotation   = "io.crossplane.xpkg"
 	xpkgBase         = "base"
@@ -24,7 +24,7 @@ const (
 	xpkgExamplesFile = ".up/examples.yaml"
 )
 
-// packageNames are the folders below package that hold a package's metadata.
+// packageNames returns the names of the directories below package/ that contain package metadata.
 func packageNames(repoDir string) ([]string, error) {
 	files, err := filepath.Glob(filepath.Join(repoDir, "package", "*", metadataFile))
 	if err != nil {
@@ -69,7 +69,7 @@ func Package(ctx context.Context, o Options, name string) (Artifact, error) {
 	return o.artifact(name, []string{o.Version}, content)
 }
 
-// packageBase is the image of a package's runtime, if it brings one.
+// packageBase returns the image of a package's runtime, or an empty image if the package includes no runtime.
 func packageBase(ctx context.Context, o Options, m metadata, p v1.Platform) (v1.Image, error) {
 	command := m.command()
 	if o.External || command == "" {
@@ -85,13 +85,13 @@ func packageBase(ctx context.Context, o Options, m metadata, p v1.Platform) (v1.
 	return o.runtimeImage(ctx, "./"+command, m.name(), p, shims...)
 }
 
-// A part of a package is a layer, and what is in it.
+// A part is a layer of a package, and the kind of content that it holds.
 type part struct {
 	kind  string
 	layer v1.Layer
 }
 
-// packageParts are the package's objects, and its examples if there are any.
+// packageParts returns the layers with the package's objects and, if there are any, its examples.
 func packageParts(o Options, m metadata, stream []byte) ([]part, error) {
 	objects, err := layer(entry{name: xpkgFile, mode: 0o644, content: stream})
 	if err != nil {

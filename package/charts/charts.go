@@ -16,7 +16,7 @@ import (
 //go:embed all:runtime
 var files embed.FS
 
-// Runtime is the chart that environments are deployed from.
+// Runtime returns the chart that environments are deployed from.
 func Runtime() (*chart.Chart, error) {
 	f, err := Files(files, "runtime")
 	if err != nil {
@@ -29,7 +29,7 @@ func Runtime() (*chart.Chart, error) {
 	return c, nil
 }
 
-// Files are a chart's files below a folder, sorted by name, without those that never belong into a package.
+// Files returns the files of the chart in dir, sorted by name, without the files that must never be packaged.
 func Files(fsys fs.FS, dir string) ([]*loader.BufferedFile, error) {
 	var out []*loader.BufferedFile
 	err := fs.WalkDir(fsys, dir, func(p string, e fs.DirEntry, err error) error {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// TestValuesStayValues: tenants write values, of which none may become an object.
+// TestValuesStayValues checks that no value that a tenant writes can inject an object into the rendered chart.
 func TestValuesStayValues(t *testing.T) {
 	runtime, err := Runtime()
 	if err != nil {
@@ -35,7 +35,7 @@ func TestValuesStayValues(t *testing.T) {
 	}
 }
 
-// eachText among values, with what writes another in its place until the next one's turn.
+// eachText calls do for each string in values, with a function that replaces the string until the next call.
 func eachText(values map[string]any, do func(path string, write func(string))) {
 	for k, v := range values {
 		switch v := v.(type) {

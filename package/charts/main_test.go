@@ -7,7 +7,7 @@ import (
 	renderer "github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// TestMain renders where it is asked to, as the provider does.
+// TestMain lets the test binary act as the renderer subprocess, as the provider's binary does.
 func TestMain(m *testing.M) {
 	renderer.ServeIfAsked()
 	os.Exit(m.Run())

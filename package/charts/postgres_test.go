@@ -31,7 +31,7 @@ func postgres(t *testing.T) *chart.Chart {
 	return c
 }
 
-// TestPostgresKeepsItsPassword in a Secret, which is all that may hold it.
+// TestPostgresKeepsItsPassword checks that the password appears only in a Secret.
 func TestPostgresKeepsItsPassword(t *testing.T) {
 	const password = "correct-horse"
 	objects, err := Render(postgres(t), names.ComponentRelease("acme", "db"), "acme-dev", map[string]any{"password": password})
@@ -68,7 +68,8 @@ func TestPostgresWantsAPassword(t *testing.T) {
 	}
 }
 
-// TestPostgresNeedsAreKnownWithoutItsPassword, which a Secret gives: admission counts them.
+// TestPostgresNeedsAreKnownWithoutItsPassword checks that admission can compute the chart's resource needs without the password, which
+// comes from a Secret.
 func TestPostgresNeedsAreKnownWithoutItsPassword(t *testing.T) {
 	file, err := chartutil.Save(postgres(t), t.TempDir())
 	if err != nil {
@@ -98,7 +99,8 @@ func TestPostgresNeedsAreKnownWithoutItsPassword(t *testing.T) {
 	}
 }
 
-// TestPostgresRunsRestricted: environments hold pods to baseline and tell of what restricted would refuse.
+// TestPostgresRunsRestricted checks the pod against the restricted Pod Security level. Environments enforce baseline, and warn about
+// violations of restricted.
 func TestPostgresRunsRestricted(t *testing.T) {
 	objects, err := Render(postgres(t), "acme-db", "acme-dev", map[string]any{"password": "correct-horse"})
 	if err != nil {

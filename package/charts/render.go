@@ -11,12 +11,12 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// Render a chart the way helm template does, without a cluster. The objects are in the order of their files.
+// Render renders a chart like helm template, without a cluster. The objects are in the order of their files.
 func Render(c *chart.Chart, release, namespace string, values map[string]any) ([]*unstructured.Unstructured, error) {
 	return floor.Render(c, release, namespace, values)
 }
 
-// WithPods adds the pods that provider-runtime would build from an input to the values of a runtime chart.
+// WithPods returns the values of a runtime chart with the pods added that provider-runtime would build from in.
 func WithPods(c *chart.Chart, in stack.Input, values map[string]any) (map[string]any, error) {
 	pods, err := forPods(c)
 	if err != nil {

@@ -25,7 +25,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// values of an environment acme/dev, with some of them changed.
+// values returns the values of the environment acme/dev, with the given changes applied.
 func values(change ...func(map[string]any)) map[string]any {
 	v := map[string]any{
 		"tenant":      "acme",
@@ -52,7 +52,7 @@ func render(t *testing.T, v map[string]any) ([]*unstructured.Unstructured, error
 	return Render(c, names.Release("acme"), names.EnvironmentNamespace("acme", "dev"), withDefaultPod(t, v))
 }
 
-// withDefaultPod gives values that have no workloads the pod of the default image.
+// withDefaultPod adds the pod of the default image to values that have no workloads.
 func withDefaultPod(t *testing.T, v map[string]any) map[string]any {
 	t.Helper()
 	docker, _, _ := unstructured.NestedBool(v, "docker", "enabled")
@@ -73,7 +73,7 @@ func withPods(t *testing.T, in stack.Input, v map[string]any) map[string]any {
 }
 
 func TestRuntimeRendersAsBefore(t *testing.T) {
-	// These are all that the provider writes, also that of v0.4.0 after a rollback.
+	// These are all the values that the provider writes, including the v0.4.0 provider after a rollback.
 	workspace := map[string]any{
 		"enabled": true, "ordinary": true, "agent": "registry.example.com/agent",
 		"ports":      []any{map[string]any{"name": "web", "port": 80, "exposed": true}, map[string]any{"name": "debug", "port": 9229}},
@@ -233,7 +233,7 @@ func TestRuntimeNamesAreTheAPIs(t *testing.T) {
 	}
 }
 
-// The deployer, who makes the Role, can give no more than it has itself.
+// The deployer creates the Role, and cannot grant permissions that it does not have itself.
 func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
 	b, err := os.ReadFile("../../cluster/install/base/20-clusterrole-environment-owner.yaml")
 	if err != nil {
@@ -247,7 +247,7 @@ func TestRuntimeMayWhatItsOwnersMay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, rule := range owner.Rules { // The deployer on a tenant's cluster may be of an earlier release, which lacks this one.
+	for i, rule := range owner.Rules { // The deployer on a tenant's cluster may be from an earlier release without this rule.
 		owner.Rules[i].Resources = slices.DeleteFunc(rule.Resources, func(resource string) bool { return resource == "pods/attach" })
 	}
 	for _, r := range objectsOf[rbacv1.Role](t, objects, "Role") {
@@ -284,7 +284,7 @@ func TestRuntimeMayOnlyReadLookAndForward(t *testing.T) {
 	}
 }
 
-// The devops container passes Pod Security's level restricted in every rendering, the others where docker is granted.
+// The devops container satisfies the restricted Pod Security level in every rendering. Other containers exist only if docker is granted.
 func TestRuntimeContainersAreHeldIn(t *testing.T) {
 	for _, docker := range []bool{false, true} {
 		objects, err := render(t, values(set("docker", map[string]any{"enabled": docker})))
@@ -325,7 +325,7 @@ func amounts[K ~string](in map[K]resource.Quantity) map[string]resource.Quantity
 	return out
 }
 
-// A second pod has to fit beside the runtime within the default quota of an environment.
+// A second pod must fit alongside the runtime within the default quota of an environment.
 func TestSecondPodFitsTheDefaultQuota(t *testing.T) {
 	quota := steading.Resources{CPU: resource.MustParse("16"), Memory: resource.MustParse("36864Mi"), Storage: resource.MustParse("72Gi")}
 	second := steading.Resources{CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi"), Storage: resource.MustParse("1Gi")}

@@ -30,7 +30,7 @@ func shop(t *testing.T) steading.EnvironmentSpec {
 	return e.Spec
 }
 
-// besideRuntime is the example with a runtime that is tied to it in every way.
+// besideRuntime returns the example with a runtime that is connected to the services in every possible way.
 func besideRuntime(t *testing.T) steading.EnvironmentSpec {
 	t.Helper()
 	spec := shop(t)
@@ -46,7 +46,7 @@ func besideRuntime(t *testing.T) steading.EnvironmentSpec {
 	return spec
 }
 
-// inputOf returns what the provider knows of a claim, whose Secret has this password.
+// inputOf returns the provider's input for a claim whose Secret has the given password.
 func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stack.Input {
 	t.Helper()
 	if problems := spec.ServiceProblems("acme"); len(problems) > 0 {

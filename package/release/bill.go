@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// A bill of materials lists the modules that the linker recorded in each program. Those are fewer than go.mod has, and the images
-// hold no other software.
+// A bill is a software bill of materials. It lists the modules that the linker recorded in each binary, which are fewer than those in
+// go.mod. The images contain no other software.
 type bill struct {
-	// modules has the package URLs of each command's modules, on all platforms.
+	// modules maps each command to the package URLs of its modules, on all platforms.
 	modules   map[string][]string
 	libraries map[string]cdx.Component
 }

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Notes returns a version's section of CHANGELOG.md. A prerelease has that of the version that it leads to.
+// Notes returns a version's section of CHANGELOG.md. A prerelease uses the section of its final version.
 func Notes(source fs.FS, version string) (string, error) {
 	changelog, err := fs.ReadFile(source, "CHANGELOG.md")
 	if err != nil {
@@ -22,7 +22,7 @@ func Notes(source fs.FS, version string) (string, error) {
 	return "", fmt.Errorf("CHANGELOG.md has no section %q: tell users there what changed, as contributing/releases.md says", "## "+final)
 }
 
-// absolute makes links into the manual work outside the source tree.
+// absolute converts relative links to the documentation into absolute URLs, so that they work outside the source tree.
 func absolute(text, version string) string {
 	return strings.ReplaceAll(text, "](docs/", "](https://github.com/steading-dev/steading/blob/"+version+"/docs/")
 }

@@ -61,7 +61,7 @@ func Save(ctx context.Context, o build.Options, plugin build.Plugin, dir string)
 	return a, writeChecksums(dir)
 }
 
-// saveArtifacts writes each as an OCI archive, the charts also as Helm reads them, and the list that push.sh follows.
+// saveArtifacts writes each artifact as an OCI archive, the charts also in Helm's format, and the artifact list that push.sh reads.
 func saveArtifacts(a *build.Artifacts, registry, dir string) error {
 	var list []byte
 	for _, one := range a.All() {
@@ -83,7 +83,7 @@ func saveArtifacts(a *build.Artifacts, registry, dir string) error {
 	return write(dir, "artifacts.txt", list)
 }
 
-// writeChecksums replaces the plugin's list with one of all files.
+// writeChecksums replaces the plugin's checksum list with a list of all files.
 func writeChecksums(dir string) error {
 	files, err := os.ReadDir(dir)
 	var list []byte

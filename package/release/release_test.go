@@ -68,7 +68,7 @@ func TestTheBillListsWhatIsLinked(t *testing.T) {
 	if first, again := b.add(program), b.add(program); first != nil || again != nil || b.add([]byte("#!/bin/sh")) == nil {
 		t.Fatal("want a Go program to be read, and nothing else")
 	}
-	// A test's own program records no modules.
+	// A test binary records no modules.
 	b.record(&debug.BuildInfo{Path: "cmd/x", GoVersion: "go1.26.1", Deps: []*debug.Module{{Path: "example.com/m", Version: "v2.0.0+incompatible"}}})
 	image := func(name string) build.Artifact {
 		return build.Artifact{Repository: "r.io/" + name, Tags: []string{"v1.2.3"}, Digest: "sha256:" + strings.Repeat("a", 64)}

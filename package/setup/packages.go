@@ -20,7 +20,7 @@ const configurationKind = "Configuration"
 // A Package is a Configuration, a Function or a Provider.
 type Package struct {
 	Kind string `json:"kind"`
-	// Name is used unless the package is installed under another.
+	// Name is used unless the package is already installed under another name.
 	Name   string `json:"name"`
 	Source string `json:"source"`
 }
@@ -29,7 +29,7 @@ func (p Package) resource(suffix string) schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: "pkg.crossplane.io", Version: "v1", Resource: strings.ToLower(p.Kind) + suffix}
 }
 
-// shortName is such as provider-runtime.
+// shortName returns the last element of the package's repository, such as provider-runtime.
 func (p Package) shortName() string { return path.Base(repositoryOf(p.Source)) }
 
 func repositoryOf(source string) string {
@@ -39,8 +39,8 @@ func repositoryOf(source string) string {
 	return folder + last
 }
 
-// adopt gives each package the name under which it is installed already. It refuses a platform from another registry, beside which
-// it would install a second one.
+// adopt gives each package the name under which it is already installed. It fails if the platform was installed from another registry,
+// because that would result in a second installation.
 func (s Setup) adopt(ctx context.Context, planned []Package) ([]Package, error) {
 	packages := slices.Clone(planned)
 	for i, p := range packages {
@@ -81,7 +81,8 @@ func (s Setup) install(ctx context.Context, p Package, pullSecrets []string) err
 	return nil
 }
 
-// unhealthy says what a package lacks. It asks the revision too, because the package's conditions lag behind an upgrade.
+// unhealthy returns the reason why a package is not healthy, or "". It checks the revision too, because the package's conditions lag behind
+// an upgrade.
 func (s Setup) unhealthy(ctx context.Context, p Package) (string, error) {
 	o, err := s.Client.Resource(p.resource("s")).Get(ctx, p.Name, metav1.GetOptions{})
 	if err != nil {
@@ -98,13 +99,14 @@ func (s Setup) unhealthy(ctx context.Context, p Package) (string, error) {
 	if p.Kind != configurationKind {
 		why = cmp.Or(why, unmet(revision, "RuntimeHealthy"))
 	}
-	if strings.Contains(why, "package deployment") { // Crossplane words this as a hook that has failed.
+	if strings.Contains(why, "package deployment") { // Crossplane reports this as a failed hook.
 		why = "its pods are not ready yet"
 	}
 	return cmp.Or(why, unmet(o, "Healthy")), nil
 }
 
-// touch makes Crossplane read a package's DeploymentRuntimeConfig again. It does not watch one that an ImageConfig names.
+// touch makes Crossplane reread a package's DeploymentRuntimeConfig. Crossplane does not watch a DeploymentRuntimeConfig that an
+// ImageConfig names.
 func (s Setup) touch(ctx context.Context, p Package) error {
 	if p.Kind == configurationKind {
 		return nil
@@ -138,7 +140,7 @@ func (s Setup) notOffered(ctx context.Context) (string, error) {
 	return "", nil
 }
 
-// unmet says why a condition is not true, or is empty.
+// unmet returns the reason why a condition is not true, or "" if it is true.
 func unmet(o *unstructured.Unstructured, condition string) string {
 	all, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
 	for _, one := range all {

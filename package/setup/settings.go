@@ -19,10 +19,10 @@ const (
 
 // Settings are the spec of a provider's ClusterProviderConfig. The API server checks the fields.
 type Settings struct {
-	// Provider is the first word of the API group.
+	// Provider is the first label of the API group.
 	Provider string         `json:"provider"`
 	Defaults map[string]any `json:"defaults"`
-	// Given are the operator's values. Each replaces the default of its name.
+	// Given are the operator's values. Each overrides the default with the same name.
 	Given map[string]any `json:"given"`
 }
 
@@ -30,8 +30,8 @@ func (s Settings) resource() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: s.Provider + ".steading.dev", Version: "v1alpha1", Resource: "clusterproviderconfigs"}
 }
 
-// over returns what to apply over the existing object, which may be nil. Settings that an operator wrote keep their meaning: a
-// default must not allow images that they refuse. They only get the new version of the runtime chart, if they use ours.
+// over returns the object to apply over the existing one, which may be nil. Settings that an operator wrote get no defaults, because a
+// default could allow images that those settings reject. They only get the new version of the runtime chart, if they use Steading's chart.
 func (s Settings) over(existing *unstructured.Unstructured) *unstructured.Unstructured {
 	spec := map[string]any{}
 	o := object(s.resource(), "ClusterProviderConfig", settingsName, spec)
@@ -51,7 +51,7 @@ func (s Setup) configure(ctx context.Context, settings Settings) error {
 	s.Say("applying the settings of provider-" + settings.Provider)
 	var existing *unstructured.Unstructured
 	err := persist(ctx, func() error {
-		// A list tells a kind that is not served yet from an object that does not exist.
+		// Unlike a get, a list distinguishes a kind that is not served yet from an object that does not exist.
 		all, err := s.Client.Resource(settings.resource()).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + settingsName})
 		if err == nil && len(all.Items) > 0 {
 			existing = &all.Items[0]

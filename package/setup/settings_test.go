@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// cluster/install runs all of a setup against Crossplane.
+// The tests in cluster/install run the whole setup against Crossplane.
 func TestDefaultsDoNotWidenAnOperatorsSettings(t *testing.T) {
 	parse := func(text string) (fields map[string]any) {
 		if err := yaml.Unmarshal([]byte(text), &fields); err != nil {

@@ -19,13 +19,14 @@ import (
 const (
 	fieldManager = "steading-chart"
 	pause        = time.Second
-	// quiet is how long an obstacle lasts before it is worth a line. Each package meets several that sound alarming and pass.
+	// quiet is how long a reason for waiting must persist before it is logged. Each package passes through several transient states that
+	// look alarming.
 	quiet = 10 * time.Second
-	// writeTimeout outlasts the moments in which the API server does not know a new kind, field or role yet.
+	// writeTimeout is longer than the API server takes to pick up a new kind, field or role.
 	writeTimeout = 30 * time.Second
 )
 
-// A Plan is what the chart renders.
+// A Plan is the setup's input, which the chart renders.
 type Plan struct {
 	// Packages are applied in this order.
 	Packages []Package `json:"packages"`
@@ -34,14 +35,14 @@ type Plan struct {
 	Settings    []Settings `json:"settings"`
 }
 
-// A Setup carries a plan out. It may run again at any time.
+// A Setup executes a Plan. It is safe to run again at any time.
 type Setup struct {
 	Client dynamic.Interface
-	// Say gets a line for each step, and for each reason to wait that lasts.
+	// Say receives a line for each step, and for each persistent reason for waiting.
 	Say func(string)
 }
 
-// Run returns once the platform takes claims.
+// Run executes the plan, and returns once the platform accepts claims.
 func (s Setup) Run(ctx context.Context, plan Plan) error {
 	packages, err := s.adopt(ctx, plan.Packages)
 	if err != nil {
@@ -73,7 +74,7 @@ func (s Setup) Run(ctx context.Context, plan Plan) error {
 	return nil
 }
 
-// await asks until there is no obstacle. It gives up early only when its rights are gone, as they are after Helm's timeout.
+// await polls until obstacle returns "". It gives up early only if it has lost its permissions, which happens after Helm's timeout.
 func (s Setup) await(ctx context.Context, what string, obstacle func(context.Context) (string, error)) error {
 	var last, said string
 	var since time.Time
@@ -100,7 +101,7 @@ func (s Setup) await(ctx context.Context, what string, obstacle func(context.Con
 	return nil
 }
 
-// persist repeats a request for a while, and returns its last error.
+// persist retries a request for up to writeTimeout, and returns its last error.
 func persist(ctx context.Context, request func() error) error {
 	var last error
 	err := wait.PollUntilContextTimeout(ctx, pause, writeTimeout, true, func(context.Context) (bool, error) {

@@ -1,4 +1,4 @@
-// Command build builds what Steading is installed from, and pushes it to a registry or writes it to a folder.
+// Command build builds Steading's installation artifacts, and pushes them to a registry or writes them to a directory.
 package main
 
 import (
@@ -109,7 +109,7 @@ func (f files) Run(ctx context.Context, c *command) error {
 	return show(os.Stdout, a)
 }
 
-// show what was built as a table.
+// show prints the built artifacts as a table.
 func show(w io.Writer, a *build.Artifacts) error {
 	t := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	rows := []string{"NAME\tVERSION\tDIGEST\tSIZE\n"}

@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/agent/freeze"
 )
 
-// runFreeze has the commands of package freeze. Every container has /dev/shm, also one with a read-only image.
+// runFreeze runs the subcommands of package freeze. It stores the record in /dev/shm, which is writable even in a container with a
+// read-only image.
 func runFreeze(ctx context.Context, self string, args []string) (err error) {
 	c, report := freeze.Container{Dir: "/dev/shm", Program: self}, freeze.Report{}
 	switch {

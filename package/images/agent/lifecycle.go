@@ -13,7 +13,7 @@ import (
 
 // postStart runs the hooks once the container's command has started. The kubelet restarts the container if it fails.
 func postStart(ctx context.Context, self, argument string) error {
-	for setup.Pending("/proc") { // Each set-up step has a timeout, and the container's exit ends this process.
+	for setup.Pending("/proc") { // No timeout: each set-up step has one, and this process exits with the container.
 		time.Sleep(100 * time.Millisecond)
 	}
 	return runHooks(ctx, service.PostStartField, self, argument)
@@ -21,7 +21,7 @@ func postStart(ctx context.Context, self, argument string) error {
 
 // preStop stops the container's processes even if a hook fails.
 func preStop(ctx context.Context, self, argument, seconds string) error {
-	_ = os.WriteFile(stoppingFile, nil, 0o600) // A command that a hook ends has not completed by itself.
+	_ = os.WriteFile(stoppingFile, nil, 0o600) // Keeps a command that a hook terminates from counting as completed.
 	return errors.Join(runHooks(ctx, service.PreStopField, self, argument), stop(ctx, self, seconds))
 }
 

@@ -1,40 +1,40 @@
-// Command agent is what Steading needs inside a runtime's pod. It is static, so that it runs in any image:
+// Command agent provides the functions that Steading needs inside a runtime's pod. It is statically linked, so that it runs in any image:
 //
 //	agent install FILE           copies itself to a volume that the pod's containers share
-//	agent clone URL REF FOLDER   clones a repository unless it is there, and checks out a changed ref
-//	agent credential get         is git's credential helper for that repository
-//	agent ssh HOST COMMAND       is git's ssh for that repository
-//	agent sample [PEER|PORT...]  prints the signs of use that /proc shows
-//	agent inspect                prints the ports that are open, and the VOLUMEs that are not kept
-//	agent init SECONDS COMMAND   runs the command, reaps orphans and passes signals on
-//	agent stop SECONDS           ends the processes that the main process would not end
-//	agent post-start HOOKS       runs the hooks of postStart
-//	agent pre-stop HOOKS SECONDS runs the hooks of preStop, and then does what stop does
-//	agent setup PLAN COMMAND     runs the set-up steps, and becomes the command
-//	agent check -- [COMMAND]     fails during the set-up, and then runs the command of a ready check
-//	agent probe PORT PATH        answers the readiness probe, by a port or after -- by a command
-//	agent start PLAN COMMAND     stands in for the init containers of a quick start, and becomes the command
+//	agent clone URL REF FOLDER   clones a repository unless it exists, and checks out a changed ref
+//	agent credential get         acts as git's credential helper for that repository
+//	agent ssh HOST COMMAND       acts as git's ssh for that repository
+//	agent sample [PEER|PORT...]  prints an activity sample from /proc
+//	agent inspect                prints the open ports, and the VOLUMEs that are not persisted
+//	agent init SECONDS COMMAND   runs the command, reaps orphans and forwards signals
+//	agent stop SECONDS           terminates the processes that the main process would not terminate
+//	agent post-start HOOKS       runs the postStart hooks
+//	agent pre-stop HOOKS SECONDS runs the preStop hooks, and then acts like stop
+//	agent setup PLAN COMMAND     runs the set-up steps, and execs the command
+//	agent check -- [COMMAND]     fails during the set-up, and afterwards runs the command of a readiness check
+//	agent probe PORT PATH        runs the readiness probe against a port, or with -- runs a command
+//	agent start PLAN COMMAND     replaces the init containers in a quick start, and execs the command
 //	agent prepare BYTES HOME WORKDIR VOLUME...   fills the home and the VOLUMEs from the image
-//	agent freeze ID TIME ALL     stops the container's processes for a backup, and starts agent thaw-later ID
-//	agent thaw ID                lets them go on
-//	agent prepare-service PLAN   fills a service's volumes, and waits for the services that come first
-//	agent link LINK              keeps a service's aliases in /etc/hosts, and forwards its local ports
+//	agent freeze ID TIME ALL     suspends the container's processes for a backup, and starts agent thaw-later ID
+//	agent thaw ID                resumes the suspended processes
+//	agent prepare-service PLAN   fills a service's volumes, and waits for its dependencies
+//	agent link LINK              maintains a service's aliases in /etc/hosts, and forwards its local ports
 //	agent once SECONDS COMMAND   runs the command unless it has completed for this change
-//	agent finish SECONDS COMMAND the same as an init in a lasting container, which rests afterwards
-//	agent hold TIME COMMAND      waits while one-off commands run, and becomes the command
-//	agent run ORDER COMMAND      becomes a one-off command, for kubectl steading run
-//	agent hand-over USER COMMAND gives the home to a user of the image, and becomes the command as that user
-//	agent as USER COMMAND        becomes the command, as a user of the image
-//	agent unset COMMAND          becomes the command, without the variables of the service's unsetEnv
-//	agent rest                   does nothing until it is stopped
+//	agent finish SECONDS COMMAND is like once, but as the init of a long-running container, which idles afterwards
+//	agent hold TIME COMMAND      waits while one-off commands run, and execs the command
+//	agent run ORDER COMMAND      execs a one-off command, for kubectl steading run
+//	agent hand-over USER COMMAND makes a user of the image the home's owner, and execs the command as that user
+//	agent as USER COMMAND        execs the command as a user of the image
+//	agent unset COMMAND          execs the command without the variables in the service's unsetEnv
+//	agent rest                   idles until it is stopped
 //	agent sync [SESSION]         receives a project's files on standard input, for kubectl steading up and sync
-//	agent builder BYTES HOST...  runs BuildKit in a builder, and keeps its cache within the volume
-//	agent build STEP IMAGE       receives contexts, builds, or hands the image over, on standard input and output
-//	agent note-jobs              notes what people have left running, for the login after a stop
+//	agent builder BYTES HOST...  runs BuildKit in a builder, and limits its cache to the volume's size
+//	agent build STEP IMAGE       receives contexts, builds, or exports the image, on standard input and output
+//	agent note-jobs              records the processes that users left running, to show at the login after a stop
 //	agent session [AUTHOR...]    runs a command for kubectl steading exec
 //	agent sshd [AUTHOR...]       serves SSH on standard input and output, for kubectl steading ssh
-//	agent hang-up [SESSION]      ends every session, sshd, sync and build, or only those that have the argument SESSION
-//	agent sessions-supported     succeeds, to show that sync and hang-up take that argument
+//	agent hang-up [SESSION]      terminates every session, sshd, sync and build, or only those with the argument SESSION
+//	agent sessions-supported     succeeds, to show that sync and hang-up accept that argument
 package main
 
 import (
@@ -80,14 +80,14 @@ func main() {
 	}
 }
 
-// isContainersCommand reports whether the agent's end is that of its container. In a pod that shares its processes, an init container's
-// command is not the first process.
+// isContainersCommand reports whether the agent is its container's main process, so that the container exits with it. In a pod with a
+// shared PID namespace, an init container's command is not PID 1.
 func isContainersCommand(args []string) bool {
 	return os.Getpid() == 1 || len(args) > 0 && slices.Contains([]string{"install", "clone", "prepare", service.PrepareCommand, service.StartCommand}, args[0])
 }
 
-// usersCommands run as the container's user, also where the container starts as root to look that user up. A hang-up stays root,
-// since sessions may be any user's.
+// usersCommands are the subcommands that run as the container's user, even if the container starts as root to look that user up. hang-up
+// keeps running as root, because sessions may belong to any user.
 var usersCommands = []string{"session", "sshd", "sample", jobs.Command}
 
 func run(ctx context.Context, args []string) error {
@@ -165,7 +165,7 @@ func run(ctx context.Context, args []string) error {
 			"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM, builder.Command: syscall.SIGTERM,
 		})
 	case len(args) > 0 && args[0] == "session":
-		_ = session.ParseAuthor(args[1:]).Introduce() // Git then asks for a name, as it does anywhere.
+		_ = session.ParseAuthor(args[1:]).Introduce() // On error, git asks for a name as usual.
 		return session.Serve(ctx)
 	case len(args) > 0 && args[0] == "sshd":
 		_ = session.ParseAuthor(args[1:]).Introduce() // As above.

@@ -31,18 +31,19 @@ func runProbe(ctx context.Context, args []string) error {
 	default:
 		then = probe.Port(address)
 	}
-	// Every container has /dev/shm. It outlives a crash, after which the container has another mount namespace.
-	container, _ := os.Readlink("/proc/self/ns/mnt") // Without it, the first check after a crash comes later.
+	// Every container has /dev/shm. It survives a crash, so the marker's name includes the mount namespace, which changes on restart.
+	container, _ := os.Readlink("/proc/self/ns/mnt") // On error, the first check after a crash is delayed.
 	marker := "/dev/shm/.steading-ready-" + strings.Trim(container, "mnt:[]")
 	return probe.Probe{Check: afterSetup(then), Marker: marker, Now: time.Now, Sleep: time.Sleep}.Answer(ctx)
 }
 
 func openPorts() []int32 {
-	ports, _ := ready.Listening("/proc") // Without them, the check waits for the entrypoint's end.
+	ports, _ := ready.Listening("/proc") // On error, the check waits for the entrypoint to finish.
 	return ports.Open
 }
 
-// afterSetup fails until the container's command has begun, and after that command has failed for the last time.
+// afterSetup wraps a check so that it fails until the container's command has started, and once that command has failed with no retries
+// left.
 func afterSetup(then probe.Check) probe.Check {
 	return func(ctx context.Context) error {
 		if setup.Pending("/proc") {
@@ -58,7 +59,8 @@ func afterSetup(then probe.Check) probe.Check {
 	}
 }
 
-// commandCheck stays the command's parent, which tells a sample that the command is no use of the container.
+// commandCheck returns a check that runs a command as a child of the agent, so that activity samples do not count the command as use of the
+// container.
 func commandCheck(command []string) probe.Check {
 	command = service.Expand(command)
 	return func(ctx context.Context) error {

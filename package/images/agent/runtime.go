@@ -25,7 +25,7 @@ import (
 // volumeMount is where the runtime chart mounts the whole volume for prepare.
 const volumeMount = "/.steading/volume"
 
-// The kubelet cuts long termination messages. VOLUMEs beyond maxMissing are reported by the next pod.
+// The kubelet truncates long termination messages. VOLUMEs beyond maxMissing are reported by the next pod.
 const (
 	maxMissing  = 8
 	longestNote = 1000
@@ -41,7 +41,7 @@ func prepare(size, home, workingDir string, declared []string) error {
 		return err
 	}
 	if workingDir == "" {
-		workingDir, _ = os.Getwd() // Without one there is nothing to say of it.
+		workingDir, _ = os.Getwd() // On error, there is no directory to warn about.
 	}
 	keepAccount := slices.Contains(declared, volumes.UserHome)
 	declared = slices.DeleteFunc(declared, func(path string) bool { return path == volumes.UserHome })
@@ -56,7 +56,7 @@ func prepare(size, home, workingDir string, declared []string) error {
 	return tell(withAgent(report, volumeMount))
 }
 
-// withAgent keeps the agent on the home's volume. Without it, later starts only take longer.
+// withAgent copies the agent to the home volume, and adds its directory to the report. A failure only makes later starts slower.
 func withAgent(report volumes.Report, home string) volumes.Report {
 	folder, err := volumes.KeepAgent(home, agent.Program)
 	if err != nil {
@@ -67,12 +67,12 @@ func withAgent(report volumes.Report, home string) volumes.Report {
 	return report
 }
 
-// tell leaves the report for the provider, and ends the process if a VOLUME is missing.
+// tell writes the report to the termination log for the provider, and exits the process if a VOLUME is missing.
 func tell(report volumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	if len(strings.Join(report.Filled, "")) > longestNote {
-		report.Agent, report.Filled = "", nil // A quick start would have to know them all.
+		report.Agent, report.Filled = "", nil // A quick start would need the complete list.
 	}
 	message, err := json.Marshal(report)
 	if err != nil {
@@ -105,9 +105,9 @@ func stop(ctx context.Context, self, seconds string) error {
 	if err != nil {
 		return err
 	}
-	_ = os.WriteFile(stoppingFile, nil, 0o600) // A task also notices the signal that follows.
+	_ = os.WriteFile(stoppingFile, nil, 0o600) // On error, a task still notices the signal that follows.
 
-	// Another process, since only the container's user can tell its jobs. The note is not worth holding the stop up.
+	// Use a separate process, because only the container's user can identify its jobs. The note must not delay the stop.
 	noting, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
 	_ = exec.CommandContext(noting, self, jobs.Command).Run() //nolint:gosec // The agent's own file.

@@ -14,10 +14,10 @@ import (
 
 var hosts = service.Hosts{Kubelet: "/etc/hosts", Own: service.HostsFile}
 
-// stopSignals are those that images name as theirs.
+// stopSignals are the signals that images commonly declare as their stop signal.
 var stopSignals = []os.Signal{syscall.SIGTERM, syscall.SIGINT, syscall.SIGQUIT}
 
-// errStopped ends a container with an error. With 0, a command that runs once would count as completed.
+// errStopped makes a container exit with an error. With exit code 0, a command that runs once would count as completed.
 var errStopped = errors.New("stopped before the command began")
 
 func prepareService(ctx context.Context, argument string) error {
@@ -40,7 +40,7 @@ func prepareService(ctx context.Context, argument string) error {
 	return tell(report)
 }
 
-// start stands in for the init containers of a quick start.
+// start does the remaining work of the init containers in a quick start, and then execs the command.
 func start(ctx context.Context, argument string, command []string) error {
 	plan, err := service.Parse[service.Start](argument)
 	if err != nil {

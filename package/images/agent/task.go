@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/termination"
 )
 
-// Files by which the agents of one pod tell each other that it is being stopped, and that its command has completed.
+// Marker files that signal to the other agent processes in a pod that the pod is stopping, and that its command has completed.
 const (
 	stoppingFile = service.PodFolder + "/.steading-stopping"
 	finishedFile = service.PodFolder + "/.steading-finished"
@@ -22,7 +22,7 @@ const (
 
 const terminationLog = "/dev/termination-log"
 
-// holdGrace leaves the plugin the time to arrive, and to have the pod replaced afterwards.
+// holdGrace gives the plugin time to connect, and to have the pod replaced afterwards.
 const holdGrace = time.Minute
 
 func once(ctx context.Context, seconds string, command []string) error {
@@ -58,7 +58,8 @@ func exitFailed(code int) {
 	os.Exit(code)
 }
 
-// finish ends the container once after the command has completed, since the provider learns of that only from a termination message.
+// finish runs a task in a long-running container. The container exits once after the command has completed, because the provider detects
+// completion only from a termination message.
 func finish(ctx context.Context, seconds string, command []string) error {
 	if isIdle() {
 		return rest(ctx)
@@ -91,7 +92,7 @@ func runTask(ctx context.Context, task service.Task, seconds string, command []s
 	signal.Notify(signals, stopSignals...)
 	return task.Run(func() (int, error) {
 		code, err := process.Init(ctx, command, timeout)
-		if code == 0 && (len(signals) > 0 || exists(stoppingFile)) { // It has not ended by itself.
+		if code == 0 && (len(signals) > 0 || exists(stoppingFile)) { // It was stopped, and did not complete.
 			code = 128 + int(syscall.SIGTERM)
 		}
 		return code, err

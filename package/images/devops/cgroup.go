@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// limits are those of the process's cgroup. Nil means unlimited or unreadable.
+// limits are the resource limits of the process's cgroup. A nil field means unlimited or unreadable.
 type limits struct {
 	CPU         *float64 `json:"cpu,omitempty" jsonschema:"CPU in cores; absent: not limited"`
 	MemoryBytes *int64   `json:"memoryBytes,omitempty" jsonschema:"memory in bytes; absent: not limited"`

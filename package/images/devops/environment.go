@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// identity says whose runtime this is.
+// identity identifies the environment that this runtime belongs to.
 type identity struct {
 	Tenant      string `json:"tenant" jsonschema:"name of the tenant"`
 	Environment string `json:"environment" jsonschema:"name of the tenant's environment"`
@@ -14,7 +14,7 @@ type identity struct {
 	Version     string `json:"version" jsonschema:"version of the runtime"`
 }
 
-// environment is what the runtime can see of itself.
+// environment holds the information that the runtime reports about itself.
 type environment struct {
 	identity identity
 	cgroup   fs.FS

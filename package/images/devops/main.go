@@ -41,7 +41,7 @@ func run(ctx context.Context, log *slog.Logger, getenv func(string) string) erro
 	return s.serve(ctx)
 }
 
-// identityFrom reads whose runtime this is from the process' environment.
+// identityFrom reads the runtime's identity from environment variables.
 func identityFrom(getenv func(string) string) (identity, error) {
 	id := identity{}
 	for _, v := range []struct {
@@ -61,7 +61,7 @@ func identityFrom(getenv func(string) string) (identity, error) {
 	return id, nil
 }
 
-// addresses to listen on.
+// addresses are the addresses to listen on.
 type addresses struct{ mcp, metrics string }
 
 func addressesFrom(getenv func(string) string) (addresses, error) {

@@ -23,7 +23,7 @@ var (
 	acmeDev = identity{Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2"}
 )
 
-// start a runtime on free ports. It ends with the test, and end ends it before and returns what it ended with.
+// start starts a runtime on free ports. It stops when the test ends. The returned end function stops it earlier, and returns its error.
 func start(t *testing.T) (mcpURL, metricsURL string, end func() error) {
 	t.Helper()
 	e := &environment{
@@ -219,7 +219,7 @@ func TestHealth(t *testing.T) {
 	}
 }
 
-// A request in flight is answered, while readiness already says no.
+// An in-flight request completes, while the readiness probe already fails.
 func TestShutdownLetsRequestsEnd(t *testing.T) {
 	s := newServer(&environment{identity: acmeDev, cgroup: files(nil), now: time.Now}, slog.New(slog.DiscardHandler))
 	entered, leave := make(chan struct{}), make(chan struct{})

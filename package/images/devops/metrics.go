@@ -44,7 +44,7 @@ func newMetrics(id identity) *metrics {
 	return m
 }
 
-// count requests and the time they take.
+// count is a middleware that records the number and duration of requests.
 func (m *metrics) count(next mcp.MethodHandler) mcp.MethodHandler {
 	return func(ctx context.Context, method string, req mcp.Request) (mcp.Result, error) {
 		start := time.Now()

@@ -14,10 +14,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 )
 
-// grace is how long requests in flight may take at the end. It is below the pod's 30 s.
+// grace is how long in-flight requests may take during shutdown. It is below the pod's grace period of 30 s.
 const grace = 20 * time.Second
 
-// A server of the two ports.
+// A server serves the MCP port and the metrics port.
 type server struct {
 	mcp, metrics *http.Server
 	listeners    map[*http.Server]net.Listener
@@ -32,7 +32,7 @@ func newServer(e *environment, log *slog.Logger) *server {
 	return s
 }
 
-// mcpHandler is stateless, so a restart breaks no session. It refuses cross-origin browser requests.
+// mcpHandler returns a stateless handler, so that a restart breaks no session. It rejects cross-origin browser requests.
 func mcpHandler(srv *mcp.Server) http.Handler {
 	h := mcp.NewStreamableHTTPHandler(func(*http.Request) *mcp.Server { return srv }, &mcp.StreamableHTTPOptions{
 		Stateless: true, JSONResponse: true, MaxRequestBodyBytes: 1 << 20, PropagateRequestCancellation: true,

@@ -9,12 +9,12 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-// environmentURI is the resource that says the same as the tool environment.
+// environmentURI identifies the MCP resource with the same content as the tool "environment".
 const environmentURI = "steading://environment"
 
 type nothing struct{}
 
-// newMCP serves what an environment knows about itself. Requests are counted, not logged.
+// newMCP returns an MCP server that describes the environment. Requests are counted, but not logged.
 func newMCP(e *environment, m *metrics) *mcp.Server {
 	s := mcp.NewServer(&mcp.Implementation{Name: "steading-devops", Title: "Steading environment", Version: e.identity.Version}, &mcp.ServerOptions{
 		Instructions: fmt.Sprintf("This is environment %s of tenant %s on the Steading platform, in namespace %s. Its tools only read.",

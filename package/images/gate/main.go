@@ -1,4 +1,4 @@
-// Command gate is the proxy in front of exposed services, and the login that signs people in to them.
+// Command gate runs the auth proxy in front of exposed services, or the login service that signs users in to them.
 package main
 
 import (
@@ -32,14 +32,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/ui/hosting"
 )
 
-// maxScrapes bounds the memory that readers of the metrics take from visitors.
+// maxScrapes limits concurrent metrics scrapes, so that they cannot use up the memory that visitors' requests need.
 const maxScrapes = 4
 
 type command struct {
 	Listen     string `default:":${port}" help:"Address for visitors. It speaks HTTP/1.1 and HTTP/2, without TLS."`
 	Health     string `default:":${healthPort}" help:"Address of /healthz, /readyz and /metrics."`
 	Kubeconfig string `type:"existingfile" help:"Kubeconfig to use. Default: the pod's ServiceAccount."`
-	// Drain ends before a pod's default grace period.
+	// Drain's default is shorter than a pod's default grace period.
 	Drain time.Duration `default:"25s" help:"How long open requests may take after the signal to end."`
 
 	Proxy proxyCommand `cmd:"" help:"Serve the routes of this cluster."`
@@ -76,7 +76,7 @@ func main() {
 	k := kong.Parse(c, kong.Name("gate"), kong.Description("Puts a login and waking in front of exposed services."), kong.Vars{
 		"port": strconv.Itoa(route.Port), "healthPort": strconv.Itoa(route.HealthPort), "hold": proxy.DefaultHold.String(),
 	})
-	// Requests make much garbage and keep little. The limit lies below the pod's.
+	// Requests allocate a lot but retain little, so collect garbage less often. The memory limit is below the pod's.
 	debug.SetGCPercent(300)
 	debug.SetMemoryLimit(192 << 20)
 	slog.SetDefault(slog.New(slog.NewJSONHandler(os.Stderr, nil)))
@@ -124,7 +124,7 @@ func (c *command) config() (*rest.Config, error) {
 	return clientcmd.BuildConfigFromFlags("", c.Kubeconfig)
 }
 
-// serveHealth answers until the process ends. /readyz fails before ready is called, and after ctx is done.
+// serveHealth serves the health and metrics endpoints until the process exits. /readyz fails before ready is called, and after ctx is done.
 func serveHealth(ctx context.Context, address string) (ready func(), _ error) {
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {
@@ -139,7 +139,7 @@ func serveHealth(ctx context.Context, address string) (ready func(), _ error) {
 			w.WriteHeader(http.StatusServiceUnavailable)
 		}
 	})
-	go func() { _ = (&http.Server{Handler: mux, ReadHeaderTimeout: time.Minute}).Serve(l) }() // The probes show a failure.
+	go func() { _ = (&http.Server{Handler: mux, ReadHeaderTimeout: time.Minute}).Serve(l) }() // A failure shows up in the probes.
 	return func() { serving.Store(true) }, nil
 }
 

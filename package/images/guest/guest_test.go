@@ -1,4 +1,4 @@
-// Package guest has what a guest image of runners in virtual machines is made with: shell scripts and a unit of systemd.
+// Package guest contains the shell scripts and the systemd unit for building the guest image of runners in virtual machines.
 package guest
 
 import (
@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// A guest is a CDROM as the provider writes it, beside a Forgejo where its runner is registered.
+// A guest is a CD-ROM as the provider writes it, together with a Forgejo server on which its runner is registered.
 type guest struct {
 	t       *testing.T
 	forgejo *forgejo.Server
@@ -35,7 +35,7 @@ type guest struct {
 	disc    string
 }
 
-// newGuest of a Forgejo that is spoken to in the clear, or by a certificate of its own.
+// newGuest returns a guest whose Forgejo server uses plain HTTP or, if secure is set, TLS with its own certificate.
 func newGuest(t *testing.T, secure bool) *guest {
 	t.Helper()
 	g := &guest{t: t, forgejo: forgejo.New(forgejo.Options{}), disc: t.TempDir()}
@@ -52,7 +52,7 @@ func newGuest(t *testing.T, secure bool) *guest {
 	return g
 }
 
-// insert the CDROM of a runner with these labels, for one attempt of a job if there is a handle.
+// insert writes the CD-ROM for a runner with these labels. If handle is set, the runner is for that one attempt of a job.
 func (g *guest) insert(handle string, labels ...string) {
 	g.t.Helper()
 	mg := &v1alpha1.RunnerInstance{}
@@ -91,7 +91,7 @@ func (g *guest) queue(payload string, labels ...string) {
 	must(g.t, err)
 }
 
-// boot runs what a guest runs once its disc is mounted.
+// boot runs the script that a guest runs once its CD-ROM is mounted.
 func (g *guest) boot(runner string) (code int, log string) {
 	g.t.Helper()
 	cmd := exec.CommandContext(g.t.Context(), "./steading-runner", g.disc)
@@ -104,7 +104,7 @@ func (g *guest) boot(runner string) (code int, log string) {
 	return cmd.ProcessState.ExitCode(), string(out)
 }
 
-// program is the stand-in for Forgejo's runner, with its command line.
+// program builds the fake Forgejo runner, which accepts the real runner's command line, and returns its path.
 func program(t *testing.T) string {
 	t.Helper()
 	path := filepath.Join(t.TempDir(), "forgejo-runner")
@@ -115,7 +115,7 @@ func program(t *testing.T) string {
 	return path
 }
 
-// TestTheGuestRunsOneJob as its CDROM says: with all of its labels, as the runner it was registered as, the job it was made for.
+// TestTheGuestRunsOneJob checks that the guest follows its CD-ROM: it runs the intended job, as the registered runner, with all its labels.
 func TestTheGuestRunsOneJob(t *testing.T) {
 	t.Parallel()
 	runner := program(t)
@@ -165,7 +165,7 @@ func TestTheGuestWaitsForItsJobAndLiftsTheTimeLimit(t *testing.T) {
 	}
 }
 
-// TestTheGuestSaysWhatIsWrong with its disc, and that its runner failed.
+// TestTheGuestSaysWhatIsWrong checks that the guest reports an invalid CD-ROM and a failed runner.
 func TestTheGuestSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"url", "uuid", "token", "label"} {
@@ -188,7 +188,7 @@ func TestTheGuestSaysWhatIsWrong(t *testing.T) {
 	}
 }
 
-// installed is a root file system that it was installed in.
+// installed returns a root file system into which the guest's files have been installed.
 func installed(t *testing.T) string {
 	t.Helper()
 	root := t.TempDir()
@@ -199,7 +199,7 @@ func installed(t *testing.T) string {
 	return root
 }
 
-// TestWhatIsInstalledStartsAtBoot, and powers off whatever comes of it.
+// TestWhatIsInstalledStartsAtBoot checks that the installed unit starts at boot, and powers the guest off regardless of the result.
 func TestWhatIsInstalledStartsAtBoot(t *testing.T) {
 	t.Parallel()
 	root := installed(t)
@@ -226,7 +226,7 @@ func TestWhatIsInstalledStartsAtBoot(t *testing.T) {
 	}
 }
 
-// TestSystemdTakesTheUnit, with what was installed where the unit says.
+// TestSystemdTakesTheUnit checks that systemd accepts the unit, and that the files are installed at the paths that the unit names.
 func TestSystemdTakesTheUnit(t *testing.T) {
 	t.Parallel()
 	if _, err := exec.LookPath("systemd-analyze"); err != nil {
@@ -239,7 +239,7 @@ func TestSystemdTakesTheUnit(t *testing.T) {
 	path := filepath.Join(root, "etc/systemd/system/steading-runner.service")
 	unit, err := os.ReadFile(path)
 	must(t, err)
-	// It is verified against this machine's programs, but for ours.
+	// The unit is verified against this machine's binaries, except for Steading's own script.
 	text := strings.Replace(string(unit), "ExecStart=/usr/local", "ExecStart="+root+"/usr/local", 1)
 	for _, line := range strings.Split(text, "\n") {
 		if after, ok := strings.CutPrefix(line, "ExecStartPre=+"); ok {
@@ -262,7 +262,7 @@ func TestSystemdTakesTheUnit(t *testing.T) {
 	}
 }
 
-// TestADiskIsALayer that KubeVirt's launcher may read.
+// TestADiskIsALayer checks that a disk becomes an image layer that KubeVirt's launcher can read.
 func TestADiskIsALayer(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

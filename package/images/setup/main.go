@@ -1,5 +1,5 @@
-// Command setup is the hook of Steading's chart: it installs the packages and applies the settings of a plan, which it reads from
-// the file that its argument names.
+// Command setup is the hook of Steading's chart. It reads a plan from the file given as its argument, installs the packages and applies the
+// settings.
 package main
 
 import (
@@ -38,7 +38,7 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	config.QPS = -1 // Requests go one at a time.
+	config.QPS = -1 // Requests are sequential, so no rate limit is needed.
 	client, err := dynamic.NewForConfig(config)
 	if err != nil {
 		return err
