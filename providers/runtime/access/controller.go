@@ -1,5 +1,5 @@
-// Package access lets a tenant's people into their environments. It answers AccessRequests, and relays connections to the clusters
-// of Contexts.
+// Package access gives a tenant's users access to their environments. It answers AccessRequests, and relays connections to the clusters of
+// Contexts.
 package access
 
 import (
@@ -54,7 +54,7 @@ type reconciler struct {
 	clusterSet *clusterclient.Set
 	endpoints  cluster.Endpoints
 	relays     bool
-	// busy has the namespaces with a request in progress. A tenant's slow cluster thus occupies one worker.
+	// busy contains the namespaces with a request in progress, so that a tenant's slow cluster occupies only one worker.
 	busy   sync.Map
 	pushes pushes
 }
@@ -131,7 +131,7 @@ func (r *reconciler) answer(ctx context.Context, q *v1alpha1.AccessRequest) erro
 	return err
 }
 
-// answerForWorkload only has the relay registered. The relay itself checks who calls, and finds the Workload.
+// answerForWorkload only causes the relay to be registered. The relay itself authorizes the caller and finds the Workload.
 func (r *reconciler) answerForWorkload(q *v1alpha1.AccessRequest) error {
 	switch {
 	case q.Namespace != names.SystemNamespace:

@@ -23,7 +23,7 @@ import (
 
 const reasonBuildsCanPush event.Reason = "BuildsCanPush"
 
-// image looks a builder's image up, or pushes it. The repository follows from the claim's person, which admission has checked.
+// image looks up or pushes a builder's image. The repository is derived from the claim's spec.person, which admission has checked.
 func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1alpha1.BuiltImage, error) {
 	tenant, _ := names.TenantOf(q.Namespace)
 	home, claim := &v1alpha1.Home{}, &steading.Environment{}
@@ -52,7 +52,7 @@ func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1a
 	asked := q.Spec.Image
 	repository := names.BuilderRepository(settings.Registry.Prefix, tenant, claim.Spec.Person, claim.Spec.Builder.Scope, asked.Name)
 	if asked.Digest == "" {
-		digest, _ := registry.Digest(ctx, repository+":"+asked.Tag) // Many registries deny what they lack. The push reports a real fault.
+		digest, _ := registry.Digest(ctx, repository+":"+asked.Tag) // Many registries deny access to missing images. The push reports real errors.
 		return &v1alpha1.BuiltImage{Repository: repository, Digest: digest}, nil
 	}
 	upload, err := r.upload(ctx, q)
@@ -88,8 +88,9 @@ func (r *reconciler) credentials(ctx context.Context, name string) (oci.Credenti
 	return oci.ParseCredentials(secret.Data[corev1.DockerConfigJsonKey])
 }
 
-// warnIfBuildsCanPush records an event on the Tenant if the pull Secret, which every build can read, has a password for pushes. The
-// build continues, because earlier releases accepted such Tenants. The requester is not told, since a job's log can be public.
+// warnIfBuildsCanPush records an event on the Tenant if the pull Secret, which every build can read, contains a password for pushes. The
+// build continues, because earlier releases accepted such Tenants. The warning is not returned to the requester, since a CI job's log can
+// be public.
 func (r *reconciler) warnIfBuildsCanPush(ctx context.Context, home *v1alpha1.Home, push oci.Credentials) {
 	registry := home.Spec.ForProvider.Settings.Registry
 	if registry.PullSecretRef == nil {
@@ -107,7 +108,7 @@ func (r *reconciler) warnIfBuildsCanPush(ctx context.Context, home *v1alpha1.Hom
 	}
 }
 
-// upload returns the image as the builder's agent serves it, until ctx ends.
+// upload returns an Upload that reads the image from the builder's agent until ctx is done.
 func (r *reconciler) upload(ctx context.Context, q *v1alpha1.AccessRequest) (oci.Upload, error) {
 	p, err := r.placement(ctx, q)
 	if err != nil {

@@ -77,7 +77,7 @@ func (r *reconciler) deployerClient(ctx context.Context, cluster, namespace stri
 	return typed.NewForConfig(config)
 }
 
-// An excerpt is an answer before its encryption.
+// An excerpt is a LogExcerpt together with its unencrypted text.
 type excerpt struct {
 	v1alpha1.LogExcerpt
 	text []byte
@@ -165,7 +165,8 @@ func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogR
 	return log, nil
 }
 
-// continues reports whether the request is for a service that runs or will be started again, whatever its current container does.
+// continues reports whether the request is for a service that is running or will be restarted, regardless of the state of its current
+// container.
 func (l logReader) continues(q v1alpha1.LogRequest) bool {
 	i := slices.IndexFunc(l.env.Spec.Services, func(s steading.Service) bool { return s.Name == q.Service })
 	if i < 0 || l.env.Spec.Services[i].Once || q.Container != "" || q.Previous {

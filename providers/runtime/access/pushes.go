@@ -15,13 +15,13 @@ import (
 
 const (
 	pushTimeout = 30 * time.Minute
-	// pushesAtOnce is how many images of one tenant pass through the provider at the same time.
+	// pushesAtOnce is the maximum number of concurrent image pushes for one tenant.
 	pushesAtOnce = 4
-	// answerAgain is when a request about an image is begun again, if its answer could not be written.
+	// answerAgain is the delay before an image request is retried if its status could not be written.
 	answerAgain = 10 * time.Second
 )
 
-// lifeOf leaves a push the time that it may take.
+// lifeOf returns how long a request is retained before it is deleted. For a push, this includes pushTimeout.
 func lifeOf(q *v1alpha1.AccessRequest) time.Duration {
 	if isPush(q) {
 		return pushTimeout + relay.RequestLife
@@ -31,12 +31,12 @@ func lifeOf(q *v1alpha1.AccessRequest) time.Duration {
 
 func isPush(q *v1alpha1.AccessRequest) bool { return q.Spec.Image != nil && q.Spec.Image.Digest != "" }
 
-// pushes has the requests about images, which are answered beside the controller's workers, since a push can take minutes.
+// pushes tracks image requests. They are handled outside the controller's workers, since a push can take minutes.
 type pushes struct {
 	mu sync.Mutex
-	// begun has a request until it is deleted, since the cache may show it without its answer.
+	// begun contains each started request until it is deleted, since the cache may still show the request as unanswered.
 	begun map[types.NamespacedName]begun
-	// turns has a semaphore for each namespace.
+	// turns contains a semaphore for each namespace.
 	turns map[string]chan struct{}
 }
 
@@ -45,7 +45,7 @@ type begun struct {
 	cancel context.CancelFunc
 }
 
-// answerImage answers a request in the background, unless it is at work on it.
+// answerImage answers a request in the background, unless the request has already been started.
 func (r *reconciler) answerImage(ctx context.Context, q *v1alpha1.AccessRequest) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	turn, first := r.pushes.begin(q, cancel)
@@ -80,7 +80,7 @@ func (r *reconciler) inTurn(ctx context.Context, q *v1alpha1.AccessRequest, turn
 	return r.image(ctx, q)
 }
 
-// begin notes a request, and returns the semaphore of its namespace.
+// begin records a request as started, and returns the semaphore of its namespace.
 func (p *pushes) begin(q *v1alpha1.AccessRequest, cancel context.CancelFunc) (turn chan struct{}, first bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -99,7 +99,7 @@ func (p *pushes) begin(q *v1alpha1.AccessRequest, cancel context.CancelFunc) (tu
 	return p.turns[q.Namespace], true
 }
 
-// end forgets a request, and ends its push.
+// end stops tracking a request, and cancels its push.
 func (p *pushes) end(key types.NamespacedName) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

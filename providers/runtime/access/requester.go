@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// checkRequester refuses a member or viewer who does not have the permission that the request needs. An admission policy has checked who asks.
-// A ticket only says who its holder is, and the gate decides.
+// checkRequester rejects a member or viewer who does not have the permission that the request needs. An admission policy has verified the
+// requester's identity. Ticket requests are not checked: a ticket only identifies its holder, and the gate authorizes access.
 func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, q v1alpha1.AccessRequestSpec) error {
 	who, id := q.Requester, p.Spec.ForProvider.Identity
 	if who == nil || q.Type == v1alpha1.AccessTicket {
@@ -36,7 +36,7 @@ func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, 
 	return cmp.Or(checkMember(tenant, id.Tenant, who), check(id.Environment, who))
 }
 
-// checkMember refuses a viewer. A nil requester is an owner.
+// checkMember returns an error if the requester is not a member, such as a viewer. A nil requester is an owner.
 func checkMember(tenant *steading.TenantSpec, name string, who *steading.Requester) error {
 	if who == nil || gating.Subjects(tenant.Members).Include(who.User, who.Groups) {
 		return nil

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/origin"
 )
 
-// recordEntry checks the session of a member who asks for a token, and records the environment in it. When the session ends, only
-// the recorded environments are searched for its connections. Owners need no token, so all their environments are searched.
+// recordEntry validates the session of a member who requests a token, and records the environment in the session. When the session ends,
+// only the recorded environments are searched for its connections. Owners need no token, so all their environments are searched.
 func (r *reconciler) recordEntry(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) error {
 	if q.Requester == nil || q.Type != v1alpha1.AccessToken {
 		return nil

@@ -24,7 +24,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
-// issueTicket returns a link or a token for the gate, encrypted to the recipient. An admission policy has checked who asks.
+// issueTicket returns a link or a token for the gate, encrypted to the recipient. An admission policy has verified the requester's
+// identity.
 func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*v1alpha1.IssuedToken, error) {
 	to, err := age.ParseX25519Recipient(q.Recipient)
 	if err != nil {
@@ -58,8 +59,8 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	return issued, err
 }
 
-// pass returns a token for whoever asks. The gate checks owners, members and viewers against the Tenant at each request. It cannot see
-// the RBAC that lets anybody else ask, so their passes are as short as their other tokens.
+// pass returns a gate token for the requester. The gate checks owners, members and viewers against the Tenant on each request. It cannot
+// check the RBAC rules that authorize any other requester, so their gate tokens are as short-lived as their Kubernetes tokens.
 func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*ticket.Pass, error) {
 	tenant, err := r.tenant(ctx, id)
 	if err != nil {
@@ -90,7 +91,7 @@ func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q v1alpha1.
 	}, nil
 }
 
-// address returns where browsers reach an exposed service.
+// address returns the URL of an exposed service.
 func (r *reconciler) address(ctx context.Context, id v1alpha1.Identity, service string) (*url.URL, error) {
 	edge := &v1alpha1.Edge{}
 	err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, edge)

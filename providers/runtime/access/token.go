@@ -61,8 +61,8 @@ func (r *reconciler) issue(ctx context.Context, id v1alpha1.Identity, on, recipi
 	return issued, err
 }
 
-// visitorToken creates the ServiceAccount on demand, so that an environment that nobody enters costs nothing. Deleting the namespace
-// deletes the account and revokes its tokens.
+// visitorToken returns a token for the environment's visitor ServiceAccount. It creates the ServiceAccount on demand, so that environments
+// that are never accessed do not need one. Deleting the namespace deletes the ServiceAccount and revokes its tokens.
 func visitorToken(ctx context.Context, t *clusterclient.Cluster, id v1alpha1.Identity) (*authenticationv1.TokenRequestStatus, error) {
 	namespace := &corev1.Namespace{}
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: names.EnvironmentNamespace(id.Tenant, id.Environment)}, namespace); err != nil {

@@ -25,7 +25,7 @@ func tunnel(endpoints cluster.Endpoints) relay.API {
 	return relay.API{Group: names.ClusterRelay, Subresources: map[string]relay.Subresource{"contexts/portforward": {Verb: "create", Serve: serve}}}
 }
 
-// carry copies in both directions until either side ends. The caller's TLS detects a truncated stream.
+// carry copies data in both directions until either side closes. The caller's TLS detects a truncated stream.
 func carry(ctx context.Context, at cluster.Endpoint, s relay.Streams) error {
 	conn, err := at.Dial(ctx)
 	if err != nil {

@@ -29,7 +29,7 @@ import (
 
 const ada, invited = "login:ada", "login:ivy"
 
-// A world has a Tenant with the groups dev and ops, and an invited viewer.
+// A world is a test fixture that contains a Tenant with the groups dev and ops, and an invited viewer.
 type world struct {
 	*testing.T
 	*registry

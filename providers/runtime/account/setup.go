@@ -1,11 +1,12 @@
-// Package account gives people tokens for an API server that knows nothing of them.
+// Package account issues Kubernetes tokens to users whom the API server cannot authenticate itself.
 //
-// The login says who somebody is, in a SignIn. If a Tenant names that person, they get a token of a ServiceAccount that may impersonate
-// exactly their name and their groups. RBAC and the admission policies then decide as they do for anybody else. Each session has its own
-// ServiceAccount, whose deletion revokes the session's tokens.
+// The login service reports a user's identity in a SignIn. If a Tenant lists that user, the user gets a token of a ServiceAccount that may
+// impersonate exactly that user name and those groups. RBAC and the admission policies then apply as they do to any other user. Each
+// session has its own ServiceAccount, whose deletion revokes the session's tokens.
 //
-// The provider writes those ServiceAccounts and roles as the ServiceAccount steading-registrar, which the admission policy
-// refuse-other-accounts holds to names that begin with login:. The Account owns them, so they go with it even while the provider is down.
+// The provider writes these ServiceAccounts and roles as the ServiceAccount steading-registrar, which the admission policy
+// refuse-other-accounts restricts to names that begin with "login:". The Account owns them, so they are garbage-collected with it even
+// while the provider is down.
 package account
 
 import (
@@ -67,14 +68,15 @@ func Reconcilers(c client.Client, now clock.PassiveClock) (signIns, accounts rec
 type registry struct {
 	client   client.Client
 	uncached client.Reader
-	// registrar has no cache.
+	// registrar is an uncached client that impersonates the registrar ServiceAccount.
 	registrar client.Client
 	clock     clock.PassiveClock
-	// mu keeps a sweep from deleting a ServiceAccount that is just getting a token.
+	// mu prevents sweep from deleting a ServiceAccount while a token is being issued for it.
 	mu sync.Mutex
 }
 
-// Reconcile makes the key with which a login seals its sessions. Where the API server trusts the provider, no SignIn would.
+// Reconcile creates the key with which the login service seals its sessions. A SignIn also creates the key, but there are no SignIns if the
+// API server trusts the identity provider directly.
 func (r *registry) Reconcile(ctx context.Context, c *v1alpha1.ClusterProviderConfig) (reconcile.Result, error) {
 	if c.Spec.Gate == nil || c.Spec.Gate.LoginURL == "" {
 		return reconcile.Result{}, nil

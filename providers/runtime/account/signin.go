@@ -24,10 +24,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// signInLife is how long a SignIn is kept. The login waits for half as long.
+// signInLife is how long a SignIn is retained. The login service waits half as long for the answer.
 const signInLife = time.Minute
 
-// reconcileSignIn answers a SignIn once, and later deletes it. A failure is reported in the answer, because a person is waiting.
+// reconcileSignIn answers a SignIn once, and later deletes it. A failure is reported in the status, because a user is waiting.
 func (r *registry) reconcileSignIn(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	q := &v1alpha1.SignIn{}
 	if err := r.client.Get(ctx, req.NamespacedName, q); err != nil || q.DeletionTimestamp != nil || q.Namespace != names.SystemNamespace {
@@ -79,7 +79,7 @@ func (r *registry) answer(ctx context.Context, q *v1alpha1.SignIn) error {
 	return err
 }
 
-// namedGroups returns those of a person's groups that Tenants name, sorted. It refuses a person whom no Tenant names.
+// namedGroups returns the user's groups that any Tenant lists, sorted. It rejects a user whom no Tenant lists.
 func (r *registry) namedGroups(ctx context.Context, who v1alpha1.SignInSpec) ([]string, error) {
 	foreign := func(name string) bool { return !strings.HasPrefix(name, names.AccountPrefix) }
 	if foreign(who.User) || slices.ContainsFunc(who.Groups, foreign) {
@@ -103,7 +103,7 @@ func (r *registry) namedGroups(ctx context.Context, who v1alpha1.SignInSpec) ([]
 	return slices.Compact(groups), nil
 }
 
-// accountOf returns the Account that stands for a person. The first sign-in from a provider creates it.
+// accountOf returns a user's Account. It creates the Account at the first sign-in through an identity provider.
 func (r *registry) accountOf(ctx context.Context, who v1alpha1.SignInSpec) (*v1alpha1.Account, error) {
 	a := &v1alpha1.Account{}
 	err := r.uncached.Get(ctx, client.ObjectKey{Name: names.Account(who.User)}, a)

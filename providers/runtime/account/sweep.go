@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// unusedFor is how long a ServiceAccount and its role outlast their last use.
+// unusedFor is how long a ServiceAccount and its role are retained after their last use.
 const unusedFor = 24 * time.Hour
 
 // sweep deletes an Account's ServiceAccounts that are no longer used, or whose session has ended. The Account stays, since it reserves

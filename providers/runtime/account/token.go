@@ -28,12 +28,12 @@ const tokenSeconds int64 = 600
 // groupAuthenticated is the group that the API server adds to every impersonated user.
 const groupAuthenticated = "system:authenticated"
 
-// issue returns a token that may act as a person with the groups.
+// issue returns a token that may impersonate the user and the given groups.
 func (r *registry) issue(ctx context.Context, who v1alpha1.SignInSpec, groups []string) (*authenticationv1.TokenRequestStatus, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	var o objects
-	// The use is noted first, so that a sweep finds whatever a crash leaves behind.
+	// Record the use first, so that sweep finds any objects that a crash leaves behind.
 	err := retry.RetryOnConflict(validity.Retry(), func() error {
 		a, err := r.accountOf(ctx, who)
 		if err != nil {
@@ -61,7 +61,7 @@ func (r *registry) issue(ctx context.Context, who v1alpha1.SignInSpec, groups []
 	return &request.Status, nil
 }
 
-// noteUse writes at most once an hour.
+// noteUse records the use of a ServiceAccount in the Account's status. It updates an existing entry at most once an hour.
 func (r *registry) noteUse(ctx context.Context, a *v1alpha1.Account, now v1alpha1.AccountUse, groups []string) error {
 	uses := a.Status.ServiceAccounts
 	i := slices.IndexFunc(uses, func(u v1alpha1.AccountUse) bool { return u.Name == now.Name })
@@ -79,7 +79,8 @@ func (r *registry) noteUse(ctx context.Context, a *v1alpha1.Account, now v1alpha
 	return r.client.Status().Update(ctx, a)
 }
 
-// create makes the ServiceAccount last, and once the API server heeds its role. So one that exists can be used.
+// create creates the role and its binding, waits until the API server applies them, and only then creates the ServiceAccount. An existing
+// ServiceAccount is therefore always usable.
 func (r *registry) create(ctx context.Context, o objects, user string) error {
 	for _, obj := range []client.Object{o.role, o.binding} {
 		if err := r.registrar.Create(ctx, obj); client.IgnoreAlreadyExists(err) != nil {
@@ -103,7 +104,7 @@ func (r *registry) create(ctx context.Context, o objects, user string) error {
 	return nil
 }
 
-// objects let a ServiceAccount act as a person.
+// objects are a ServiceAccount and the RBAC objects that let it impersonate a user.
 type objects struct {
 	account *corev1.ServiceAccount
 	role    *rbacv1.ClusterRole

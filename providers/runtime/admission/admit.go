@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// closed refuses all requests while State.Closed is set.
+// closed rejects all requests while State.Closed is set.
 func (d *decider) closed() *v1alpha1.Refusal {
 	if d.Closed == "" {
 		return nil
@@ -21,7 +21,7 @@ func (d *decider) closed() *v1alpha1.Refusal {
 	return refuse(steading.ReasonTenantNotReady, "%s", d.Closed)
 }
 
-// limit refuses a new environment beyond maxEnvironments. Those being deleted do not count.
+// limit rejects a new environment that would exceed maxEnvironments. Environments that are being deleted do not count.
 func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.Granted != nil {
 		return nil
@@ -39,7 +39,7 @@ func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// docker refuses the privileged sidecar where the operator did not allow it.
+// docker rejects the privileged sidecar unless the operator allows it.
 func (d *decider) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if !a.Request.Docker {
 		return nil
@@ -53,7 +53,7 @@ func (d *decider) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// resources checks the requested size against the floor, the per-environment cap and the tenant's total.
+// resources checks the requested size against the minimum, the per-environment cap and the tenant's total.
 func (d *decider) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
 	want := d.size(a)
 	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.personTotal} {
@@ -74,7 +74,7 @@ func (d *decider) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// floor refuses a size that is too small for the runtime and the components.
+// floor rejects a size that is too small for the runtime and the components.
 func (d *decider) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	floor := d.runtimeFloor(a).Add(a.servicesFloor())
 	for _, c := range a.Components {
@@ -89,7 +89,7 @@ func (d *decider) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal 
 	return nil
 }
 
-// needing breaks a resource's floor down by runtime and component, for a message.
+// needing formats the minimum of a resource for a message, broken down by runtime and component.
 func (d *decider) needing(a Applicant, want steading.Resources, resource string) string {
 	runtime := "the runtime"
 	if a.Request.Docker {
@@ -136,7 +136,7 @@ func (d *decider) needing(a Applicant, want steading.Resources, resource string)
 	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1] + " need" + overhead
 }
 
-// remedy returns advice for a size below the floor. A larger size does not help if components push the floor above the tenant's cap.
+// remedy returns advice for a size below the minimum. A larger size does not help if components raise the minimum above the tenant's cap.
 func (d *decider) remedy(a Applicant, name string, least resource.Quantity) string {
 	if most := amountOf(*d.Quota.PerEnvironment, name); least.Cmp(most) > 0 && most.Cmp(amountOf(d.runtimeFloor(a), name)) > 0 {
 		if asked := amountOf(a.servicesFloor(), name); !asked.IsZero() {
@@ -148,7 +148,7 @@ func (d *decider) remedy(a Applicant, name string, least resource.Quantity) stri
 	return d.raise(a, name)
 }
 
-// raise says how to ask for more of a resource.
+// raise returns advice on requesting more of a resource.
 func (d *decider) raise(a Applicant, name string) string {
 	if a.Request.Size != nil {
 		// Units are easy to get wrong: Docker's 512m is half a byte in Kubernetes, and a bare 4 is four bytes.
@@ -163,8 +163,8 @@ func (d *decider) raise(a Applicant, name string) string {
 	return fmt.Sprintf("ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", name)
 }
 
-// environmentCap refuses a size above the per-environment cap. An environment may keep its current size, so that a lowered cap does
-// not block its upgrades.
+// environmentCap rejects a size above the per-environment cap. An environment may keep its current size, so that a lowered cap does not
+// block its upgrades.
 func (d *decider) environmentCap(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	most := d.Quota.PerEnvironment.Amounts()
 	has := capsOf(a).Amounts()
@@ -178,15 +178,15 @@ func (d *decider) environmentCap(a Applicant, want steading.Resources) *v1alpha1
 	return nil
 }
 
-// tenantTotal refuses a size that would exceed the tenant's total, counting environments that are being deleted. Only growth is
-// refused, so that a tenant above a lowered total can still upgrade and shrink.
+// tenantTotal rejects a size that would exceed the tenant's total, counting environments that are being deleted. Only growth is rejected,
+// so that a tenant above a lowered total can still upgrade and shrink.
 func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	others := d.others(a).Amounts()
 	budget := d.Quota.Total.Amounts()
 	has := countedOf(a).Amounts()
 	for i, w := range want.Amounts() {
 		if a.givenBack() && w.Name != "storage" {
-			continue // Checked when it starts.
+			continue // Checked when the environment starts.
 		}
 		projected := others[i].Quantity.DeepCopy()
 		projected.Add(w.Quantity)
@@ -247,7 +247,7 @@ func countedOf(a Applicant) steading.Resources {
 	return *a.Granted.Counts()
 }
 
-// capsOf is the size that the applicant has now.
+// capsOf returns the applicant's currently granted size, or zero.
 func capsOf(a Applicant) steading.Resources {
 	if a.Granted == nil || a.Granted.Grant.Caps == nil {
 		return *steading.MustResources("0", "0", "0")
@@ -265,7 +265,7 @@ func minus(a, b resource.Quantity) resource.Quantity {
 	return d
 }
 
-// show writes a quantity the short way: 36864Mi is 36Gi.
+// show formats a quantity in canonical form: 36864Mi becomes 36Gi.
 func show(q resource.Quantity) string { return q.String() }
 
 func amounts(r steading.Resources) string {

@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// CompleteBuilder adds what the operator decides to the request of a builder. The usual rules then apply to it.
+// CompleteBuilder adds the operator's build settings to the request of a builder. The usual rules then apply to the request.
 func (s *State) CompleteBuilder(a *Applicant) {
 	if !a.Request.Builder {
 		return
@@ -27,7 +27,7 @@ func (s *State) CompleteBuilder(a *Applicant) {
 	a.builder = &s.Builder
 }
 
-// PolicyFor returns the tenant's policy for a request. A builder has no hours, and counts only while it runs.
+// PolicyFor returns the tenant's policy for a request. A builder has no scheduled hours, and counts towards the quota only while it runs.
 func (s *State) PolicyFor(r v1alpha1.Request) steading.EnvironmentPolicy {
 	if r.Builder {
 		return steading.EnvironmentPolicy{WhileStopped: steading.StoppedGiveBack}
@@ -35,12 +35,12 @@ func (s *State) PolicyFor(r v1alpha1.Request) steading.EnvironmentPolicy {
 	return s.Policy
 }
 
-// builderPending reports whether the operator has changed what a builder runs.
+// builderPending reports whether the operator's builder settings differ from the granted ones.
 func (a Applicant) builderPending() bool {
 	return !equality.Semantic.DeepEqual(a.builder, a.Granted.Grant.Builder)
 }
 
-// allowBuilder refuses a builder where the operator did not allow it.
+// allowBuilder rejects a builder unless the operator allows builds.
 func (d *decider) allowBuilder(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if !a.Request.Builder {
 		return nil
@@ -54,10 +54,12 @@ func (d *decider) allowBuilder(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// builderFields has a refusal name the settings that a builder has in place of its claim's.
+// builderFields rewrites field names in a builder's refusal message, because a builder's size and class come from the Tenant and not from
+// its claim.
 var builderFields = strings.NewReplacer("spec.size.", "the Tenant's spec.builds.size.", "spec.class ", "the Tenant's spec.builds.class ")
 
-// counted returns how many there are of the applicant's sort. Builders have the limits of environments, and take none of their places.
+// counted returns the counter for the applicant's type: builders or environments. The same limits apply to both, but they are counted
+// separately.
 func (d *decider) counted(a Applicant) *int {
 	if a.Request.Builder {
 		return &d.builders
@@ -65,7 +67,7 @@ func (d *decider) counted(a Applicant) *int {
 	return &d.environments
 }
 
-// sort names the applicant's sort, for a message.
+// sort returns "builders" or "environments", for a message.
 func (a Applicant) sort() string {
 	if a.Request.Builder {
 		return "builders"

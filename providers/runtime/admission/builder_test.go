@@ -21,7 +21,7 @@ func builderOf(person string) Applicant {
 	})
 }
 
-// decideOn returns the decision on a builder beside the tenant's other applicants.
+// decideOn returns the decision on a builder, given the tenant's other applicants.
 func decideOn(s State, a Applicant) Decision {
 	s.CompleteBuilder(&a)
 	s.Applicants = append([]Applicant{a}, s.Applicants...)

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// features says, for a message, which settings need each feature, and which version of the runtime chart brought it.
+// features maps each feature to the settings that require it and the runtime chart version that introduced it, for use in messages.
 var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	v1alpha1.FeatureWorkspace:  {"spec.runtime, spec.repository and stopAfterIdle", "0.2.0"},
 	v1alpha1.FeatureServices:   {"spec.services and spec.volumes", "0.3.0"},
@@ -25,7 +25,7 @@ var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 	v1alpha1.FeatureUnsetEnv:       {"unsetEnv of a service", "0.6.0"},
 }
 
-// missingFeature returns a feature that the applicant needs and the configured chart lacks, or "".
+// missingFeature returns a feature that the applicant needs and the configured chart does not support, or "".
 func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
 	if f := cmp.Or(a.asked().Feature, v1alpha1.FeatureWorkspace); a.needsWorkspace() && !slices.Contains(s.ChartFeatures, f) {
 		return f
@@ -33,12 +33,13 @@ func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
 	return ""
 }
 
-// keepsChart reports whether a new grant leaves the runtime as it is. Another chart could restart it.
+// keepsChart reports whether a new grant leaves the runtime unchanged, and so retains the pinned chart. A different chart could restart the
+// runtime.
 func (a Applicant) keepsChart(g v1alpha1.Grant) bool {
 	return a.Placed() && a.Granted.Grant.Chart != nil && a.sameRuntime(g)
 }
 
-// chartFeatures refuses settings that the configured chart does not support.
+// chartFeatures rejects settings that the configured chart does not support.
 func (d *decider) chartFeatures(a Applicant, v *verdict) *v1alpha1.Refusal {
 	missing, sized := d.missingFeature(a), v.grant
 	sized.Caps = new(d.size(a))
@@ -71,16 +72,16 @@ func (d *decider) chart(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// takesNewerChart reports whether an environment that has stopped gets the configured chart. That happens during the stop, because a
-// start does not wait for admission, and would begin on the old chart.
+// takesNewerChart reports whether a stopped environment is upgraded to the configured chart. The upgrade happens while it is stopped,
+// because a start does not wait for admission, and would use the old chart.
 //
-// While the registry is down, State.Chart is either nil, and the pinned chart stays, or it is in the provider's cache.
+// While the registry is down, State.Chart is either nil, in which case the pinned chart stays, or a chart in the provider's cache.
 func (s *State) takesNewerChart(a Applicant) bool {
 	g := a.Granted.Grant
 	if s.Chart == nil || g.Chart == nil || g.Workspace == nil || a.workspacePending() || s.missingFeature(a) != "" {
 		return false
 	}
-	// The share stays as it was granted, so the new chart's docker sidecar has to fit beside it.
+	// The runtime's share does not change, so the new chart's docker sidecar must fit into the rest of the caps.
 	needed := g.Workspace.Share.Add(less(s.Floor(g.Docker), s.Floor(false))).Add(class.Overhead(g.Class))
 	return newer(s.Chart.Version, g.Chart.Version) && g.Caps.Max(needed).Equal(*g.Caps)
 }

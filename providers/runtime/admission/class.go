@@ -11,14 +11,14 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// An Offer says whether a context has what a class names.
+// An Offer reports whether a context provides everything that a class requires.
 type Offer struct {
-	// Lacks says what the context lacks. Empty: it can run the class.
+	// Lacks describes what is missing from the context. It is empty if the context can run the class.
 	Lacks   string
 	Effects v1alpha1.RuntimeClassEffects
 }
 
-// grantedClass is the class that the applicant has, or nil.
+// grantedClass returns the applicant's granted class, or nil.
 func (a Applicant) grantedClass() *v1alpha1.GrantedClass {
 	if a.Granted == nil {
 		return nil
@@ -26,15 +26,16 @@ func (a Applicant) grantedClass() *v1alpha1.GrantedClass {
 	return a.Granted.Grant.Class
 }
 
-// storageClass is the one that the applicant's volumes were made in. Empty: its class named none.
+// storageClass returns the storage class of the applicant's volumes, or "" if its class specified none.
 func (a Applicant) storageClass() string {
 	return cmp.Or(a.grantedClass(), &v1alpha1.GrantedClass{}).StorageClassName
 }
 
-// atRest reports whether the class can change. While pods run, they would be outside their new class, and hold its old resources.
+// atRest reports whether the environment has fully stopped, so that its class can change. Running pods would not conform to the new class,
+// and would still hold the resources of the old one.
 func (a Applicant) atRest() bool { return a.Stopped() && a.Resting }
 
-// className is the class that the applicant names, or else the tenant's default.
+// className returns the requested class, or else the tenant's default.
 func (s *State) className(a Applicant) string {
 	return cmp.Or(a.Request.Class, s.TenantClasses.Default)
 }
@@ -61,8 +62,8 @@ func (s *State) choosesAnother(a Applicant) bool {
 	return a.Placed() && a.Request.Class != a.Granted.Request.Class && s.className(a) != a.grantedClass().GetName()
 }
 
-// NextClass returns the class that the applicant would change to, which is nil for no class. What the operator changes, in a class or
-// in the tenant's default, waits until the environment has stopped.
+// NextClass returns the class that the applicant would change to, which is nil for no class. An operator's change to a class or to the
+// tenant's default takes effect only after the environment has stopped.
 func (s *State) NextClass(a Applicant) (next *v1alpha1.Class, changes bool) {
 	name, has := s.className(a), a.grantedClass()
 	if name == "" && has == nil || IsRecord(a.Request) || s.OnMachine(a) {
@@ -84,7 +85,7 @@ func (s *State) NextClass(a Applicant) (next *v1alpha1.Class, changes bool) {
 	return next, true
 }
 
-// needsDecision reports whether the applicant asks for something new, or has stopped and is due for another class.
+// needsDecision reports whether the applicant's request has changed, or the environment has stopped and has a class change pending.
 func (s *State) needsDecision(a Applicant) bool {
 	if a.pending() || a.Request.DryRun {
 		return true
@@ -93,7 +94,7 @@ func (s *State) needsDecision(a Applicant) bool {
 	return changes && a.atRest() && !a.Leaving && !a.Paused
 }
 
-// allowClass refuses a class that the tenant may not use, and a change that the volumes cannot follow.
+// allowClass rejects a class that the tenant may not use, and a class change that is incompatible with the existing volumes.
 func (d *decider) allowClass(a Applicant, _ *verdict) *v1alpha1.Refusal {
 	name, changed := d.className(a), d.choosesAnother(a)
 	wanted := d.allowedClass(name)
@@ -161,7 +162,8 @@ func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// classNeedsStop refuses another class while pods run. It is the last rule, so that nobody stops an environment only to be refused.
+// classNeedsStop rejects a class change while pods are running. It is the last rule, so that a user does not stop an environment only to
+// have the change rejected by another rule.
 func (d *decider) classNeedsStop(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if _, changes := d.NextClass(a); !changes || !a.Placed() || a.atRest() {
 		return nil
@@ -172,13 +174,13 @@ func (d *decider) classNeedsStop(a Applicant, v *verdict) *v1alpha1.Refusal {
 
 const addWhatLacks = "ask the cluster's administrator to add that, or choose another spec.class"
 
-// noneOffers refuses a class that none of the contexts with room can run.
+// noneOffers returns the refusal for a class that no context with free capacity can run.
 func (d *decider) noneOffers(a Applicant, lacking []Context) *v1alpha1.Refusal {
 	return placing(steading.ReasonClassUnavailable, "no context with room can run class %s: %s; %s", d.className(a),
 		list(lacking, func(c Context) string { return fmt.Sprintf("%s (%s)", c.Name, a.Offers[c.Name].Lacks) }), addWhatLacks)
 }
 
-// ToAsk returns the contexts whose offer the decision on an applicant may depend on.
+// ToAsk returns the contexts to query for an [Offer] before the applicant is decided.
 func (s *State) ToAsk(a Applicant) []string {
 	if a.Placed() {
 		return []string{a.Granted.Grant.Context}
@@ -193,7 +195,7 @@ func (s *State) ToAsk(a Applicant) []string {
 	return asked
 }
 
-// in returns the applicant with the overhead that a class adds to each of its pods, and with the class's smallest volume.
+// in returns a copy of the applicant with the class's per-pod overhead and minimum volume size applied.
 func (a Applicant) in(c *v1alpha1.GrantedClass) Applicant {
 	a.minVolume = minVolumeOf(c)
 	if a.overhead = class.Overhead(c); a.overhead.Equal(steading.Resources{}) {

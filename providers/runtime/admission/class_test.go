@@ -33,13 +33,13 @@ func ofClass(name string) func(*v1alpha1.Request) {
 	return func(r *v1alpha1.Request) { r.Class = name }
 }
 
-// offered has the platform's cluster answer that it can run the class.
+// offered records that the platform's cluster can run the class.
 func (a Applicant) offered() Applicant {
 	a.Offers = map[string]Offer{steading.PlatformContext: {}}
 	return a
 }
 
-// has grants the applicant a class, as classes defines it.
+// has grants the applicant one of the classes that the function classes defines.
 func (a Applicant) has(class string) Applicant {
 	a = a.holds(steading.PlatformContext).offered()
 	s := tenant(classes)
@@ -140,7 +140,7 @@ func TestAContextThatLacksTheClassIsPassedOver(t *testing.T) {
 	}
 }
 
-// withPods asks for an image, and for a component with that many pods of 1 CPU and one GPU.
+// withPods requests an image, and a component with n pods of 1 CPU and one GPU.
 func withPods(n int64, size string) Applicant {
 	db := componentAsked("db")
 	component := Candidate{Request: db, Chart: granting(db), Needs: &needs.Component{Pods: []needs.Pods{{

@@ -23,7 +23,7 @@ func (c *Candidate) within(caps steading.Resources) steading.Resources {
 	return c.Needs.Within(caps)
 }
 
-// asGranted is what the component needs with the default memory that it was granted.
+// asGranted returns the resources that the component needs with its granted default memory limit.
 func (c *Candidate) asGranted(g v1alpha1.Grant) steading.Resources {
 	if own := g.Component(c.Request.Name); own != nil && c.Needs != nil {
 		return c.Needs.WithDefaultMemory(*g.Caps, own.DefaultMemory)

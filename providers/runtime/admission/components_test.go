@@ -31,7 +31,7 @@ func granting(r v1alpha1.ComponentRequest) *v1alpha1.Chart {
 	return &v1alpha1.Chart{Repository: "a/" + r.Chart, Version: r.Version, Digest: "sha256:" + r.Version}
 }
 
-// needing is a component that was found, and limits one pod, to 1Gi of memory.
+// needing returns a resolved component with one pod that is limited to 1Gi of memory.
 func needing(r v1alpha1.ComponentRequest, cpu, storage string) Candidate {
 	n := &needs.Component{Storage: resource.MustParse(storage), Pods: []needs.Pods{{Count: 1, Containers: []needs.Container{{Limits: *sizeOf(cpu, "1Gi", "0")}}}}}
 	return Candidate{Request: r, Chart: granting(r), Needs: n}
@@ -132,7 +132,7 @@ func TestWhatIsUndecidedKeepsWhatItHolds(t *testing.T) {
 	}
 }
 
-// holding is an environment with a component that was granted.
+// holding returns an environment with a granted component.
 func holding(r v1alpha1.ComponentRequest, size *steading.Resources) Applicant {
 	a := asks("dev", components(r), sized(size)).holds("platform")
 	a.Granted.Grant.Components = []v1alpha1.GrantedComponent{r.Granted(*granting(r))}

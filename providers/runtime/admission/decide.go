@@ -12,8 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Decide decides all pending requests, oldest claim first; each grant counts against the later requests. Plans come last. It returns
-// one decision per applicant, in the applicants' order.
+// Decide decides all pending requests, oldest claim first; each grant counts against the later requests. Dry runs are decided last. It
+// returns one decision per applicant, in the applicants' order.
 func Decide(s State) []Decision {
 	d := newDecider(s)
 	decisions := make([]Decision, len(s.Applicants))
@@ -42,7 +42,7 @@ func Decide(s State) []Decision {
 			decisions[i].PlanVerdict = v.planVerdict()
 			decisions[i].PlannedContext = v.grant.Context
 		case v.stopping:
-			// It keeps its grant, and is decided again once it has stopped.
+			// The applicant retains its grant, and is decided again once it has stopped.
 		case v.refusal != nil:
 			decisions[i].Refusal = v.refusal
 			awaitsBuilders = awaitsBuilders || v.awaitsBuilders
@@ -63,18 +63,19 @@ func Decide(s State) []Decision {
 // A decider applies the rules of admission, and tracks the tenant's usage while it does.
 type decider struct {
 	State
-	// environments and builders that count against the limit.
+	// environments and builders are the counts that are checked against maxEnvironments.
 	environments, builders int
-	// leaving environments are being deleted and do not count against the limit.
+	// leaving counts the environments that are being deleted, which do not count against the limit.
 	leaving int
 	// places counts environments by context.
 	places map[string]int
-	// sized counts the environments that have a size. Their usage is total, of which excess is reserved beyond their grants.
+	// sized counts the environments that have a size. total is their usage, and excess is the part of total that is reserved beyond their
+	// grants.
 	sized         int
 	total, excess steading.Resources
-	// extended counts the extended resources that are held.
+	// extended is the allocated amount of each extended resource.
 	extended map[string]int64
-	// held has the allocation of each applicant that has one.
+	// held maps each applicant to its allocation, if any.
 	held map[types.UID]*Allocation
 }
 
@@ -168,7 +169,7 @@ func larger(a, b *steading.Resources) *steading.Resources {
 	return &most
 }
 
-// order is the order of decision: by the age of the claim, then by name; plans last.
+// order returns the applicants' indexes in the order in which they are decided: by the age of the claim, then by name, with dry runs last.
 func (d *decider) order() []int {
 	order := make([]int, len(d.Applicants))
 	for i := range order {
@@ -197,19 +198,20 @@ func after(a, b bool) int {
 	}
 }
 
-// verdict is a grant or a refusal, with the steps that led to it. An undecided verdict is a grant that still lacks a chart or image.
+// verdict is a grant or a refusal, with the steps that led to it. If undecided is set, the grant's chart or image is not resolved yet.
 type verdict struct {
 	grant     v1alpha1.Grant
 	refusal   *v1alpha1.Refusal
 	undecided bool
-	// stopping is true if the refusal ends with a stop that is under way.
+	// stopping is true if the refusal applies only until a stop in progress completes.
 	stopping bool
-	// awaitsBuilders is true if the refusal ends when the builders have stopped.
+	// awaitsBuilders is true if the refusal applies only until the builders have stopped.
 	awaitsBuilders bool
 	steps          []string
 }
 
-// plan formats the verdict for status.plan. Plugins up to v0.3.0 recognize a refusal by the beginning of its step, so that has to stay.
+// plan formats the result for status.plan. Plugins up to v0.3.0 recognize a refusal by the prefix of its step, so the prefix must not
+// change.
 func (v *verdict) plan() []string {
 	if v.refusal != nil {
 		return append(v.steps, fmt.Sprintf("refuse (%s): %s", v.refusal.Reason, v.refusal.Message))
@@ -251,7 +253,7 @@ func (d *decider) judge(a Applicant) verdict {
 	return v
 }
 
-// follow applies rules in order, unless one has refused.
+// follow applies rules in order until one returns a refusal.
 func (v *verdict) follow(a Applicant, rules ...func(Applicant, *verdict) *v1alpha1.Refusal) {
 	for _, rule := range rules {
 		if v.refusal != nil {
@@ -261,7 +263,7 @@ func (v *verdict) follow(a Applicant, rules ...func(Applicant, *verdict) *v1alph
 	}
 }
 
-// judgeRecord counts an environment that is not deployed.
+// judgeRecord evaluates a record, which is counted against the limit but not deployed.
 func (d *decider) judgeRecord(a Applicant, v verdict) verdict {
 	if v.refusal = d.limit(a, &v); v.refusal == nil {
 		v.step("register %s; nothing is deployed", names.Environment(d.Tenant, a.Environment))

@@ -20,7 +20,7 @@ func sizeOf(cpu, memory, storage string) *steading.Resources {
 	return steading.MustResources(cpu, memory, storage)
 }
 
-// small fits the floor of the tests, which is 4 CPU, 16Gi, 2Gi, and 12 CPU, 32Gi, 52Gi with docker.
+// small returns the minimum size in these tests: 4 CPU, 16Gi, 2Gi. With docker, the minimum is 12 CPU, 32Gi, 52Gi.
 func small() *steading.Resources { return sizeOf("4", "16Gi", "2Gi") }
 
 func testFloor(docker bool) steading.Resources {
@@ -30,7 +30,7 @@ func testFloor(docker bool) steading.Resources {
 	return *sizeOf("4", "16Gi", "2Gi")
 }
 
-// tenant acme: the default quota, no contexts but the platform's own cluster, the chart known.
+// tenant returns the state of tenant acme, with the default quota, only the platform's cluster, and a resolved chart.
 func tenant(edit ...func(*State)) State {
 	s := State{
 		Tenant: "acme", Quota: steading.Quota{}.WithDefaults(), Docker: steading.DockerDenied, Platform: steading.PlatformClusterFallback,
@@ -330,7 +330,7 @@ func TestDecideOnOne(t *testing.T) {
 			want:   want{reason: "TenantNotReady", message: "tenant acme is being deleted"},
 		},
 
-		// The order of the rules: each state breaks a rule and all after it.
+		// These cases test the order of the rules: each state violates one rule and all later ones.
 		"PlaceBeforeLimit": {
 			reason: "Placement comes before the quota.",
 			state:  tenant(limit(0), with(asks(dev, in("edge"), docker, sized(sizeOf("1", "1Ti", "1Ti"))))),

@@ -20,12 +20,13 @@ func (h *Allocation) Extended() map[string]int64 {
 	return h.Grant.Class.GetExtendedResources()
 }
 
-// extendedBudget returns how many of an extended resource the tenant may have.
+// extendedBudget returns the tenant's quota for an extended resource.
 func (s *State) extendedBudget(name string) int64 {
 	return ptr.Deref(s.Quota.ExtendedResources, nil)[name]
 }
 
-// extendedResources checks those of the class against the tenant's quota, and gives the runtime what services and components leave.
+// extendedResources checks the class's extended resources against the tenant's quota, and assigns to the runtime those that services and
+// components do not use.
 func (d *decider) extendedResources(a Applicant, v *verdict) *v1alpha1.Refusal {
 	c := v.grant.Class
 	left := map[string]int64{}
@@ -90,7 +91,7 @@ func (c *Candidate) takeFrom(left map[string]int64, of *v1alpha1.GrantedClass) *
 	return nil
 }
 
-// extendedTotal refuses growth beyond the tenant's quota. An environment that gave its share back is checked when it starts.
+// extendedTotal rejects growth beyond the tenant's quota. A stopped environment that has released its quota is checked when it starts.
 func (d *decider) extendedTotal(a Applicant, c *v1alpha1.GrantedClass, name string) *v1alpha1.Refusal {
 	want, has, budget := c.ExtendedResources[name], a.Granted.Extended()[name], d.extendedBudget(name)
 	others := d.extended[name] - has
@@ -124,7 +125,7 @@ func (d *decider) holdersOf(name string) string {
 	return d.some(func(a Applicant) bool { return a.Granted.Extended()[name] > 0 })
 }
 
-// some names the first few environments that match.
+// some formats the names of the first few matching environments, for a message.
 func (d *decider) some(match func(Applicant) bool) string {
 	const most = 5
 	var all []string

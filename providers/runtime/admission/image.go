@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/repository"
 )
 
-// allowImage refuses an image that the operator does not allow.
+// allowImage rejects an image that the operator does not allow.
 func (t *decider) allowImage(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if w := a.asked(); w.Image != "" {
 		if !allowed(w.Image, t.AllowedImages) {

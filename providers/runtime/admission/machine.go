@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// OnMachine reports whether the applicant was placed on a machine, or asks for one.
+// OnMachine reports whether the applicant is placed on a machine, or requests one.
 func (s *State) OnMachine(a Applicant) bool {
 	if a.Placed() {
 		return a.Granted.Grant.OnMachine()
@@ -17,7 +17,7 @@ func (s *State) OnMachine(a Applicant) bool {
 	return slices.ContainsFunc(s.Machines, func(c Context) bool { return c.Name == a.Request.Context })
 }
 
-// needsCluster refuses the settings that a machine does not support, naming all of them.
+// needsCluster rejects the settings that a machine does not support, and lists all of them.
 func needsCluster(a Applicant, v *verdict) *v1alpha1.Refusal {
 	var fields []string
 	if len(a.Request.Components) > 0 {
@@ -33,7 +33,7 @@ func needsCluster(a Applicant, v *verdict) *v1alpha1.Refusal {
 		v.grant.Context, strings.Join(fields, ", "))
 }
 
-// machineFloor is the least that the applicant's container and home volume need.
+// machineFloor returns the minimum resources of the applicant's container and home volume.
 func (d *decider) machineFloor(a Applicant) steading.Resources {
 	least := *steading.MustResources(leastCPU, leastMemory, "0")
 	least.Storage = *cmp.Or(a.asked().Home, &least.Storage)
@@ -43,7 +43,7 @@ func (d *decider) machineFloor(a Applicant) steading.Resources {
 	return least
 }
 
-// container grants the image, and gives it all of the caps.
+// container grants the image on a machine, and assigns the environment's whole size to its container.
 func container(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.ImageProblem != "" {
 		return refuse(steading.ReasonChartNotResolved, "%s", a.ImageProblem)

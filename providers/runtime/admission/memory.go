@@ -8,11 +8,11 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// defaultMemories are the limits that containers without one may get, largest first. 2Gi hold a Java heap of 1G.
+// defaultMemories are the possible default memory limits for containers that set none, largest first. 2Gi is enough for a Java heap of 1G.
 var defaultMemories = []int64{2 << 30, 1 << 30, 512 << 20}
 
-// defaultMemory shares half of the environment's free memory among the components whose containers set no limit. Changing a limit
-// restarts them, so a component keeps its limit while that fits, and gets more only when it changes anyway.
+// defaultMemory divides half of the environment's free memory among the components whose containers set no limit. Changing a limit restarts
+// the containers, so a component retains its limit while that fits, and gets a higher one only when the component changes anyway.
 func (d *decider) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
 	free := d.freeMemory(a, v.grant)
 	var changed []Candidate

@@ -7,7 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// personLimit refuses a new environment beyond perPerson.maxEnvironments. One that an owner hands over has its grant already.
+// personLimit rejects a new environment that would exceed perPerson.maxEnvironments. An environment that an owner transfers to the user is
+// not checked, because it already has a grant.
 func (d *decider) personLimit(a Applicant) *v1alpha1.Refusal {
 	most := d.quotaOfPerson(a).MaxEnvironments
 	if most == nil {
@@ -27,8 +28,8 @@ func (d *decider) personLimit(a Applicant) *v1alpha1.Refusal {
 		a.Request.Person, has, *most, a.sort())
 }
 
-// personTotal refuses growth beyond perPerson.total. Stopped environments count in full, so no start has to wait for this limit.
-// Builders do not count, since the operator sets their size.
+// personTotal rejects growth beyond perPerson.total. Stopped environments count in full, so this limit never delays a start. Builders do
+// not count, since the operator sets their size.
 func (d *decider) personTotal(a Applicant, want steading.Resources) *v1alpha1.Refusal {
 	budget := d.quotaOfPerson(a).Total
 	if budget == nil || a.Request.Builder {
@@ -58,8 +59,8 @@ func (s *State) quotaOfPerson(a Applicant) steading.PersonQuota {
 	return *s.Quota.PerPerson
 }
 
-// othersOfPerson yields the person's other environments, with what they hold now. It tells them apart by allocation, because a plan
-// has that of the environment which it is for.
+// othersOfPerson yields the user's other environments with their current allocations. It excludes the applicant by comparing allocations,
+// because a dry run shares the allocation of the environment that it plans for.
 func (d *decider) othersOfPerson(a Applicant) iter.Seq2[Applicant, *Allocation] {
 	return func(yield func(Applicant, *Allocation) bool) {
 		for other, held := range d.othersOfTenant(a) {

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// place chooses the context. An environment that was placed stays where it is, whatever became of the context.
+// place chooses the context. A placed environment stays on its context, regardless of the context's state.
 func (d *decider) place(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if a.Placed() {
 		return d.stay(a, v)
@@ -34,7 +34,7 @@ func (d *decider) stay(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// placeAt places on the context that was asked for by name.
+// placeAt places the environment on the context that was requested by name.
 func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
 	own, platform := d.contexts()
 	if name == steading.PlatformContext {
@@ -64,8 +64,8 @@ func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// choose places on the first context, by name, that has room and what the class names. It places on the platform's own cluster only while
-// there is no context.
+// choose places the environment on the first context, in name order, that has capacity and supports the class. It uses the platform's
+// cluster only if the tenant has no context.
 func (d *decider) choose(a Applicant, v *verdict) *v1alpha1.Refusal {
 	own, platform := d.contexts()
 	if len(own) == 0 {
@@ -98,7 +98,7 @@ func (d *decider) choose(a Applicant, v *verdict) *v1alpha1.Refusal {
 		running, d.fillOf(own))
 }
 
-// placeOnPlatform places on the platform's own cluster where the tenant may use it.
+// placeOnPlatform places the environment on the platform's cluster, if the tenant may use it.
 func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.PlacementReason, v *verdict) *v1alpha1.Refusal {
 	const raise = "ask the operator to set the Tenant's spec.platformCluster to Allowed"
 	switch {

@@ -2,8 +2,8 @@ package admission
 
 import "iter"
 
-// subject returns the applicant as it is judged. A dry run for another environment takes that one's name and what it holds,
-// so that a change can be planned without touching the claim. The function granted returns the allocation of the applicant at an index.
+// subject returns the applicant to evaluate. A dry run for another environment takes that environment's name and allocation, so that a
+// change can be planned without modifying its claim. The function granted returns the allocation of the applicant at an index.
 func (s *State) subject(a Applicant, granted func(int) *Allocation) Applicant {
 	if !a.Request.DryRun || a.Request.PlanFor == "" || a.Granted != nil {
 		return a
@@ -18,7 +18,7 @@ func (s *State) subject(a Applicant, granted func(int) *Allocation) Applicant {
 	return a
 }
 
-// ToDecide yields each applicant that [Decide] will judge, with its index. The caller looks its image or its components up.
+// ToDecide yields each applicant that [Decide] will evaluate, with its index, so that the caller can resolve its image or components.
 func (s *State) ToDecide() iter.Seq2[int, Applicant] {
 	return func(yield func(int, Applicant) bool) {
 		for i, applicant := range s.Applicants {

@@ -10,7 +10,7 @@ import (
 
 func storage(amount string) *steading.Resources { return sizeOf("4", "16Gi", amount) }
 
-// reserves more than it was granted.
+// reserves gives the applicant a reservation larger than its grant.
 func (a Applicant) reserves(r *steading.Resources) Applicant {
 	a.Granted.Reserved = r
 	return a
@@ -25,8 +25,8 @@ func TestWhatIsMadeSmallerIsNotFreeAtOnce(t *testing.T) {
 	cases := map[string]struct {
 		reason   string
 		a        Applicant
-		reserved *steading.Resources // by a
-		refusal  string              // of b
+		reserved *steading.Resources // reserved by applicant a
+		refusal  string              // refusal of applicant b
 	}{
 		"Now":       {"In the pass in which it is granted, it counts as before.", asks("a", sized(storage("72Gi"))).holds("platform").now(sized(storage("4Gi"))), storage("72Gi"), refusal},
 		"Later":     {"And in those after it.", asks("a", sized(storage("4Gi"))).holds("platform").reserves(storage("72Gi")), storage("72Gi"), refusal},

@@ -24,19 +24,19 @@ const howToWake = "to start it now, run kubectl steading start, or set the annot
 type Timetable struct {
 	Request v1alpha1.Request
 	Policy  steading.EnvironmentPolicy
-	// Before is what was decided last, or nil.
+	// Before is the previous status, or nil.
 	Before *steading.ScheduleStatus
-	// Changed is whether the request has changed since.
+	// Changed is true if the request has changed since Before was computed.
 	Changed bool
-	// Idle is whether the runtime reports that nobody has used it for long enough.
+	// Idle is true if the runtime reports that it has been unused for the idle period.
 	Idle bool
-	// Gate is what the environment asks of the gate, and Visited when a request last passed it.
+	// Gate is the environment's gate configuration. Visited is the time of the last request through the gate.
 	Gate         v1alpha1.EdgeGate
 	Visited      time.Time
 	Created, Now time.Time
 }
 
-// lateVisit is how long a request keeps an environment without stopAfterIdle running outside its hours.
+// lateVisit is how long an environment without stopAfterIdle keeps running after an HTTP request outside its scheduled hours.
 const lateVisit = time.Hour
 
 // Decide returns the schedule's status and the time of its next change. The status is nil without a schedule, and the time is zero if
@@ -47,7 +47,7 @@ func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
 	switch {
 	case s.Is(steading.ScheduleExpired):
 		return s, next
-	case !t.Request.DryRun: // A plan changes nothing, not even an announced expiry.
+	case !t.Request.DryRun: // A dry run changes nothing, not even an announced expiry.
 		s, next = t.power()
 	}
 	if s == nil || s.ExpiresAt == nil {
@@ -80,7 +80,7 @@ func (t *Timetable) schedule() v1alpha1.ScheduleRequest {
 	return s
 }
 
-// atMost is the shorter period. An empty one is endless.
+// atMost returns the shorter period. An empty period is unlimited.
 func atMost(p, limit steading.Period) steading.Period {
 	if p == "" || limit != "" && limit.Duration() < p.Duration() {
 		return limit
@@ -88,7 +88,7 @@ func atMost(p, limit steading.Period) steading.Period {
 	return p
 }
 
-// power decides as if the environment had not expired.
+// power computes whether the environment runs or is stopped, and when that changes next. It ignores whether the environment has expired.
 func (t *Timetable) power() (*steading.ScheduleStatus, time.Time) {
 	asked := t.schedule()
 	s := &steading.ScheduleStatus{State: steading.ScheduleAwake, StopAfterIdle: asked.StopAfterIdle, ExpiresAt: t.expiry(asked)}
@@ -112,20 +112,20 @@ func (t *Timetable) power() (*steading.ScheduleStatus, time.Time) {
 		s.Visited, next = true, Earliest(next, visitEnds)
 	case outside:
 		s.State, s.Message = steading.ScheduleOutsideHours, "stopped outside its hours, until "+opens.Format(time.RFC3339)+"; "+wakesBy(t.Gate.WakeOutsideHours)
-	case t.Request.Builder && t.sleeps(hours): // Its period may have been shortened, so the message names none.
+	case t.Request.Builder && t.sleeps(hours): // The idle period may have been shortened, so the message omits it.
 		s.State, s.Message = steading.ScheduleIdle, "stopped because it was idle; the next build starts it"
 	case s.StopAfterIdle != "" && t.sleeps(hours):
 		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, wakesBy(t.Gate.Wake))
 	}
 	if t.Request.Stopped {
-		s.Message = "" // Neither its hours nor the annotation would start it.
+		s.Message = "" // Neither the schedule nor the annotation starts a stopped claim.
 	}
 	s.Since = since(t.Before, s.State, t.Now)
 	return s, next
 }
 
-// visitEnds returns until when the last request through the gate keeps the environment running, or zero. A request is use, and
-// starts what is stopped only if that was asked for.
+// visitEnds returns the time until which the last request through the gate keeps the environment running, or zero. A request counts as
+// activity, but starts a stopped environment only if the gate is configured to do so.
 func (t *Timetable) visitEnds(idle steading.Period, outsideHours bool) time.Time {
 	switch {
 	case t.Visited.IsZero(), t.Request.Stopped:
@@ -146,7 +146,8 @@ func wakesBy(request bool) string {
 	return howToWake
 }
 
-// sleeps reports whether idleness stops the environment. It stays stopped until the request changes or its hours next begin.
+// sleeps reports whether the environment is stopped for being idle. It stays stopped until the request changes or its scheduled hours next
+// begin.
 func (t *Timetable) sleeps(hours []window.Window) bool {
 	switch {
 	case t.Changed, t.Request.Stopped:
@@ -200,7 +201,7 @@ func parse(s v1alpha1.ScheduleRequest, now time.Time) (hours []window.Window, aw
 	return hours, awake, nil
 }
 
-// Queued returns when the environment began to wait for room to start, or now.
+// Queued returns when the environment began to wait for quota to start, or the current time.
 func (t *Timetable) Queued() metav1.Time {
 	return since(t.Before, steading.ScheduleWaitingForRoom, t.Now)
 }

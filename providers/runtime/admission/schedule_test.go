@@ -15,7 +15,7 @@ func timetableOf(s steading.Schedule) *Timetable {
 	return &Timetable{Request: v1alpha1.Request{Schedule: &v1alpha1.ScheduleRequest{Schedule: s}}, Created: epoch}
 }
 
-// wantState decides at a time of 2026, in UTC, and expects a state and when to decide again.
+// wantState evaluates the timetable at a time in 2026 (UTC), and checks the state and the time of the next change.
 func wantState(t *testing.T, tt *Timetable, at string, state steading.ScheduleState, again string) {
 	t.Helper()
 	const layout = "01-02 15:04"

@@ -14,17 +14,18 @@ import (
 	"github.com/steading-dev/steading/providers/internal/repository"
 )
 
-// weights of the shares. A runtime with spec.runtime weighs as a large service.
+// weights maps each share to its weight. A runtime with spec.runtime has the weight of a large service.
 var weights = map[steading.ServiceShare]int64{steading.ShareSmall: 1, steading.ShareMedium: 4, steading.ShareLarge: 8}
 
-// receiverWish lets the pod that receives files work at the speed of its one thread. It mostly rests, so no service gives anything up for that.
+// receiverWish is the preferred size of the pod that receives files: one CPU for its single thread. The pod is mostly idle, so it gets this
+// only from resources that no service uses.
 var receiverWish = *steading.MustResources("1", "0", "0")
 
 // A measure is CPU or memory, in the units in which it is split.
 type measure struct {
 	of func(steading.Resources) int64
-	// step is what parts are rounded down to, and most is the largest part for each unit of weight. That bound leaves room in a large
-	// size, so that a further service changes no other.
+	// Parts are rounded down to a multiple of step. most is the maximum part per unit of weight. This maximum leaves spare capacity in a
+	// large environment, so that adding a service does not change the other services' limits.
 	step, most int64
 }
 
@@ -33,12 +34,12 @@ var (
 	memory = measure{func(r steading.Resources) int64 { return r.Memory.Value() }, 16 << 20, 512 << 20}
 )
 
-// stack is what the applicant asks for its services, zero if it has none.
+// stack returns the applicant's request for services, or the zero value if it has none.
 func (a Applicant) stack() v1alpha1.ServicesRequest {
 	return *cmp.Or(a.asked().Services, &v1alpha1.ServicesRequest{})
 }
 
-// services refuses services that are written wrongly, and names all images that are not allowed at once.
+// services rejects invalid services and disallowed images. It lists all disallowed images in one message.
 func (d *decider) services(a Applicant, _ *verdict) *v1alpha1.Refusal {
 	if problem := a.stack().Problem; problem != "" {
 		return refuse(steading.ReasonServicesInvalid, "%s", problem)
@@ -58,13 +59,14 @@ func (d *decider) services(a Applicant, _ *verdict) *v1alpha1.Refusal {
 		strings.Join(denied, ", "), cmp.Or(strings.Join(d.AllowedImages, ", "), "none"))
 }
 
-// leastOf is what a service gets in any case.
+// leastOf returns the minimum resources of a service.
 func leastOf(s v1alpha1.ServiceRequest) steading.Resources {
 	none := &resource.Quantity{}
 	return steading.MustResources(leastCPU, leastMemory, "0").Max(steading.Resources{CPU: *cmp.Or(s.CPU, none), Memory: *cmp.Or(s.Memory, none)})
 }
 
-// besideServices is what the services need beside their own containers: volumes, links, and the class's overhead.
+// besideServices returns the resources that the services need in addition to their own containers: volumes, links, and the class's
+// overhead.
 func (a Applicant) besideServices() steading.Resources {
 	stack := a.stack()
 	all := steading.Resources{Storage: a.volumesStorage()}
@@ -79,7 +81,7 @@ func (a Applicant) besideServices() steading.Resources {
 	return all
 }
 
-// servicesFloor is the least that the services and their volumes need.
+// servicesFloor returns the minimum resources of the services and their volumes.
 func (a Applicant) servicesFloor() steading.Resources {
 	all := a.besideServices()
 	for _, s := range a.stack().Services {
@@ -88,19 +90,19 @@ func (a Applicant) servicesFloor() steading.Resources {
 	return all
 }
 
-// A taker is a service, or the runtime, in the split of one measure.
+// A taker is a service or the runtime, as a participant in the division of CPU or memory.
 type taker struct {
 	least, weight int64
-	// greedy takes most of what the others leave.
+	// greedy is true for the participant that also gets half of what remains after the division.
 	greedy bool
-	// wish is what it is raised to, as far as the others leave room.
+	// wish is the amount to which the part is raised if enough remains after the division.
 	wish int64
-	// had is its granted part if it has asked for nothing else since, or zero.
+	// had is the previously granted part if the request has not changed since, or zero.
 	had int64
 }
 
-// split gives the services and the runtime their parts of what the components leave. Those that had a part keep it if possible, since a
-// new limit is a restart.
+// split divides the resources that the components do not use among the services and the runtime. Previously granted parts are retained if
+// possible, since changing a limit restarts the pod.
 func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
 	w, stack := v.grant.Workspace, a.stack()
 	left = less(left, a.besideServices())
@@ -150,7 +152,8 @@ func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
 	}
 }
 
-// runtimeTaker stands for the runtime, for the pod that keeps the clone, or for nothing.
+// runtimeTaker returns the participant for the runtime. Without a runtime, it represents the pod that maintains the repository clone, or is
+// a placeholder.
 func (a Applicant) runtimeTaker(least, had int64) taker {
 	switch stack := a.stack(); {
 	case stack.Alone && stack.Clones:
@@ -162,7 +165,8 @@ func (a Applicant) runtimeTaker(least, had int64) taker {
 	}
 }
 
-// split keeps the parts that were granted, unless a newcomer would then get less than half of its due.
+// split divides room among the takers. It retains previously granted parts, unless a new participant would then get less than half of its
+// weighted share.
 func (m measure) split(room int64, takers []taker) []int64 {
 	due, settled := m.byWeight(room, takers), slices.Clone(takers)
 	for i, t := range takers {

@@ -17,7 +17,7 @@ func serviceOf(name string, share steading.ServiceShare) v1alpha1.ServiceRequest
 	return v1alpha1.ServiceRequest{Name: name, Image: name, Share: share}
 }
 
-// splitFor decides on services beside a runtime of this image, or alone. The applicant then holds the result.
+// splitFor decides on services, with a runtime of this image or without a runtime, and stores the grant in the applicant.
 func splitFor(a *Applicant, image string, services ...v1alpha1.ServiceRequest) string {
 	a.Request.Workspace = &v1alpha1.WorkspaceRequest{
 		Digest: fmt.Sprint(services), Image: image, Sized: image != "",

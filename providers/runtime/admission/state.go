@@ -14,9 +14,9 @@ import (
 
 // State is the input of [Decide] for one tenant.
 type State struct {
-	// Tenant by name.
+	// Tenant is the tenant's name.
 	Tenant string
-	// Closed says why nothing may be granted now, such as that the tenant is being deleted. Empty: open.
+	// Closed is the reason why nothing may be granted now, such as the deletion of the tenant. It is empty if grants are allowed.
 	Closed string
 	// Unknown is true until the tenant's ownership of its namespace is confirmed. Nothing is decided before that.
 	Unknown bool
@@ -24,7 +24,7 @@ type State struct {
 	Quota steading.Quota
 	// Docker is the tenant's policy for the docker sidecar.
 	Docker steading.DockerPolicy
-	// Builds is nil unless the tenant may have builders, and Builder is what they run.
+	// Builds is nil unless the tenant may have builders. Builder is the configuration that they run with.
 	Builds  *steading.Builds
 	Builder v1alpha1.GrantedBuilder
 	// Platform is the tenant's policy for the platform's own cluster.
@@ -33,14 +33,14 @@ type State struct {
 	Policy steading.EnvironmentPolicy
 	// AllowedImages are the registries, paths and repositories that a claim's image may come from.
 	AllowedImages []string
-	// Classes are all that the operator has, and TenantClasses says which of them the tenant may use.
+	// Classes are all classes that the operator has defined. TenantClasses selects those that the tenant may use.
 	Classes       []v1alpha1.Class
 	TenantClasses steading.TenantClasses
 	// Contexts of the tenant, and the platform's own cluster under its reserved name, in any order.
 	Contexts []Context
-	// Machines are the tenant's other contexts, sorted by name. They take only environments that name them.
+	// Machines are the tenant's machine contexts, sorted by name. They accept only environments that request them by name.
 	Machines []Context
-	// MachineFloor is what the default image needs there. Nil: no more than any image.
+	// MachineFloor is the minimum size for the default image on a machine. If it is nil, the minimum for any image applies.
 	MachineFloor *steading.Resources
 	// Chart is the runtime chart for new grants, or nil if it is unresolved.
 	Chart *v1alpha1.Chart
@@ -49,7 +49,7 @@ type State struct {
 	ChartProblem string
 	// ChartFeatures are the features that Chart supports.
 	ChartFeatures []v1alpha1.ChartFeature
-	// Floor is the least that the chart can run with, with and without the docker sidecar.
+	// Floor returns the minimum resources of the runtime chart, with or without the docker sidecar.
 	Floor func(docker bool) steading.Resources
 	// Applicants are the tenant's environments, in any order.
 	Applicants []Applicant
@@ -63,9 +63,9 @@ type Context struct {
 	Problem string
 	// Drain keeps existing environments but accepts no new ones.
 	Drain bool
-	// Exposure of the environments on it. Nil: they are not exposed.
+	// Exposure configures how the context's environments are exposed. If it is nil, they are not exposed.
 	Exposure *v1alpha1.Exposure
-	// Max is how many environments it may hold. Nil: as many as the tenant may have.
+	// Max is the maximum number of environments on the context. If it is nil, only the tenant's limit applies.
 	Max *int32
 }
 
@@ -78,41 +78,41 @@ func (c Context) open() bool { return c.Problem == "" && !c.Drain }
 type Applicant struct {
 	// UID of the Placement.
 	UID types.UID
-	// Environment by name.
+	// Environment is the environment's name.
 	Environment string
-	// Claimed is when its claim was made. The older is decided first.
+	// Claimed is the creation time of the claim. Older claims are decided first.
 	Claimed time.Time
 	Request v1alpha1.Request
-	// Leaving is true if it is deleted or expired. It gets no new grant, and counts towards totals and capacity but not towards
-	// maxEnvironments.
+	// Leaving is true if the environment is being deleted or has expired. It gets no new grant, and counts towards totals and capacity but
+	// not towards maxEnvironments.
 	Leaving bool
 	// Paused is true if an operator paused its Placement. It gets no new grant, and its current one still counts.
 	Paused bool
-	// Granted is its current allocation. Nil: it has none.
+	// Granted is the current allocation, or nil.
 	Granted *Allocation
 	// Components are resolved only for a pending request or a plan.
 	Components []Candidate
-	// Offers are the answers, so far, of the contexts that were asked for its next class.
+	// Offers contains the responses received so far from the contexts that were queried about the next class.
 	Offers map[string]Offer
-	// Image is what it would run on a machine. It is nil during the lookup, or if ImageProblem is set.
+	// Image is the image to run on a machine. It is nil during the lookup, or if ImageProblem is set.
 	Image        *steading.ChosenImage
 	ImageProblem string
-	// Schedule says whether it may run now. Nil: it always may.
+	// Schedule reports whether the environment may run now. If it is nil, the environment may always run.
 	Schedule *steading.ScheduleStatus
-	// Queued is when it began to wait for quota to start, or now.
+	// Queued is when the environment began to wait for quota to start, or the current time.
 	Queued metav1.Time
-	// Down is whether all its Releases are scaled to zero, or its Workload is stopped.
+	// Down is true if all the environment's Releases are scaled to zero, or its Workload is stopped.
 	Down bool
-	// Resting is like Down, but also holds for a Release that was never deployed, or that failed to change while it was stopped.
+	// Resting is like Down, but is also true for a Release that was never deployed, or whose update failed while it was stopped.
 	Resting bool
-	// Seen is what its runtime's Release reports.
+	// Seen is the workspace status that the runtime's Release reports.
 	Seen v1alpha1.WorkspaceObservation
 
-	// builder is what it should run as a builder, or nil.
+	// builder is the desired builder configuration, or nil if the applicant is not a builder.
 	builder *v1alpha1.GrantedBuilder
-	// overhead is what its class adds to each pod.
+	// overhead is the resources that the class adds to each pod.
 	overhead steading.Resources
-	// minVolume is the size to which its class raises a smaller volume.
+	// minVolume is the class's minimum volume size.
 	minVolume steading.Bytes
 }
 
@@ -123,7 +123,7 @@ type Candidate struct {
 	Chart *v1alpha1.Chart
 	// Needs is nil if the chart's needs are unknown. They are not counted then.
 	Needs *needs.Component
-	// Refusal says why it cannot be deployed.
+	// Refusal is the reason why the component cannot be deployed.
 	Refusal *v1alpha1.Refusal
 }
 
@@ -143,7 +143,7 @@ func (h *Allocation) Counts() *steading.Resources {
 	return h.full()
 }
 
-// full returns what the allocation counts while the environment runs.
+// full returns the allocation's quota usage while the environment runs.
 func (h *Allocation) full() *steading.Resources { return larger(h.Grant.Caps, h.Reserved) }
 
 // excess returns the reservation in excess of the grant.
@@ -154,7 +154,7 @@ func (h *Allocation) excess() steading.Resources {
 	return less(*h.full(), *h.Grant.Caps)
 }
 
-// Reserve sets the reservation to cover r, or clears it if the caps do.
+// Reserve sets the reservation to cover r, or clears it if the caps already cover r.
 func (h *Allocation) Reserve(r *steading.Resources) {
 	h.Reserved = nil
 	if h.Grant.Caps == nil || r == nil {
@@ -169,7 +169,7 @@ func (h *Allocation) Reserve(r *steading.Resources) {
 type Decision struct {
 	// UID of the Placement.
 	UID types.UID
-	// Granted is the applicant's allocation from now on. Nil: it has none.
+	// Granted is the applicant's allocation after the decision, or nil.
 	Granted *Allocation
 	// Undecided is true while the decision waits for a lookup or for the Home. The previous status stays.
 	Undecided bool
@@ -229,8 +229,8 @@ func sameComponents(asked []v1alpha1.ComponentRequest, have []v1alpha1.GrantedCo
 // Placed reports whether the environment already has a context.
 func (a Applicant) Placed() bool { return a.Granted != nil && a.Granted.Grant.Context != "" }
 
-// size returns the requested size, by default the per-environment cap within the person's total. An environment that was handed to a
-// person with a lower total does not shrink.
+// size returns the requested size. The default is the per-environment cap, limited to the per-user total. An environment that was
+// transferred to a user with a lower total does not shrink.
 func (s *State) size(a Applicant) steading.Resources {
 	if a.Request.Size != nil {
 		return *a.Request.Size

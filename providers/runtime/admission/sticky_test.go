@@ -259,7 +259,7 @@ func TestAPlanIsWhatWouldBeDone(t *testing.T) {
 				t.Errorf("%s: a plan changes nothing: %+v", tc.reason, d)
 			}
 
-			// The same code decides: what was planned is what is done.
+			// A dry run and a real request must get the same decision.
 			tc.state.Applicants[i].Request.DryRun = false
 			done := Decide(tc.state)[i]
 			refused := len(tc.want) > 0 && len(tc.want[len(tc.want)-1]) > 6 && tc.want[len(tc.want)-1][:6] == "refuse"
@@ -287,7 +287,7 @@ func TestWhoNeedsAChartThatIsAskedForIsUndecided(t *testing.T) {
 	}
 	want := map[string]string{
 		"new": "undecided", "plan": "undecided", "held": "decided", "upgrade": "undecided",
-		"late":  "EnvironmentLimitReached", // The place is kept for the older claim.
+		"late":  "EnvironmentLimitReached", // The slot is reserved for the older claim.
 		"wrong": "UnknownContext",
 	}
 	if diff := cmp.Diff(want, have); diff != "" {

@@ -8,14 +8,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Stopped reports whether the claim or its schedule asks for zero replicas.
+// Stopped reports whether the claim or its schedule requires zero replicas.
 func (a Applicant) Stopped() bool { return a.Request.Stopped || a.Schedule.Stops() }
 
 // givenBack reports whether the applicant's CPU, memory and extended resources are free for others.
 func (a Applicant) givenBack() bool { return a.Granted != nil && a.Granted.Grant.GivenBack }
 
-// StopAndStart changes the allocations of environments that have stopped or want to start. It comes before [Decide], so that starts
-// are served before new requests.
+// StopAndStart updates the allocations of environments that have stopped or are waiting to start. Call it before [Decide], so that starts
+// take priority over new requests.
 func (s *State) StopAndStart() {
 	var starting []*Applicant
 	for i := range s.Applicants {

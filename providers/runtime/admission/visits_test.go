@@ -24,7 +24,7 @@ func TestARequestIsUseAndWakesOnlyIfAskedTo(t *testing.T) {
 	if !tt.Before.Visited {
 		t.Error("the status does not say what keeps it awake")
 	}
-	wantState(t, tt, "01-05 17:00", steading.ScheduleAwake, "") // The runtime has seen other use.
+	wantState(t, tt, "01-05 17:00", steading.ScheduleAwake, "") // The runtime reports other activity.
 }
 
 func TestARequestWakesOutsideTheHoursOnlyIfAllowed(t *testing.T) {

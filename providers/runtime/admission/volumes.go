@@ -21,7 +21,8 @@ func (a Applicant) volumeSize(asked resource.Quantity) resource.Quantity {
 	return asked
 }
 
-// volumesStorage is what spec.volumes take together. It begins with their sum, since the request of an earlier release has only that.
+// volumesStorage returns the total storage of spec.volumes. It starts from the precomputed sum, since a request written by an earlier
+// release contains only that sum.
 func (a Applicant) volumesStorage() resource.Quantity {
 	sum := a.stack().Storage.DeepCopy()
 	for _, size := range a.stack().VolumeSizes {

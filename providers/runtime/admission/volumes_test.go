@@ -18,7 +18,7 @@ func decideWithMinVolume(a Applicant, size steading.Bytes) Decision {
 	return Decide(s)[0]
 }
 
-// After kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
+// See kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
 func TestSmallVolumesCountWithTheMinimumOfTheirClass(t *testing.T) {
 	a := asks("dev", ofClass("sandbox"), runs("node:22", "1Gi"), sized(sizeOf("1", "1Gi", "12Gi"))).offered()
 	a.Request.Workspace.Services = &v1alpha1.ServicesRequest{Storage: resource.MustParse("7Gi"), VolumeSizes: []steading.Bytes{"2Gi", "5Gi"}}
@@ -26,7 +26,7 @@ func TestSmallVolumesCountWithTheMinimumOfTheirClass(t *testing.T) {
 	if r := decideWithMinVolume(a, "4Gi").Refusal; r == nil || !strings.Contains(r.Message, want) {
 		t.Errorf("got %+v, want %q", r, want)
 	}
-	for _, storage := range []string{"13Gi", "14Gi"} { // The second time, the home has more than the claim says.
+	for _, storage := range []string{"13Gi", "14Gi"} { // In the second iteration, the home volume is larger than the claim specifies.
 		a.Request.Size = sizeOf("1", "1Gi", storage)
 		d := decideWithMinVolume(a, "4Gi")
 		if d.Refusal != nil || d.Granted.Grant.Workspace.Share.Storage.String() != "4Gi" {

@@ -14,7 +14,7 @@ import (
 // These are the minimum resources of any image.
 const leastCPU, leastMemory = "50m", "64Mi"
 
-// These are the minimum resources of the default image, if spec.runtime lets it depart from its chart's limits.
+// These are the minimum resources of the default image when spec.runtime overrides its chart's limits.
 const leastDefaultCPU, leastDefaultMemory = "500m", "512Mi"
 
 func lowerOf(q resource.Quantity, limit string) resource.Quantity {
@@ -24,7 +24,7 @@ func lowerOf(q resource.Quantity, limit string) resource.Quantity {
 	return q
 }
 
-// asked is the workspace that the applicant asks for, zero if it asks for none.
+// asked returns the requested workspace, or the zero value if there is none.
 func (a Applicant) asked() v1alpha1.WorkspaceRequest {
 	return *cmp.Or(a.Request.Workspace, &v1alpha1.WorkspaceRequest{})
 }
@@ -37,8 +37,8 @@ func (a Applicant) grantedWorkspace() *v1alpha1.GrantedWorkspace {
 	return a.Granted.Grant.Workspace
 }
 
-// needsWorkspace reports whether the runtime departs from its chart's defaults. Once granted, a workspace is permanent, because its
-// home volume may have grown.
+// needsWorkspace reports whether the runtime differs from its chart's defaults. Once granted, a workspace is permanent, because its home
+// volume may have grown.
 func (a Applicant) needsWorkspace() bool {
 	return a.Request.Workspace != nil || a.grantedWorkspace() != nil || a.Schedule != nil && a.Schedule.StopAfterIdle != ""
 }
@@ -49,7 +49,7 @@ func (a Applicant) workspacePending() bool {
 	return a.needsWorkspace() && (w == nil || w.Digest != a.asked().Digest)
 }
 
-// workspace refuses a disallowed image and a smaller home volume.
+// workspace rejects a disallowed image and a request to shrink the home volume.
 func (d *decider) workspace(a Applicant, v *verdict) *v1alpha1.Refusal {
 	w := a.asked()
 	if r := d.allowImage(a, v); r != nil {
@@ -76,7 +76,7 @@ func (d *decider) homeVolume(a Applicant) *resource.Quantity {
 	}
 }
 
-// leastShare is the least that the runtime's own container and home volume need.
+// leastShare returns the minimum resources of the runtime's own container and home volume.
 func (d *decider) leastShare(a Applicant) steading.Resources {
 	least := d.Floor(false)
 	switch stack := a.stack(); {
@@ -91,12 +91,13 @@ func (d *decider) leastShare(a Applicant) steading.Resources {
 	return least
 }
 
-// sidecar is what the runtime's pod needs beside its own container: the docker sidecar, and the overhead of its class.
+// sidecar returns the resources that the runtime's pod needs in addition to its main container: the docker sidecar, and the overhead of its
+// class.
 func (d *decider) sidecar(a Applicant) steading.Resources {
 	return less(d.Floor(a.Request.Docker), d.Floor(false)).Add(a.overhead)
 }
 
-// runtimeFloor is the least that the runtime needs with its sidecar.
+// runtimeFloor returns the minimum resources of the runtime, including its sidecar.
 func (d *decider) runtimeFloor(a Applicant) steading.Resources {
 	if d.OnMachine(a) {
 		return d.machineFloor(a)
@@ -104,7 +105,7 @@ func (d *decider) runtimeFloor(a Applicant) steading.Resources {
 	return d.leastShare(a).Add(d.sidecar(a))
 }
 
-// share grants the runtime its part of the caps, which are at least the floor.
+// share grants the runtime its part of the caps. An earlier rule has checked that the caps cover the minimum.
 func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if !a.needsWorkspace() {
 		return nil
@@ -123,7 +124,7 @@ func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
 		return nil
 	}
 	w.Share = w.Share.Max(withoutReserve(left, a.Components))
-	// New limits restart the runtime. A change of components alone does that only if they would not fit otherwise.
+	// Changing limits restarts the runtime. If only components changed, the limits change only if the components would not fit otherwise.
 	if has := a.grantedWorkspace(); has != nil && a.sameRuntime(v.grant) && left.Max(has.Share).Equal(left) && !has.Share.Equal(w.Share) {
 		w.Share, w.NextShare = has.Share, w.Share.DeepCopy()
 	}
@@ -131,7 +132,7 @@ func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return nil
 }
 
-// sameRuntime reports whether a new grant differs from the current one in components at most.
+// sameRuntime reports whether a new grant equals the current one, ignoring components.
 func (a Applicant) sameRuntime(g v1alpha1.Grant) bool {
 	was := a.Granted.Grant
 	return !a.workspacePending() && was.Version == a.Request.Version && was.Docker == g.Docker && sameSize(was.Caps, g.Caps) &&

@@ -20,7 +20,7 @@ func runs(image, home string) func(*v1alpha1.Request) {
 	}
 }
 
-// shareOf decides on an applicant, which then holds the result, and returns its share or why it was refused.
+// shareOf decides on an applicant, stores the grant in it, and returns its share or the reason for the refusal.
 func shareOf(a *Applicant, edit ...func(*State)) string {
 	s := tenant(append(edit, with(*a))...)
 	s.AllowedImages, s.Docker = []string{"docker.io/library"}, steading.DockerAllowed

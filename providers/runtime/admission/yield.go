@@ -10,8 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// yieldAfter replaces the idle period of a builder whose CPU and memory an environment needs. A running build counts as use, so the
-// builder stops only between builds. The period is three of the shortest intervals at which use is measured.
+// yieldAfter replaces the idle period of a builder whose CPU and memory an environment needs. A running build counts as activity, so the
+// builder stops only between builds. The value is three times the shortest interval at which activity is measured.
 const yieldAfter steading.Period = "15s"
 
 // canYield reports whether an applicant is a builder that holds CPU and memory, and that stops when it is idle.
@@ -50,7 +50,8 @@ func (d *decider) buildersStop() string {
 	return fmt.Sprintf("the quota that this environment needs is used by %s; a builder stops when it has had no build for %s", d.some(d.canYield), yieldAfter)
 }
 
-// shortenIdlePeriods returns the schedule that each builder which can yield gets while an environment waits for its quota.
+// shortenIdlePeriods returns a schedule with a shortened idle period for each builder that can yield. These schedules apply while an
+// environment waits for the builders' quota.
 func (d *decider) shortenIdlePeriods() map[types.UID]*steading.ScheduleStatus {
 	schedules := map[types.UID]*steading.ScheduleStatus{}
 	for _, a := range d.Applicants {
@@ -63,7 +64,7 @@ func (d *decider) shortenIdlePeriods() map[types.UID]*steading.ScheduleStatus {
 	return schedules
 }
 
-// stopBuildersFor shortens the builders' idle periods if an environment can start once they have stopped, and reports whether it has.
+// stopBuildersFor shortens the builders' idle periods if an environment can start once they have stopped, and reports whether it did so.
 func (s *State) stopBuildersFor(a Applicant, d *decider) bool {
 	if a.Request.Builder || d.noRoom(a) == "" || d.withoutBuilders().noRoom(a) != "" {
 		return false

@@ -18,11 +18,11 @@ import (
 // maxObjects limits how many remaining objects a finding names.
 const maxObjects = 3
 
-// Patience is how long a deletion may take before it counts as blocked. It leaves time for the default grace period of pods,
-// and for their volumes to go after them.
+// Patience is how long a deletion may take before it counts as blocked. It allows for the default grace period of pods, and for the
+// deletion of their volumes afterwards.
 const Patience = time.Minute
 
-// transient finalizers are Kubernetes' own, and go away by themselves.
+// transient lists the finalizers that Kubernetes adds and removes by itself.
 var transient = []string{
 	"kubernetes.io/pvc-protection", "foregroundDeletion", "orphan", "batch.kubernetes.io/job-tracking",
 	"service.kubernetes.io/load-balancer-cleanup",
@@ -39,13 +39,13 @@ type ResourceMapper interface {
 	ResourceFor(schema.GroupVersionResource) (schema.GroupVersionResource, error)
 }
 
-// A Finding is what holds up the deletion of a namespace.
+// A Finding describes what blocks the deletion of a namespace.
 type Finding struct {
 	// Lines are the namespace's conditions, verbatim, and objects with their finalizers.
 	Lines []string
-	// Blocked is true if a foreign finalizer remains or Patience has run out.
+	// Blocked is true if a non-transient finalizer remains or [Patience] has elapsed.
 	Blocked bool
-	// Settled is the time until Patience runs out, or zero if no recheck is needed.
+	// Settled is the time until [Patience] elapses, or zero if no recheck is needed.
 	Settled time.Duration
 }
 

@@ -39,13 +39,13 @@ type external struct {
 	system     client.Reader
 	dependents kit.Dependents
 	hasTask    bool
-	// beside counts the steps that the Task runs beside its own.
+	// beside is the number of steps that the Task runs concurrently with its main step.
 	beside int
-	// unitImage is the Task's own, or empty.
+	// unitImage is the image that the Task specifies, or empty.
 	unitImage string
-	// taskMessage says what the Task waits for.
+	// taskMessage is the message of the Task's Ready condition.
 	taskMessage string
-	// sidecars is the room that each of so many pods gets for injected containers.
+	// sidecars is the additional quota per pod for injected containers, and pods is the number of pods that get it.
 	sidecars steading.Resources
 	pods     int64
 
@@ -94,7 +94,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 	return e.observeContents(ctx, mg)
 }
 
-// fresh is how long a new namespace takes to fill. Meanwhile each new object changes the quota's status, and enqueues the Boundary.
+// fresh is how long a new namespace takes to be populated. During that time each new object changes the quota's status, which enqueues the
+// Boundary.
 const fresh = 2 * time.Minute
 
 // justMade reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It is
@@ -181,8 +182,8 @@ func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (
 	return kit.Current, e.markReady(ctx, mg, from)
 }
 
-// markReady sets Ready once the quota controller has filled in the quota's status. Until then the quota rejects everything that it
-// limits. The status update enqueues the Boundary.
+// markReady sets Ready once the quota controller has filled in the quota's status. Until then the quota rejects every object that it
+// limits. The quota's status update enqueues the Boundary.
 func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r client.Reader) error {
 	mg.Status.AtProvider.Namespace = mg.Spec.ForProvider.Namespace
 	q := &corev1.ResourceQuota{}
@@ -222,7 +223,7 @@ func beyond(q *corev1.ResourceQuota) *steading.Resources {
 	return use
 }
 
-// sourceOfPullSecret reads the Secret that the tenant's images are pulled with, nil if there is none.
+// sourceOfPullSecret returns the tenant's image pull Secret, or nil if none is configured.
 func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryParameters) (*corev1.Secret, error) {
 	if p.PullSecretRef == nil {
 		return nil, nil //nolint:nilnil // Nil means not found.
@@ -242,7 +243,7 @@ func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]k
 	var todo []keep.Change
 	ns := e.wantedNamespace(p, e.namespace)
 	if e.namespace.Labels[names.LabelBehindLogin] != "" {
-		// Server-side apply cannot remove a label that came with the namespace's creation.
+		// Server-side apply cannot remove a label that was set when the namespace was created.
 		ns.Labels[names.LabelBehindLogin] = strconv.FormatBool(p.BehindLogin)
 	}
 	if keep.Differs(ns, e.namespace) {
@@ -291,7 +292,7 @@ func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) (
 	return todo, nil
 }
 
-// Apply makes the namespace and what is in it, or repairs what Observe found to differ.
+// Apply creates the namespace and its contents, or repairs the drift that Observe found.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if e.namespace != nil {
 		return errors.Join(keep.Force(ctx, e.client, fieldManager, e.todo...), e.purge(ctx, mg))
@@ -299,7 +300,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if err := e.make(ctx, mg.Spec.ForProvider); err != nil {
 		return err
 	}
-	// The quota is usually counted by now. Read it uncached, because the cache lags.
+	// The quota controller has usually set the status by now. Read the quota uncached, because the cache lags.
 	return e.markReady(ctx, mg, e.client)
 }
 

@@ -28,7 +28,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// converge observes and updates, as the managed reconciler does, until there is nothing left to do.
+// converge observes and applies, as the managed reconciler does, until the Boundary is up to date.
 func converge(t *testing.T, w *world, b *v1alpha1.Boundary) {
 	t.Helper()
 	for range 5 {
@@ -85,7 +85,7 @@ func TestNothingRunsUncounted(t *testing.T) {
 	}
 }
 
-// TestWaitsForTheQuota: until it is counted it refuses every claim and pod.
+// Until the quota's status is set, the quota rejects every PersistentVolumeClaim and pod.
 func TestWaitsForTheQuota(t *testing.T) {
 	w := newWorld(t, nil, claim())
 	w.uncounted = true
@@ -160,7 +160,7 @@ func TestCountsWithWhatTheServerSays(t *testing.T) {
 	}
 }
 
-// TestRepairsDrift changes one thing after another behind the Boundary's back.
+// TestRepairsDrift modifies the Boundary's objects externally, one at a time.
 func TestRepairsDrift(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -293,7 +293,7 @@ func TestAdoptsWithLeave(t *testing.T) {
 	}
 }
 
-// Somebody else creates the namespace between Observe and Apply.
+// Another client creates the namespace between Observe and Apply.
 func TestCreateTakesOverNothing(t *testing.T) {
 	w := newWorld(t, nil, claim(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
 	if err := w.e.Apply(context.Background(), boundary()); err == nil {
@@ -449,7 +449,7 @@ func TestDeletionSaysWhatBlocks(t *testing.T) {
 	}
 }
 
-// TestDeletionGoesOn has the blocker removed.
+// TestDeletionGoesOn checks that the deletion continues once the blocker is removed.
 func TestDeletionGoesOn(t *testing.T) {
 	w := newWorld(t, leftovers(), claim(claimDeleted), standing(terminating(finalizersRemain, contentRemains)))
 	b := boundary(deleted)
@@ -477,7 +477,7 @@ func TestDeletionGoesOn(t *testing.T) {
 	}
 }
 
-// Just after a provider starts, an unregistered cluster is no error, even during deletion.
+// Just after the provider starts, an unregistered cluster is not an error, even during deletion.
 func TestAStartSaysNothing(t *testing.T) {
 	c := &connector{clusterSet: clusterclient.New()}
 	for _, b := range []*v1alpha1.Boundary{boundary(), boundary(deleted)} {
@@ -492,7 +492,7 @@ func TestAStartSaysNothing(t *testing.T) {
 	}
 }
 
-// A refused address must be reported as such, not as an outage.
+// An IP address that the policy rejects must be reported as such, not as an outage.
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted))
 	b := boundary(deleted)
@@ -531,7 +531,7 @@ func leftovers() []runtime.Object {
 	}
 }
 
-// to changes objects of one type.
+// to returns a function that applies change only to objects of type T.
 func to[T client.Object](change func(T)) func(client.Object) {
 	return func(o client.Object) {
 		if typed, ok := o.(T); ok {

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, is foreign, or was
-// abandoned.
+// observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, belongs to someone else, or
+// was abandoned.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace, err error) (kit.State, error) {
 	p := mg.Spec.ForProvider
 	claim := kit.EnvironmentClaim(p.Claim)
@@ -81,7 +81,7 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 	return nil
 }
 
-// removeAgain retries a failed deletion. A refusal is treated like an unreachable cluster.
+// removeAgain retries a failed deletion. A rejected request is treated like an unreachable cluster.
 func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (kit.State, error) {
 	if err := e.remove(ctx, ns); err != nil {
 		return e.unreachable(ctx, mg, err)

@@ -1,17 +1,17 @@
 // Package boundary manages an environment's namespace with its quotas, limits, network policies and RBAC.
 //
-// It applies them server-side as field manager steading-runtime, and repairs drift. It refuses a namespace that lacks the
-// environment's identity. On deletion it waits for the environment's Releases, deletes the namespace, and reports blockers until the
+// It applies them server-side as field manager steading-runtime, and repairs drift. It rejects an existing namespace that does not carry
+// the environment's identity. On deletion it waits for the environment's Releases, deletes the namespace, and reports blockers until the
 // namespace is confirmed gone.
 //
 // # Network policies
 //
 // The egress rules have to work with every common network plugin, which explains their form:
 //
-//   - One rule selects all pods, because Cilium matches no pod by an ipBlock.
+//   - One rule selects all pods, because Cilium does not match pods by an ipBlock.
 //   - Allowed networks are listed one by one. Some versions of the AWS VPC CNI fail on "except", or restrict 0.0.0.0/0 to the ports of
 //     another rule.
-//   - Port 53 is open for every IP address, because a node-local DNS cache and Azure's DNS use addresses that are otherwise blocked.
-//   - Ports 443 and 6443 are open for every IP address, because Cilium matches neither nodes nor the API server by an ipBlock. Port 80
-//     of metadata services stays blocked.
+//   - Port 53 is open for every IP address, because a node-local DNS cache and Azure's DNS use IP addresses that are otherwise blocked.
+//   - Ports 443 and 6443 are open for every IP address, because Cilium matches neither nodes nor the API server by an ipBlock. Port 80 of
+//     metadata services stays blocked.
 package boundary

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/kept"
 )
 
-// keptBy maps a kept volume claim to the Boundary of its namespace.
+// keptBy maps a retained PersistentVolumeClaim to the Boundary of its namespace.
 func keptBy(_ string, claim client.Object) []reconcile.Request {
 	if claim.GetLabels()[names.LabelKept] == "" {
 		return nil
@@ -24,7 +24,8 @@ func keptBy(_ string, claim client.Object) []reconcile.Request {
 	return kit.Requests(claim.GetNamespace())
 }
 
-// observeKept lists the kept volumes from the cache. A cache that has not synced leaves the last list, and must not hold the namespace up.
+// observeKept lists the retained volumes from the cache. If the cache has not synced, the previous list stays in the status, so that the
+// namespace is not delayed.
 func (e *external) observeKept(ctx context.Context, mg *v1alpha1.Boundary) {
 	p := mg.Spec.ForProvider
 	all, err := kept.List(ctx, e.cache, e.system, p.Identity, p.Namespace)

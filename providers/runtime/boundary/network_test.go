@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// Policies add up, so isolation has to replace the open rules.
+// Network policies are additive, so isolation has to replace the permissive rules.
 func TestIsolationReplacesTheEgressRules(t *testing.T) {
 	w, b := newWorld(t, nil, claim()), boundary()
 	allow := []steading.Destination{{Namespace: "git"}}

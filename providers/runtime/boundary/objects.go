@@ -143,7 +143,7 @@ func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 	}
 }
 
-// egress allows all destinations except cloud metadata addresses. An isolated environment gets an allow list instead.
+// egress allows all destinations except cloud metadata IP addresses. An isolated environment gets an allow list instead.
 func egress(p v1alpha1.BoundaryParameters, ports address.APIServerPorts) *networkingv1.NetworkPolicy {
 	rules := address.Egress(ports...)
 	if p.Network != nil && p.Network.Isolated {
@@ -196,7 +196,7 @@ func subjects(owners []steading.Subject) []rbacv1.Subject {
 	return out
 }
 
-// pullSecret copies the one key that the kubelet reads.
+// pullSecret returns a copy of the pull Secret with only the key that the kubelet reads.
 func pullSecret(p v1alpha1.BoundaryParameters, from *corev1.Secret) *corev1.Secret {
 	return &corev1.Secret{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},

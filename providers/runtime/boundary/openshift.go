@@ -10,15 +10,15 @@ import (
 )
 
 const (
-	// openShiftUsers is the annotation by which OpenShift gives each namespace a range of user IDs.
+	// openShiftUsers is the annotation in which OpenShift assigns each namespace a range of user IDs.
 	openShiftUsers = "openshift.io/sa.scc.uid-range"
 	// nonRootRole lets pods run as any user but root. OpenShift ships it.
 	nonRootRole    = "system:openshift:scc:nonroot-v2"
 	nonRootBinding = "steading-nonroot"
 )
 
-// forOpenShift returns what a namespace needs on OpenShift, and nothing elsewhere. OpenShift refuses pods whose user is outside
-// the namespace's range, and the runtime's chart names its user, as most charts do.
+// forOpenShift returns the additional objects that a namespace needs on OpenShift, and nil elsewhere. OpenShift rejects pods whose user ID
+// is outside the namespace's range, and the runtime chart sets a fixed user ID, as most charts do.
 func forOpenShift(p v1alpha1.BoundaryParameters, ns *corev1.Namespace) []client.Object {
 	if ns.Annotations[openShiftUsers] == "" {
 		return nil

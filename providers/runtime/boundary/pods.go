@@ -14,8 +14,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/repository"
 )
 
-// wantedNamespace returns the desired namespace, with what the admission policies hold its pods to: the class and the allowed images.
-// What no longer holds is emptied, because server-side apply would not remove what the namespace was created with.
+// wantedNamespace returns the desired namespace, including the settings that the admission policies enforce on its pods: the class and the
+// allowed images. Settings that no longer apply are set to empty values, because server-side apply would not remove metadata that was set
+// at creation.
 func (e *external) wantedNamespace(p v1alpha1.BoundaryParameters, have *corev1.Namespace) *corev1.Namespace {
 	ns := namespace(p)
 	class.Mark(ns, have, p.Class)

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
-// readTask notes whether a Task may run a pod in the environment.
+// readTask records whether an active Task may run a pod in the environment.
 func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alpha1.Boundary) error {
 	t := &v1alpha1.Task{}
 	err := cache.Get(ctx, client.ObjectKeyFromObject(mg), t)
@@ -31,7 +31,7 @@ func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alph
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Task")
 }
 
-// tasks enqueues a Boundary when its Task comes, ends, needs more pods, or has a pod that the quota refuses.
+// tasks returns a source that enqueues a Boundary when its Task is created, finishes, needs more pods, or has a pod that the quota rejects.
 func tasks(mgr manager.Manager) source.Source {
 	ends := kit.Changed(func(before, now *v1alpha1.Task) bool {
 		return before.Status.AtProvider.Ended == nil && now.Status.AtProvider.Ended != nil ||
@@ -41,7 +41,8 @@ func tasks(mgr manager.Manager) source.Source {
 	return kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }
 
-// makeRoom raises the quota by the injected sidecars, and by one pod for each step while a Task runs. Charts would use up permanent headroom.
+// makeRoom raises the quota for injected sidecars, and by one pod for each step while a Task runs. The increase for Tasks is temporary,
+// because charts would use up permanent headroom.
 func (e *external) makeRoom(obj client.Object, c *v1alpha1.GrantedClass) {
 	q, ok := obj.(*corev1.ResourceQuota)
 	if !ok || q.Name != names.Quota {

@@ -27,24 +27,25 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
-// The provider may create no pod, not even in a dry run. So it learns what a cluster injects from the pods of the runtime and the services,
-// and from the quota's refusals of those pods and of a step's.
+// The provider may not create pods, not even in a dry run. It therefore detects injected containers by inspecting the pods of the runtime
+// and the services, and by parsing the quota errors for those pods and for a Task step's pod.
 
 const (
 	reasonSidecars event.Reason = "SidecarsInjected"
 	labelInstance  string       = "app.kubernetes.io/instance"
 )
 
-// mostForSidecars bounds the room for one pod's sidecars, which no Tenant's quota counts. Istio's proxy has 2 CPUs and 1Gi.
+// mostForSidecars returns the maximum additional quota for one pod's sidecars, which does not count against the Tenant's quota. Istio's
+// proxy has limits of 2 CPUs and 1Gi.
 func mostForSidecars() steading.Resources { return *steading.MustResources("4", "4Gi", "0") }
 
-// ownContainers may run in a pod of the runtime or of a service once it has started.
+// ownContainers are the containers that Steading itself may run in a started pod of the runtime or of a service.
 var ownContainers = []string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer, names.SyncContainer, "docker"}
 
-// overQuota matches the quota's refusal of a pod. It lists the pod's limits, but only those that do not fit.
+// overQuota matches the error with which the quota rejects a pod. The error lists only those limits of the pod that exceed the quota.
 var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, requested: ([^ ]+), used: `)
 
-// showsSidecars maps a pod or a ReplicaSet to its Boundary if it hints at an injected container.
+// showsSidecars maps a pod or a ReplicaSet to its Boundary if its status suggests an injected container.
 func showsSidecars(_ string, obj client.Object) []reconcile.Request {
 	pod, isPod := obj.(*corev1.Pod)
 	rs, isReplicaSet := obj.(*appsv1.ReplicaSet)
@@ -60,7 +61,7 @@ func isOwn(obj client.Object) bool {
 	return obj.GetLabels()[labelInstance] == names.Release(tenant)
 }
 
-// strangers names the containers that run beside ours. It reads the status, because cached pods have no spec.
+// strangers returns the names of the pod's containers that Steading did not define. It reads the status, because cached pods have no spec.
 func strangers(pod corev1.Pod) []string {
 	var all []string
 	for _, c := range pod.Status.InitContainerStatuses {
@@ -83,8 +84,8 @@ func refusalOf(rs appsv1.ReplicaSet) string {
 	return ""
 }
 
-// observeSidecars notes what the cluster adds to each pod, and the room that this takes. A failure leaves the last finding, and must not
-// hold the namespace up.
+// observeSidecars records the containers that the cluster injects into each pod, and their resource limits. On failure the previous result
+// stays, so that the namespace is not delayed.
 func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
 	p, known := mg.Spec.ForProvider, mg.Status.Sidecars
 	found, err := e.findSidecars(ctx, p, ptr.Deref(known, v1alpha1.Sidecars{}))
@@ -102,7 +103,8 @@ func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
 	}
 }
 
-// findSidecars adds to what is known, or forgets it once pods start without sidecars. Without a hint in the cache it makes no request.
+// findSidecars returns the known sidecars plus any new ones, or none once pods start without sidecars. It makes API requests only if the
+// cached objects suggest new sidecars.
 func (e *external) findSidecars(ctx context.Context, p v1alpha1.BoundaryParameters, known v1alpha1.Sidecars) (v1alpha1.Sidecars, error) {
 	running, sets, err := ownPods(ctx, e.cache, p)
 	if err != nil {
@@ -126,7 +128,7 @@ func (e *external) findSidecars(ctx context.Context, p v1alpha1.BoundaryParamete
 	}
 }
 
-// measureSidecars compares pods and refusals with their ReplicaSet's template. No chart can write a ReplicaSet, or create a pod.
+// measureSidecars compares pods and quota errors with their ReplicaSet's template. Charts can neither write ReplicaSets nor create pods.
 func (e *external) measureSidecars(ctx context.Context, p v1alpha1.BoundaryParameters, into *v1alpha1.Sidecars) error {
 	running, sets, err := ownPods(ctx, e.client, p)
 	for _, rs := range sets {
@@ -152,7 +154,7 @@ func ownPods(ctx context.Context, from client.Reader, p v1alpha1.BoundaryParamet
 	return running.Items, sets.Items, nil
 }
 
-// unexplained returns what a refused pod has asked for beyond its template. It is zero for any other message.
+// unexplained returns the resources that a pod rejected by the quota requested beyond its template. It returns zero for any other message.
 func unexplained(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedClass) steading.Resources {
 	m := overQuota.FindStringSubmatch(refusal)
 	if m == nil {
@@ -161,7 +163,7 @@ func unexplained(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedCla
 	var asked steading.Resources
 	for pair := range strings.SplitSeq(m[1], ",") {
 		name, amount, _ := strings.Cut(pair, "=")
-		q, _ := resource.ParseQuantity(amount) // Zero explains nothing.
+		q, _ := resource.ParseQuantity(amount) // An unparsable amount counts as zero.
 		switch name {
 		case string(corev1.ResourceLimitsCPU):
 			asked.CPU = q
@@ -177,7 +179,7 @@ func podLimits(spec corev1.PodSpec) steading.Resources {
 	return steading.Resources{CPU: *limits.Cpu(), Memory: *limits.Memory()}
 }
 
-// excess is negative where there is none.
+// excess returns have minus own, which may be negative.
 func excess(have, own steading.Resources) steading.Resources {
 	more := *have.DeepCopy()
 	more.CPU.Sub(own.CPU)
@@ -194,11 +196,11 @@ func grow(s *v1alpha1.Sidecars, to steading.Resources) {
 	s.CPU, s.Memory = most.CPU, most.Memory
 }
 
-// countPods returns how many pods get room for their sidecars. Stopped workloads count, so that a start does not wait for the quota.
+// countPods returns how many pods get additional quota for sidecars. Stopped workloads count, so that a start does not wait for the quota.
 func (e *external) countPods(ctx context.Context, p v1alpha1.BoundaryParameters) int64 {
 	deployments, statefulSets := &appsv1.DeploymentList{}, &appsv1.StatefulSetList{}
 	for _, l := range []client.ObjectList{deployments, statefulSets} {
-		_ = e.cache.List(ctx, l, client.InNamespace(p.Namespace)) // A pod that lacks room is refused, which brings the Boundary back.
+		_ = e.cache.List(ctx, l, client.InNamespace(p.Namespace)) // If the count is too low, a rejected pod enqueues the Boundary.
 	}
 	count := int64(1) // A hook's pod, or the extra pod of a rolling update.
 	for _, d := range deployments.Items {

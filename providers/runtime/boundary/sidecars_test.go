@@ -24,7 +24,7 @@ func quotaRefusal(requested string) string {
 	return `pods "p" is forbidden: exceeded quota: steading-quota, requested: ` + requested + ", used: limits.cpu=0, limited: limits.cpu=8"
 }
 
-// runtimeSet is the ReplicaSet of a runtime that takes the whole size.
+// runtimeSet returns the ReplicaSet of a runtime that uses the environment's whole size.
 func runtimeSet(refusal string) *appsv1.ReplicaSet {
 	rs := &appsv1.ReplicaSet{ObjectMeta: at("acme-devops-1")}
 	rs.UID, rs.Labels = "set", map[string]string{labelInstance: names.Release("acme")}
@@ -46,7 +46,7 @@ func podOf(rs *appsv1.ReplicaSet, injected ...corev1.Container) *corev1.Pod {
 	return pod
 }
 
-// After CrunchyData/postgres-operator#2945.
+// See CrunchyData/postgres-operator#2945.
 func TestTheQuotaHasRoomForInjectedSidecars(t *testing.T) {
 	plain, ofChart := runtimeSet(""), runtimeSet("")
 	ofChart.Spec.Template.Spec.Containers = append(ofChart.Spec.Template.Spec.Containers, limited("proxy", "2", "1Gi"))

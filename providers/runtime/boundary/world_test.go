@@ -44,7 +44,7 @@ type world struct {
 	uncounted bool
 }
 
-// count the quota, as its controller does.
+// count sets the quota's status, as the quota controller does.
 func (w *world) count(ctx context.Context, c client.Client) error {
 	q := &corev1.ResourceQuota{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: "acme-dev", Name: names.Quota}, q); err != nil {
@@ -102,7 +102,7 @@ func newWorld(t *testing.T, metadata []runtime.Object, objs ...client.Object) *w
 	return w
 }
 
-// versions knows every resource as v1.
+// versions is a ResourceMapper that maps every resource to v1.
 type versions struct{}
 
 func (versions) ResourceFor(r schema.GroupVersionResource) (schema.GroupVersionResource, error) {
@@ -139,7 +139,7 @@ func claimDeleted(c *steading.Environment) {
 	c.DeletionTimestamp, c.Finalizers = &early, []string{"finalizer.apiextensions.crossplane.io"}
 }
 
-// standing is the namespace as a Boundary makes it.
+// standing returns the namespace as a Boundary creates it.
 func standing(change ...func(*corev1.Namespace)) *corev1.Namespace {
 	ns := namespace(boundary().Spec.ForProvider)
 	ns.UID = "ns-1"

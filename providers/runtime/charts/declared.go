@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// maxFile bounds what is read of one file in a chart.
+// maxFile is the maximum size of a file that is read from a chart.
 const maxFile = 256 << 10
 
 var errNoFile = errors.New("the chart has no such file")
@@ -40,7 +40,7 @@ func Features(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	return features, nil
 }
 
-// undeclaredFeatures tells the charts 0.1.0 and 0.2.0 apart, which have no annotation.
+// undeclaredFeatures returns the features of the charts 0.1.0 and 0.2.0, which have no annotation. It distinguishes them by their values.
 func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	var values struct {
 		Workspace json.RawMessage `json:"workspace"`
@@ -54,7 +54,7 @@ func undeclaredFeatures(archive []byte) ([]v1alpha1.ChartFeature, error) {
 	return []v1alpha1.ChartFeature{v1alpha1.FeatureWorkspace}, nil
 }
 
-// images returns the images of the agent and of docker, as a runtime chart's values name them.
+// images returns the agent and docker images from a runtime chart's values.
 func images(archive []byte) ([]string, error) {
 	var values struct {
 		Workspace struct {
@@ -76,8 +76,8 @@ func images(archive []byte) ([]string, error) {
 	return all, nil
 }
 
-// Annotations returns the annotations of an archive's Chart.yaml. Helm's loader would also parse values and subcharts, which for a
-// tenant's chart is safe only in the render child.
+// Annotations returns the annotations of an archive's Chart.yaml. It avoids Helm's loader, which also parses values and subcharts. For a
+// tenant's chart, that is safe only in the renderer's child process.
 func Annotations(archive []byte) (map[string]string, error) {
 	var chart struct {
 		Annotations map[string]string `json:"annotations"`
@@ -108,8 +108,8 @@ func decode(archive []byte, file string, into any) error {
 	}
 }
 
-// ForPods reads what the provider's pods take from a runtime chart. The result is empty for a chart that places no such pods. An empty
-// agentImage leaves the agent's repository to the chart.
+// ForPods reads the runtime chart's settings for the pods that the provider builds. The result is empty for a chart that does not deploy
+// such pods. If agentImage is empty, the chart's agent repository is used.
 func ForPods(archive []byte, agentImage string) (stack.Chart, error) {
 	features, err := Features(archive)
 	if err != nil || !slices.Contains(features, v1alpha1.FeatureWorkloads) {

@@ -1,2 +1,2 @@
-// Package charts tells what a chart declares about itself, and what it needs.
+// Package charts resolves Helm charts in OCI registries, reads their declared features, and computes their resource needs.
 package charts

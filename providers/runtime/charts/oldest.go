@@ -8,18 +8,18 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Release is the version of this Steading.
+// Release is the version of Steading.
 const Release = "v0.6.0"
 
-// An UnfitError means that a chart does not run on this Steading. Asking again changes nothing.
+// An UnfitError means that a chart is incompatible with this version of Steading. Retrying does not help.
 type UnfitError struct{ Why string }
 
-// Error says what the chart needs, and what to do.
+// Error returns the chart's requirement and the remedy.
 func (e *UnfitError) Error() string { return e.Why }
 
-// CheckOldest returns an [UnfitError] if the chart in an archive needs a later Steading than this one.
+// CheckOldest returns an [UnfitError] if the chart in an archive requires a later version of Steading.
 func CheckOldest(archive []byte) error {
-	annotations, _ := Annotations(archive) // Rendering says better what is wrong with an archive.
+	annotations, _ := Annotations(archive) // Rendering reports a better error for an invalid archive.
 	named, found := annotations[v1alpha1.AnnotationMinVersion]
 	if !found {
 		return nil

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// A Finder asks OCI registries for charts, with the operator's credential.
+// A Finder looks up charts in OCI registries, with the operator's credential.
 type Finder struct {
 	Secrets client.Reader
 	Pulled  *oci.ChartCache
@@ -101,7 +101,7 @@ func (f *Finder) objects(ctx context.Context, tenant string, j render.Job) ([]*u
 		return nil, err
 	}
 	if j.Loose {
-		// A component needs room for its hooks.
+		// A component also needs quota for its hooks.
 		rendered.Objects = append(rendered.Objects, rendered.Hooks...)
 	}
 	return rendered.Unstructured()

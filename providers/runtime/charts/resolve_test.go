@@ -29,7 +29,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// deployment of a chart that needs two CPUs, and four more with docker.
+// deployment is the template of a chart that needs two CPUs, and four more with docker.
 const deployment = `
 apiVersion: apps/v1
 kind: Deployment
@@ -45,7 +45,7 @@ spec:
       {{- end }}
 `
 
-// pushed is a registry with a chart of one template.
+// pushed starts a registry and pushes a chart with one template to it.
 func pushed(t *testing.T, template string) (source Source, digest string) {
 	t.Helper()
 	return pushedWith(t, template, nil)

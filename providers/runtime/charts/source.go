@@ -12,13 +12,13 @@ import (
 // A Source identifies a chart and how to access its registry.
 type Source struct {
 	v1alpha1.ChartSource
-	// PullSecret in steading-system that can read the registry. Empty: anonymous.
+	// PullSecret names a Secret in steading-system with credentials for the registry. If it is empty, access is anonymous.
 	PullSecret string
 	// Insecure is the repository's host if it may use plain HTTP.
 	Insecure string
-	// Pinned is the digest that the version was resolved to before. Empty: the registry is asked for it.
+	// Pinned is the digest that the version was previously resolved to. If it is empty, the registry is queried.
 	Pinned string
-	// Values that a component's chart is rendered with, as JSON. Empty: it is the runtime's chart.
+	// Values are the JSON values for rendering a component's chart. They are empty for the runtime chart.
 	Values string
 }
 
@@ -26,11 +26,11 @@ type Source struct {
 type Resolved struct {
 	// Digest of the chart's manifest.
 	Digest string
-	// Floor is the least that the chart can run with, DockerFloor the same with the docker sidecar.
+	// Floor is the chart's minimum resources. DockerFloor is the minimum with the docker sidecar.
 	Floor, DockerFloor steading.Resources
 	// Features that the runtime chart supports.
 	Features []v1alpha1.ChartFeature
-	// Images that the runtime chart runs beside the runtime's own.
+	// Images are the images that the runtime chart runs in addition to the runtime image.
 	Images []string
 	// Needs of a component's chart. NeedsProblem is set if they cannot be computed.
 	Needs        needs.Component

@@ -29,12 +29,12 @@ type external struct {
 
 	// Observe sets these for Apply and Delete.
 	stored *storedOffer
-	seen   state  // of the stored endpoint, read once per reconcile
-	proof  *offer // verified, and to be stored
+	seen   state  // state of the stored endpoint, read once per reconcile
+	proof  *offer // verified offer to store
 	guard  guard
 	stale  []*unstructured.Unstructured
 	faults faults
-	unread error // from reading the claim's credential during deletion
+	unread error // error from reading the claim's credential during deletion
 }
 
 // Observe compares the stored endpoint with the claim's, using their monitors' results. Until a first credential is verified, it only
@@ -61,7 +61,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 	}
 	e.mark(mg)
 	if !kit.Stamped(e.stored.secret, mg.Spec.ForProvider.Identity) || e.stored.cluster == "" && e.seen.cluster != "" {
-		// Store the Secret again: it was adopted and needs our identity, or it lacks the cluster's UID.
+		// Store the Secret again: either it was adopted and needs this Cluster's identity, or the cluster's UID is missing from it.
 		e.stored.cluster = cmp.Or(e.stored.cluster, e.seen.cluster)
 		e.proof = &e.stored.offer
 		return kit.Differs, nil
@@ -161,7 +161,7 @@ func (e *external) try(mg *v1alpha1.Cluster, of *offer) state {
 	return s
 }
 
-// judge sets e.proof if the offer should replace the stored endpoint. It returns the offer's problem, if any.
+// judge sets e.proof if the offered endpoint should replace the stored one. It returns the offer's problem, if any.
 func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (*UnreachedError, error) {
 	if of == nil {
 		return wrong, nil

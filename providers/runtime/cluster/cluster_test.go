@@ -35,7 +35,7 @@ func ready(mg *v1alpha1.Cluster, err error) bool {
 	return err == nil && kit.IsReady(mg) && mg.Status.AtProvider.Guarded
 }
 
-// not reports whether the Cluster is not ready for a reason.
+// not returns a predicate that is true if the Cluster is not ready for the given reason.
 func not(reason xpv2.ConditionReason, message string) func(*v1alpha1.Cluster, error) bool {
 	return func(mg *v1alpha1.Cluster, _ error) bool {
 		c := mg.GetCondition(xpv2.TypeReady)
@@ -209,7 +209,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
-	edge, _ := w.c.clusterSet.Get(t.Context(), "acme-edge") // It is not watched.
+	edge, _ := w.c.clusterSet.Get(t.Context(), "acme-edge") // The cluster is not watched.
 	get := func() error {
 		_, err := edge.Metadata.Resource(corev1.SchemeGroupVersion.WithResource("namespaces")).Get(t.Context(), "acme-bound", metav1.GetOptions{})
 		return err
@@ -225,7 +225,7 @@ func TestAnotherClusterIsNotBelieved(t *testing.T) {
 	}
 }
 
-// Credentials stored by earlier releases lack the cluster's UID.
+// Credentials stored by earlier releases do not include the cluster's UID.
 func TestAnOldCredentialLearnsItsCluster(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
@@ -345,7 +345,7 @@ func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
 	}
 }
 
-// TestAClusterWithoutRolesSaysSo: nothing can be deployed there.
+// Nothing can be deployed on a cluster without the roles, so the Cluster must report it.
 func TestAClusterWithoutRolesSaysSo(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.server.objects.refuse = true

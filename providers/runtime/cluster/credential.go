@@ -41,7 +41,7 @@ func (c Credential) equal(o Credential) bool {
 	return c.token == o.token && bytes.Equal(c.cert, o.cert) && bytes.Equal(c.key, o.key)
 }
 
-// data is the credential as a Secret holds it.
+// data returns the credential as Secret data.
 func (c Credential) data() map[string][]byte {
 	if c.token != "" {
 		return map[string][]byte{keyToken: []byte(c.token)}

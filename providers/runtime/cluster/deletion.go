@@ -134,7 +134,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	}
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
-	// A credential that may not look at the gate has not installed it.
+	// A credential that may not read the gate's objects cannot have installed the gate.
 	if err := gating.Uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
 		return err
 	}
@@ -182,7 +182,7 @@ func (e *external) clear(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return e.goesOn(ctx, mg)
 }
 
-// mayRead reports whether the right to read the tenant's Secrets is still there.
+// mayRead reports whether the RoleBinding that lets the provider read the tenant's Secrets still exists.
 func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, error) {
 	p := mg.Spec.ForProvider
 	b := &rbacv1.RoleBinding{}

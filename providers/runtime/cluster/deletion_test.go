@@ -225,7 +225,7 @@ func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 	}
 }
 
-// TestACredentialIsRenewedWhileTheContextLeaves: the one that is kept has expired, and the environments cannot be deleted without one.
+// The stored credential has expired, and the environments cannot be deleted without a valid one.
 func TestACredentialIsRenewedWhileTheContextLeaves(t *testing.T) {
 	boundary := on("edge")[1]
 	w := newWorld(t, boundary, tokenIn("edge-admin", goodToken))

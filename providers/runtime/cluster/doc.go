@@ -1,12 +1,12 @@
 // Package cluster manages the cluster that a Context registers: its credential, reachability, roles and admission policies.
 //
-// An [Endpoint] is a server, a CA, a credential and an [address.Policy]. The claim offers one. The last endpoint that worked is stored
-// in a Secret in steading-system, and the other controllers use it. A background monitor probes and watches each of the two, and
-// enqueues the Cluster when the result changes. A reconcile therefore never waits for a dead cluster, and outages are noticed between
-// reconciles.
+// An [Endpoint] consists of a server URL, a CA, a credential and an [address.Policy]. The endpoint in the claim is called the offer. The
+// last endpoint that worked is stored in a Secret in steading-system, and the other controllers use it. A background monitor probes and
+// watches each of these two endpoints, and enqueues the Cluster when the result changes. A reconcile therefore never waits for an
+// unresponsive cluster, and outages are detected between reconciles.
 //
 // A new endpoint replaces the stored one only after a successful probe. Until then the condition Synced reports its problem.
 //
-// The UID of the namespace kube-system identifies a cluster, if the credential can read it. When server URLs are compared, letter case,
-// a trailing slash and the port 443 are ignored.
+// The UID of the namespace kube-system identifies a cluster, if the credential can read it. When server URLs are compared, letter case, a
+// trailing slash and the port 443 are ignored.
 package cluster

@@ -24,7 +24,7 @@ import (
 const (
 	dialTimeout    = 10 * time.Second
 	requestTimeout = 10 * time.Second
-	// An idle connection is pinged after silence, and closed if no reply comes within pingTimeout.
+	// A connection that has been idle for the duration silence is pinged, and closed if no reply arrives within pingTimeout.
 	silence     = 5 * time.Second
 	pingTimeout = 5 * time.Second
 )
@@ -36,7 +36,7 @@ type Endpoint struct {
 	// CA is the only authority that the server's certificate may come from, PEM.
 	CA         []byte
 	Credential Credential
-	// Policy restricts the addresses that may be dialled.
+	// Policy restricts the IP addresses that may be dialed.
 	Policy address.Policy
 }
 

@@ -32,7 +32,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// loopback is allowed in tests, whose servers are there.
+// loopback is a policy that allows loopback addresses, on which the test servers listen.
 var loopback = address.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}
 
 const goodToken = "good-token"
@@ -52,7 +52,7 @@ func newAuthority(t *testing.T) *issuer {
 	return &issuer{a, a.PEM()}
 }
 
-// issue a certificate, PEM, with its key.
+// issue returns a PEM certificate and its key.
 func (a *issuer) issue(t *testing.T, edit func(*x509.Certificate)) (cert, key []byte) {
 	t.Helper()
 	k, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
@@ -86,7 +86,7 @@ type apiServer struct {
 	uid      types.UID // of its namespace kube-system
 	watchers map[chan struct{}]bool
 	ended    bool
-	asked    []string // paths
+	asked    []string // requested paths
 	objects  objects
 }
 
@@ -111,7 +111,7 @@ func newAPIServer(t *testing.T, edit func(*x509.Certificate)) *apiServer {
 	return s
 }
 
-// endpoint of the server with the right CA and token.
+// endpoint returns the server's Endpoint, with a valid CA and token.
 func (s *apiServer) endpoint() Endpoint {
 	return Endpoint{Server: s.URL, CA: s.ca.pem, Credential: Credential{token: goodToken}, Policy: loopback}
 }
@@ -123,7 +123,7 @@ func (s *apiServer) answerWith(h http.HandlerFunc) {
 	s.override = h
 }
 
-// cut all watches.
+// cut closes all watches.
 func (s *apiServer) cut() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -228,7 +228,7 @@ func reply(w http.ResponseWriter, code int, with any) {
 	_, _ = w.Write(b)
 }
 
-// probe the endpoint with a client of its own.
+// probe probes the endpoint with a new client.
 func probe(t *testing.T, e Endpoint) (answer, error) {
 	t.Helper()
 	c, err := e.client()

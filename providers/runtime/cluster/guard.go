@@ -29,7 +29,7 @@ import (
 // All Contexts on a cluster share these objects. Each adds an annotation with its credential's user, whom the policies exempt as they
 // do the provider. The last Context to be deleted removes the objects.
 
-// A guard manages those objects on behalf of one Context.
+// A guard manages the roles and admission policies on a registered cluster on behalf of one Context.
 type guard struct {
 	client  client.Client
 	context string // <tenant>-<context>
@@ -125,7 +125,8 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 	return next, nil
 }
 
-// foreign accepts an object that somebody else installed, such as a Steading on that cluster, if its content matches.
+// foreign accepts an object that this provider did not install, if its content matches. A Steading installation on that cluster may have
+// created it, for example.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	for _, part := range []string{"spec", "rules"} {
 		if !keep.Within(want.Object[part], have.Object[part]) && !stillServes(have, want) {
@@ -140,7 +141,7 @@ func same(have, next *unstructured.Unstructured) bool {
 		maps.Equal(have.GetLabels(), next.GetLabels()) && maps.Equal(have.GetAnnotations(), next.GetAnnotations())
 }
 
-// install writes the stale objects and records errors in f. It reports whether a concurrent write got there first.
+// install writes the stale objects and records errors in f. It reports whether a write conflicted with a concurrent one.
 func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, f *faults) (overtaken bool) {
 	for _, u := range stale {
 		var err error

@@ -49,7 +49,7 @@ func passes(t *testing.T, s *apiServer) string {
 	return ""
 }
 
-// guardObjects are two roles, and eight policies with their bindings.
+// guardObjects is the number of installed objects: two roles, and eight policies with their bindings.
 const guardObjects = 18
 
 func TestGuardIsSharedAndGoesWithTheLast(t *testing.T) {

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// Endpoints reads how the clusters of Contexts are reached. It works on every replica.
+// Endpoints looks up the stored endpoints of Contexts' clusters. It works on every replica.
 type Endpoints struct{ connector *connector }
 
-// NewEndpoints returns the endpoints that the controller of Clusters keeps.
+// NewEndpoints returns an Endpoints that reads what the Cluster controller has stored.
 func NewEndpoints(mgr manager.Manager, o kit.Options) Endpoints {
 	return Endpoints{&connector{
 		client: mgr.GetClient(), reader: mgr.GetAPIReader(), controlPlane: mgr.GetConfig().Host,
@@ -29,7 +29,7 @@ func NewEndpoints(mgr manager.Manager, o kit.Options) Endpoints {
 	}}
 }
 
-// Of returns the last endpoint of a tenant's Context that worked.
+// Of returns the last working endpoint of a tenant's Context.
 func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error) {
 	mg := &v1alpha1.Cluster{}
 	err := e.connector.reader.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Context(tenant, name)}, mg)
@@ -50,8 +50,8 @@ func (e Endpoints) Of(ctx context.Context, tenant, name string) (Endpoint, error
 	return k.endpoint, nil
 }
 
-// Dial opens a TCP connection for somebody else's TLS. It first verifies the certificate at that very address, because the tenant
-// could have pointed the server's name at another host.
+// Dial opens a plain TCP connection, over which the caller's client runs its own TLS. It first verifies the server's certificate at the
+// same IP address, because the tenant could have pointed the hostname at another host.
 func (e Endpoint) Dial(ctx context.Context) (net.Conn, error) {
 	server, err := url.Parse(e.Server)
 	if err != nil {

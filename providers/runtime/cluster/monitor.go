@@ -36,7 +36,7 @@ func (s state) same(o state) bool {
 type pace struct {
 	// first and most bound the backoff for an unreachable endpoint, which only the monitor retries.
 	first, most time.Duration
-	// blind is the probe interval if the credential lacks permission to watch.
+	// blind is the probe interval if the credential does not have permission to watch.
 	blind time.Duration
 	// proof is the probe interval during a watch. The API server authenticates a watch only at its start, and serves it for up to an
 	// hour after the credential is revoked.
@@ -126,7 +126,7 @@ func (l *monitor) check(ctx context.Context, c *http.Client) state {
 	return state{tried: true, answer: a}
 }
 
-// record records a probe's result, and enqueues the Cluster if it changed. A failure keeps the last known answer.
+// record stores a probe's result, and enqueues the Cluster if the result changed. After a failure, the last successful answer is retained.
 func (l *monitor) record(s state) {
 	l.mu.Lock()
 	if s.problem != nil {
@@ -206,7 +206,8 @@ func (l *monitor) open(ctx context.Context, c *http.Client, path string) (*http.
 	return c.Do(req)
 }
 
-// read drains a watch and, if guard is true, enqueues the Cluster on each event. The controller reads the objects itself.
+// read drains a watch and, if guard is true, enqueues the Cluster on each event. The events are not decoded, because the controller reads
+// the objects itself.
 func (l *monitor) read(stream io.ReadCloser, guard bool) {
 	defer stream.Close() //nolint:errcheck // It has ended.
 	buf := make([]byte, 32<<10)

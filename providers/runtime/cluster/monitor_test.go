@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// quick is a pace for tests.
+// quick contains short probe intervals for tests.
 var quick = pace{first: 10 * time.Millisecond, most: 50 * time.Millisecond, blind: 20 * time.Millisecond, proof: time.Hour}
 
 // within waits up to ten seconds for a condition.

@@ -13,13 +13,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// objects are those that an API server holds, by path, and whether they may be written.
+// objects is the fake API server's object store, keyed by path, with its write permissions.
 type objects struct {
 	mu      sync.Mutex
 	byPath  map[string]*unstructured.Unstructured
 	version int
 	refuse  bool
-	// overtaken makes the next create lose a race.
+	// overtaken makes the next create fail as if a concurrent client had created the object first.
 	overtaken bool
 	writes    int
 }
@@ -76,7 +76,7 @@ func (o *objects) put(at string, u *unstructured.Unstructured) {
 	o.byPath[at] = u
 }
 
-// named is the object of that name, nil if there is none.
+// named returns the object with that name, or nil.
 func (o *objects) named(name string) *unstructured.Unstructured {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -88,7 +88,7 @@ func (o *objects) named(name string) *unstructured.Unstructured {
 	return nil
 }
 
-// change the object of that name.
+// change edits the object with that name.
 func (o *objects) change(name string, edit func(*unstructured.Unstructured)) {
 	o.mu.Lock()
 	defer o.mu.Unlock()

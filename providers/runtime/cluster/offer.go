@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/credential"
 )
 
-// An offer is the endpoint that the claim asks for, and where its credential came from.
+// An offer is the endpoint that the claim specifies, and the source of its credential.
 type offer struct {
 	endpoint Endpoint
 	source   string
@@ -19,7 +19,7 @@ type offer struct {
 	cluster types.UID
 }
 
-// claimed is the Context of a Cluster. Its binding lacks the hash if caBundle holds no certificate.
+// claimed returns the credential.Context of a Cluster. The binding's CA hash is empty if caBundle contains no certificate.
 func claimed(mg *v1alpha1.Cluster) credential.Context {
 	p := mg.Spec.ForProvider
 	hash, _ := seal.CASHA256(p.CABundle)

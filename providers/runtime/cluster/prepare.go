@@ -29,12 +29,12 @@ func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return err
 }
 
-// rights grants the provider read access to a tenant's namespace while a Context exists there.
+// rights returns the helper that grants the provider read access to a tenant's namespace while a Context exists there.
 func (e *external) rights() tenantrefs.Rights {
 	return tenantrefs.Rights{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
 }
 
-// unrequestOld deletes the ExternalSecret of a claim that had one and has none any more.
+// unrequestOld deletes the ExternalSecret of a claim that no longer specifies one.
 func (e *external) unrequestOld(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if mg.Status.AtProvider.Credential == "" || mg.Status.ObservedGeneration == mg.Generation {
 		return nil
@@ -42,7 +42,7 @@ func (e *external) unrequestOld(ctx context.Context, mg *v1alpha1.Cluster) error
 	return e.offers.Unrequest(ctx, claimed(mg))
 }
 
-// reader is the binding by which the provider reads a context's credential.
+// reader returns the RoleBinding that lets the provider read a context's credential.
 func reader(p v1alpha1.ClusterParameters) *rbacv1.RoleBinding {
 	b := tenantrefs.Right(names.ProviderRuntime, p.Claim.Namespace, names.ContextReader(p.Context), names.ContextCredentialReader, p.Identity)
 	b.Labels[names.LabelContext] = p.Context

@@ -26,7 +26,7 @@ func TestProbe(t *testing.T) {
 		cert    func(*x509.Certificate)
 		answer  http.HandlerFunc
 		edit    func(*testing.T, *apiServer, *Endpoint)
-		want    xpv2.ConditionReason // empty: it is reached
+		want    xpv2.ConditionReason // empty if the probe succeeds
 		message string
 		user    string
 	}{

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// stillServes reports whether a cluster has a role as an earlier release had it. A credential may be unable to add the newer
-// permissions, and what worked with that release does not need them.
+// stillServes reports whether a role on a cluster has the rules of an earlier release. That is acceptable because a credential may be
+// unable to add the newer permissions, and the features of that release do not need them.
 func stillServes(have, want *unstructured.Unstructured) bool {
 	switch name := want.GetName(); {
 	case have == nil, name != names.EnvironmentDeployerRole && name != names.EnvironmentOwnerRole:
@@ -34,7 +34,8 @@ func withoutAttach(role *unstructured.Unstructured) []any {
 	return rules
 }
 
-// firstRelease returns such rules without leases, writing events, and listing logs.
+// firstRelease reduces the result of withoutAttach to the rules of the first release, which did not allow leases, writing events, or
+// listing logs.
 func firstRelease(rules []any) []any {
 	on := func(rule any, resource string) bool {
 		return keep.Within(map[string]any{"resources": []any{resource}}, rule)

@@ -23,7 +23,7 @@ import (
 
 const (
 	fieldOwner = names.ProviderRuntime
-	// soon is the retry interval for failures whose end no watch reports.
+	// soon is the retry interval for failures whose recovery triggers no watch event.
 	soon = time.Minute
 )
 
@@ -70,11 +70,11 @@ type connector struct {
 	informed   *tenantrefs.Watches
 	clusterSet *clusterclient.Set
 	registered *registry
-	// controlPlane is the address of the platform's API server.
+	// controlPlane is the URL of the platform's API server.
 	controlPlane string
 }
 
-// Connect reads which addresses the operator allows.
+// Connect reads the operator's policy of allowed IP addresses, and returns the client for one reconcile.
 func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Cluster) (kit.External[*v1alpha1.Cluster], error) {
 	policy, err := c.policy(ctx, mg)
 	if err != nil {
@@ -111,7 +111,7 @@ func (e *external) registerCluster(mg *v1alpha1.Cluster) error {
 	return nil
 }
 
-// registry remembers which endpoint was last registered for each Cluster.
+// registry records which endpoint was last registered for each Cluster.
 type registry struct {
 	mu   sync.Mutex
 	keys map[string]string

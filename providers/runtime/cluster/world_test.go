@@ -34,9 +34,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A world is a control plane with one Cluster, acme's edge, and the API server behind it.
+// A world is a test fixture: a control plane with one Cluster (context edge of tenant acme), and that Cluster's API server.
 type world struct {
-	delay  time.Duration // that the last reconcile asked for
+	delay  time.Duration // requeue delay of the last reconcile
 	t      *testing.T
 	kube   client.Client
 	server *apiServer
@@ -75,7 +75,7 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 
 var edgeIdentity = v1alpha1.Identity{Tenant: "acme", UID: "0a1b2c3d-1111-2222-3333-444455556666"}
 
-// cluster as the claim asks for it, with the credential in Secret edge-admin.
+// cluster returns the Cluster for the claim, with the credential in Secret edge-admin.
 func (w *world) cluster() *v1alpha1.Cluster {
 	return &v1alpha1.Cluster{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-edge", UID: "uid-of-the-cluster", Generation: 1,
@@ -88,7 +88,7 @@ func (w *world) cluster() *v1alpha1.Cluster {
 	}
 }
 
-// tokenIn is a Secret of the tenant's that holds a token.
+// tokenIn returns a Secret in the tenant's namespace that contains a token.
 func tokenIn(name, token string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: name}, Data: map[string][]byte{"token": []byte(token)}}
 }
@@ -190,7 +190,7 @@ func (w *world) until(what string, so func(mg *v1alpha1.Cluster, err error) bool
 	return nil
 }
 
-// kept Secret, nil if there is none.
+// kept returns the stored credential Secret, or nil.
 func (w *world) kept() *corev1.Secret {
 	w.t.Helper()
 	s := &corev1.Secret{}
@@ -217,7 +217,7 @@ func (w *world) recordedEvents() string {
 	}
 }
 
-// sealed is ciphertext of a token for a tenant's context on the world's server.
+// sealed returns an encrypted token for a tenant's context on the fixture's server.
 func (w *world) sealed(id *age.X25519Identity, tenant, context, token string) string {
 	w.t.Helper()
 	hash, err := seal.CASHA256(w.server.ca.pem)
@@ -232,7 +232,7 @@ func (w *world) sealed(id *age.X25519Identity, tenant, context, token string) st
 	return out.String()
 }
 
-// externalSecrets are served from now on.
+// externalSecrets registers the ExternalSecret kind with the REST mapper.
 func (w *world) externalSecrets() {
 	w.mapper.Add(schema.GroupVersionKind{Group: "external-secrets.io", Version: "v1", Kind: "ExternalSecret"}, meta.RESTScopeNamespace)
 }

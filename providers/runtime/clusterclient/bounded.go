@@ -54,7 +54,7 @@ func excess(what string, most int) *ExcessError {
 // size it can estimate. Anything else fails with an [ExcessError].
 func Bounded(rt http.RoundTripper) http.RoundTripper { return (&budget{}).bound(nil)(rt) }
 
-// errCrowded rejects a response that would fit without the concurrent ones. The caller retries.
+// errCrowded rejects a response that exceeds the limit only because of concurrent responses. The caller retries.
 var errCrowded = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", maxAnswers>>20)}
 
 // A budget counts the memory of the responses being read.

@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// lists are those of what is watched, by resource.
+// lists maps each watched resource to its list kind.
 var lists = map[string]string{
 	"namespaces": "NamespaceList", "resourcequotas": "ResourceQuotaList", "limitranges": "LimitRangeList", "serviceaccounts": "ServiceAccountList",
 	"networkpolicies": "NetworkPolicyList", "ingresses": "IngressList", "rolebindings": "RoleBindingList", "pods": "PodList",
@@ -131,7 +131,7 @@ var hostile = map[string]struct {
 	}, "answers with application/yaml"},
 }
 
-// events streams events for ever new Namespaces.
+// events streams an endless series of events for new Namespaces.
 func events(w http.ResponseWriter, r *http.Request) {
 	n := 0
 	onAndOn(r, 1<<18, func() error {
@@ -140,10 +140,11 @@ func events(w http.ResponseWriter, r *http.Request) {
 	})
 }
 
-// maxGrowth of the heap: 32 MiB are read into a slice that is copied as it grows, and are not collected at once.
+// maxGrowth is the allowed heap growth. It is well above 32 MiB, because a response is read into a slice that is copied as it grows, and
+// the copies are not garbage-collected immediately.
 const maxGrowth = 192 << 20
 
-// growth watches the heap, and returns how much it has grown at most.
+// growth monitors the heap, and returns a function that reports its peak growth.
 func growth(t *testing.T) func() uint64 {
 	t.Helper()
 	runtime.GC()

@@ -72,7 +72,7 @@ func (b *breaker) RoundTrip(req *http.Request) (*http.Response, error) {
 		// The caller cancelled, which is not the cluster's fault.
 		done(nil)
 	case errors.As(err, &known):
-		// A server answered, but not the expected one.
+		// A server responded, but it is not the expected one.
 		done(nil)
 		return nil, b.unreachable(known)
 	case err != nil:
@@ -101,8 +101,8 @@ func (b *breaker) count(res *http.Response, err error) {
 	requests.WithLabelValues(string(b.kind), result).Inc()
 }
 
-// follow wraps the deployers' transport. Their requests are counted and obey the breaker, but never trip it: one chart's slow
-// requests must not close a cluster to all tenants. A 401 passes, so that the deployer's token is renewed.
+// follow wraps the deployers' transport. Their requests are counted and are blocked by an open breaker, but never trip it: one chart's slow
+// requests must not make a cluster unavailable to all tenants. A 401 is passed through, so that the deployer's token is renewed.
 func (b *breaker) follow(rt http.RoundTripper) http.RoundTripper {
 	return follower{breaker: b, inner: rt}
 }
@@ -126,7 +126,7 @@ func (f follower) RoundTrip(req *http.Request) (*http.Response, error) {
 // CloseIdleConnections forwards to the wrapped transport.
 func (f follower) CloseIdleConnections() { closeIdle(f.inner) }
 
-// unreachable returns an UnreachableError with the best known cause: a reported outage, a refused address, or else the given error.
+// unreachable returns an UnreachableError with the best known cause: a reported outage, a rejected IP address, or else the given error.
 func (b *breaker) unreachable(fallback error) error {
 	if c := b.cause.Load(); c != nil {
 		return &UnreachableError{Context: b.name, Err: *c}
@@ -137,7 +137,7 @@ func (b *breaker) unreachable(fallback error) error {
 	return &UnreachableError{Context: b.name, Err: fallback}
 }
 
-// A credentialRefusedError stands for a 401, as after the credential was revoked.
+// A credentialRefusedError represents a 401 response, for example after the credential was revoked.
 type credentialRefusedError struct{}
 
 func (credentialRefusedError) Error() string {

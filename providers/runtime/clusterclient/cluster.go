@@ -54,7 +54,7 @@ type Cluster struct {
 	Cache client.Reader
 	// Metadata reads the metadata of any kind, uncached.
 	Metadata metadata.Interface
-	// Discovery is cached, and refreshed every few minutes while charts are deployed, and when a kind is not known.
+	// Discovery is cached. It is refreshed every few minutes while charts are deployed, and when a kind is unknown.
 	Discovery discovery.CachedDiscoveryInterface
 	Mapper    *Mapper
 
@@ -241,7 +241,7 @@ type Cause interface {
 	ConditionReason() xpv2.ConditionReason
 }
 
-// ReasonOf returns the condition reason for a connection error. It distinguishes a refused address or credential from an outage.
+// ReasonOf returns the condition reason for a connection error. It distinguishes a rejected IP address or credential from an outage.
 func ReasonOf(err error) xpv2.ConditionReason {
 	if refusalIn(err) != nil {
 		return steading.ReasonAddressRefused

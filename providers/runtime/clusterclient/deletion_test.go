@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// TestOneOfAllThatAreHeldUpSpeaks: while a cluster does not answer, the parts of an environment do not write over each other's message.
+// While a cluster is unreachable, an environment's managed resources must not overwrite each other's message on the claim.
 func TestOneOfAllThatAreHeldUpSpeaks(t *testing.T) {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{steading.AddToScheme, metav1.AddMetaToScheme} {

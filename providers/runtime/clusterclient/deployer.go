@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Deployer tokens live an hour and are renewed when four fifths of that are over.
+// tokenLife is the lifetime of a deployer token. A token is renewed after four fifths of its lifetime.
 const tokenLife = time.Hour
 
 // Deployer returns a config that authenticates only as a namespace's steading-deployer account. Its short-lived token is cached and
@@ -58,7 +58,7 @@ func closeIdle(rt http.RoundTripper) {
 	}
 }
 
-// A bearer puts the deployer's present token on each request.
+// A bearer adds the deployer's current token to each request.
 type bearer struct {
 	inner     http.RoundTripper
 	tokens    *tokens
@@ -123,7 +123,7 @@ func (t *tokens) get(ctx context.Context, namespace string) (string, error) {
 	return tk.value, nil
 }
 
-// forget drops a token that was refused, unless it was renewed already.
+// forget discards a rejected token, unless it was already renewed.
 func (t *tokens) forget(namespace, value string) {
 	t.mu.Lock()
 	tk, ok := t.byNamespace[namespace]
@@ -138,7 +138,7 @@ func (t *tokens) forget(namespace, value string) {
 	}
 }
 
-// drop forgets a namespace that is gone, or has no deployer.
+// drop discards the token of a namespace that was deleted or has no deployer account.
 func (t *tokens) drop(namespace string) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

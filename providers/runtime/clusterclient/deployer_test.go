@@ -37,7 +37,7 @@ func answer(status int) (*http.Response, error) {
 	return &http.Response{StatusCode: status, Body: io.NopCloser(strings.NewReader(""))}, nil
 }
 
-// issuing returns tokens that issue t-1, t-2, ... that live this long, and how many were issued.
+// issuing returns a token cache that issues t-1, t-2, ... with the given lifetime, and a counter of issued tokens.
 func issuing(life time.Duration, err error) (*tokens, *int) {
 	issued := new(int)
 	c := interceptor.NewClient(fake.NewClientBuilder().Build(), interceptor.Funcs{
@@ -115,7 +115,7 @@ func TestTokensGoWithTheirNamespace(t *testing.T) {
 	}
 }
 
-// TestDeployerIsNobodyElse has the provider's own credential in the cluster's config.
+// The cluster's config contains the provider's own credential, which the deployer must not use.
 func TestDeployerIsNobodyElse(t *testing.T) {
 	tk, _ := issuing(time.Hour, nil)
 	cl := &Cluster{Name: "platform", tokens: tokens{client: tk.client, byNamespace: map[string]*token{}}}
@@ -297,7 +297,7 @@ func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string
 	return cl
 }
 
-// The deployers' shared transport still refuses redirects, checks addresses and limits memory.
+// The deployers' shared transport still rejects redirects, checks IP addresses and limits memory.
 func TestDeployersAreKeptFromElsewhere(t *testing.T) {
 	for name, tc := range map[string]struct {
 		answer http.HandlerFunc

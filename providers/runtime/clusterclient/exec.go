@@ -14,17 +14,18 @@ import (
 )
 
 const (
-	// execProtocol has the number of a stream in the first byte of each message.
+	// execProtocol is the WebSocket subprotocol for exec. The first byte of each message is the stream number.
 	execProtocol               = "v4.channel.k8s.io"
 	streamStdout, streamStatus = 1, 3
 
-	// execTimeout lets an overloaded node start a command. A freeze that is not answered costs its container a restart.
+	// execTimeout is long enough for an overloaded node to start a command. If a freeze command gets no response, its container is
+	// restarted.
 	execTimeout = 25 * time.Second
 	maxOutput   = 16 << 10
 )
 
-// Exec runs a short command in a container, as the deployer of its namespace, and returns its output. Unlike client-go's executor
-// it uses the cluster's transport, which checks addresses and refuses redirects.
+// Exec runs a short command in a container, as the deployer of its namespace, and returns its output. Unlike client-go's executor, it uses
+// the cluster's transport, which checks IP addresses and rejects redirects.
 func (c *Cluster) Exec(ctx context.Context, namespace, pod, container string, command []string) ([]byte, error) {
 	transport, address, err := c.execAt(ctx, namespace, pod)
 	if err != nil {
@@ -37,7 +38,7 @@ func (c *Cluster) Exec(ctx context.Context, namespace, pod, container string, co
 	return out, nil
 }
 
-// execAt returns the deployer's transport, and the URL at which commands run in a pod.
+// execAt returns the deployer's transport, and the URL of a pod's exec subresource.
 func (c *Cluster) execAt(ctx context.Context, namespace, pod string) (http.RoundTripper, string, error) {
 	cfg, err := c.Deployer(ctx, namespace)
 	if err != nil {

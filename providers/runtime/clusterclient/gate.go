@@ -25,7 +25,8 @@ func GateDeployment() client.Object {
 	return &metav1.PartialObjectMetadata{TypeMeta: metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment"}}
 }
 
-// newGateCache creates the cache of the gate's namespace. It is separate, so that a credential without rights there loses nothing else.
+// newGateCache creates the cache of the gate's namespace. It is separate, so that missing permissions in that namespace do not break the
+// main cache.
 func newGateCache(cfg *rest.Config, mapper meta.RESTMapper, k *informerMemory) (cache.Cache, error) {
 	return cache.New(cfg, cache.Options{
 		Scheme: scheme.Scheme, Mapper: mapper, DefaultTransform: slim, NewInformer: k.newInformer,

@@ -22,7 +22,7 @@ func newStaticMapper(asks meta.RESTMapper) (staticMapper, error) {
 			return staticMapper{}, err
 		}
 		if !scheme.Scheme.Recognizes(kind) {
-			continue // Not every server has it.
+			continue // Not every server serves this kind.
 		}
 		scope := meta.RESTScopeNamespace
 		if _, ok := obj.(*corev1.Namespace); ok {

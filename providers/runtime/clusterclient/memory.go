@@ -21,7 +21,7 @@ type informerMemory struct {
 	onExcess func(*ExcessError)
 	// stored counts cached objects, and gathered those of unfinished lists.
 	stored, gathered part
-	// turn lets one informer list at a time, which limits concurrent responses.
+	// turn is a semaphore that lets one informer list at a time, which limits concurrent responses.
 	turn chan struct{}
 	// refused is a list request that the server rejected, for example as forbidden, or nil.
 	refused atomic.Pointer[refusal]
@@ -80,7 +80,7 @@ func weight(obj any) int64 {
 	switch o := obj.(type) {
 	case nil:
 		return 0
-	case interface{ Size() int }: // on the wire
+	case interface{ Size() int }: // serialized size
 		return objectCost + int64(o.Size())
 	}
 	return objectCost
@@ -130,7 +130,7 @@ func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Obj
 	return page, nil
 }
 
-// judge remembers the first rejected list until that informer is no longer rejected.
+// judge records the first rejected list request, and clears it once that informer's requests are no longer rejected.
 func (g *gathering) judge(err error) {
 	if first := g.refused.Load(); first != nil && first.of != g {
 		return

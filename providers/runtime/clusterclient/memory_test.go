@@ -16,7 +16,7 @@ import (
 // A server can send endless small objects: in list pages, initial watch events or later events.
 func TestWhatIsWatchedHasACap(t *testing.T) {
 	large := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "a", Annotations: map[string]string{"a": strings.Repeat("a", 1<<20)}}}
-	const fits = maxKept/(1<<20) - 1 // Besides its annotation each takes a little.
+	const fits = maxKept/(1<<20) - 1 // Each object has a small overhead beyond its annotation.
 	cases := map[string]func(t *testing.T, k *informerMemory) (more func()){
 		"Pages": func(t *testing.T, k *informerMemory) func() {
 			g := &gathering{informerMemory: k, from: &toolscache.ListWatch{ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
@@ -53,7 +53,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 				t.Fatalf("%d MiB are too much: %s", fits, over)
 			default:
 			}
-			for range 3 { // An event is weighed when the next one is taken.
+			for range 3 { // An event is counted when the next one is received.
 				more()
 			}
 			select {
@@ -92,7 +92,7 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 		t.Error("one is stopped for the other")
 	}
 	a.memory.store(&metav1.PartialObjectMetadata{}, nil)
-	b.memory.store(nil, most) // It has not ended yet.
+	b.memory.store(nil, most) // Its watches have not stopped yet.
 	b.memory.giveBack()
 	if have, want := a.holdings.stored.Load(), weight(most); have != want {
 		t.Errorf("%d bytes are counted of what is gone", have-want)

@@ -5,11 +5,11 @@ import (
 	"net/http"
 )
 
-// RefuseRedirects turns a redirect into a [RedirectError], so that no request or credential goes to another address. API servers
-// redirect none of the provider's requests.
+// RefuseRedirects turns a redirect into a [RedirectError], so that no request or credential is sent to another URL. API servers redirect
+// none of the provider's requests.
 func RefuseRedirects(rt http.RoundTripper) http.RoundTripper { return noRedirects{rt} }
 
-// A RedirectError says that a server answered with a redirect.
+// A RedirectError means that a server responded with a redirect.
 type RedirectError struct {
 	// Code is the HTTP status.
 	Code int

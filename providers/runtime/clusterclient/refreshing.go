@@ -46,7 +46,7 @@ func (m *Mapper) since(at time.Time) bool {
 	return m.refreshed.After(at)
 }
 
-// refresh invalidates the cache, at most once per refreshPause. It reports whether that has happened since asked.
+// refresh invalidates the cache, at most once per refreshPause. It reports whether the cache has been invalidated since the time asked.
 func (m *Mapper) refresh(asked time.Time) bool {
 	m.mu.Lock()
 	defer m.mu.Unlock()

@@ -19,7 +19,7 @@ import (
 type growing struct {
 	mu    sync.Mutex
 	kinds map[string]metav1.APIResourceList // by group and version
-	asked int                               // for its groups
+	asked int                               // number of requests for API groups
 }
 
 func (g *growing) install(gv, kind, plural string) {
@@ -64,7 +64,7 @@ func (g *growing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(out) //nolint:errchkjson // A test's own.
 }
 
-// serving returns a cluster that a growing server answers for, and the clock that the cluster has.
+// serving returns a Cluster backed by a growing discovery server, that server, and the Cluster's fake clock.
 func serving(t *testing.T) (*Cluster, *growing, *clocktesting.FakePassiveClock) {
 	t.Helper()
 	g := &growing{kinds: map[string]metav1.APIResourceList{}}
@@ -86,7 +86,7 @@ var (
 	widgets    = schema.GroupVersionResource{Group: "example.org", Resource: "widgets"}
 )
 
-// TestAKindThatWasInstalledLaterIsFound: a cluster is given the Gateway API, or an operator, after its kinds were read.
+// The Gateway API or an operator may be installed on a cluster after its kinds were discovered.
 func TestAKindThatWasInstalledLaterIsFound(t *testing.T) {
 	cl, g, c := serving(t)
 	if _, err := cl.Mapper.RESTMapping(deployment); err != nil {
@@ -110,7 +110,7 @@ func TestAKindThatWasInstalledLaterIsFound(t *testing.T) {
 	}
 }
 
-// TestChartsAreToldOfKindsThatWereInstalledLater, in .Capabilities.
+// Kinds that are installed later must appear in a chart's .Capabilities.
 func TestChartsAreToldOfKindsThatWereInstalledLater(t *testing.T) {
 	cl, g, c := serving(t)
 	has := func(gv string) bool {

@@ -18,24 +18,25 @@ import (
 
 const (
 	streamStderr = 2
-	// pingEvery keeps load balancers from closing the connection of a quiet command.
+	// pingEvery is the ping interval that prevents load balancers from closing the connection of a command without output.
 	pingEvery = 20 * time.Second
-	// maxTail is how much of a command's output is kept, and maxMessage what the kubelet sends at once, with room to spare.
+	// maxTail is how much of a command's output is retained. maxMessage is the maximum size of one message from the kubelet, with a
+	// generous margin.
 	maxTail, maxMessage = 64 << 10, 1 << 20
 )
 
-// ErrUnfinished says that the end of a command was not seen. Kubernetes cannot stop one, so it may still run.
+// ErrUnfinished means that a command's exit status was not received. Kubernetes cannot stop a command, so it may still be running.
 var ErrUnfinished = errors.New("its end was not seen")
 
-// Output is what a command has printed.
+// Output is the captured output of a command.
 type Output struct {
-	// Complaint is the line of its stderr that says best why it has failed.
+	// Complaint is the line of stderr that best explains the failure.
 	Complaint string
-	// Tail has the last lines of its stdout and stderr together.
+	// Tail contains the last lines of stdout and stderr, interleaved.
 	Tail string
 }
 
-// Run runs a command of any length in a container, as [Cluster.Exec] does.
+// Run runs a command in a container as [Cluster.Exec] does, but without a timeout.
 func (c *Cluster) Run(ctx context.Context, namespace, pod, container string, command []string) (Output, error) {
 	transport, address, err := c.execAt(ctx, namespace, pod)
 	if err != nil {
@@ -52,7 +53,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (Outp
 	switch {
 	case err != nil && answer != nil:
 		return Output{}, fmt.Errorf("the cluster answers %d to its start", answer.StatusCode)
-	case err != nil: // The error has the URL, and so the command.
+	case err != nil: // The error contains the URL, which includes the command.
 		return Output{}, ErrUnfinished
 	}
 	defer conn.CloseNow() //nolint:errcheck // It was only read.
@@ -77,7 +78,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (Outp
 type transcript struct {
 	stderr complaint.Writer
 	tail   []byte
-	// cut is true once the tail has lost its beginning.
+	// cut is true once the beginning of the output has been dropped.
 	cut bool
 }
 
@@ -94,7 +95,7 @@ func (t *transcript) add(stream byte, text []byte) {
 
 func (t *transcript) output() Output {
 	tail := t.tail
-	if t.cut { // Half a line may have half a secret, which nobody could redact.
+	if t.cut { // A partial line may contain part of a secret, which could not be redacted.
 		_, tail, _ = bytes.Cut(tail, []byte("\n"))
 	}
 	return Output{Complaint: t.stderr.String(), Tail: string(tail)}
@@ -106,12 +107,12 @@ func keepAlive(ctx context.Context, conn *websocket.Conn) {
 		case <-ctx.Done():
 			return
 		case <-time.After(pingEvery):
-			_ = conn.Ping(ctx) // The reader notices a connection that is gone.
+			_ = conn.Ping(ctx) // The reader detects a closed connection.
 		}
 	}
 }
 
-// failureOf reads the status with which a command ends.
+// failureOf converts a command's final status message to an error, or nil on success.
 func failureOf(text []byte) error {
 	var status metav1.Status
 	if json.Unmarshal(text, &status) != nil {

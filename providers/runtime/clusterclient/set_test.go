@@ -93,7 +93,7 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 	}
 }
 
-// A refused address must be reported as such, not as an outage.
+// An IP address that the policy rejects must be reported as such, not as an outage.
 func TestWhyAClusterIsNotReached(t *testing.T) {
 	allowed := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	for name, tc := range map[string]struct {
@@ -121,7 +121,7 @@ func TestWhyAClusterIsNotReached(t *testing.T) {
 	}
 }
 
-// An address refusal is reported while the breaker is open, and cleared by a success or a different error.
+// A rejected IP address is reported while the breaker is open, and cleared by a success or a different error.
 func TestARefusalIsForgotten(t *testing.T) {
 	refused := address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
 	var err error

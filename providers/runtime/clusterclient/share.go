@@ -1,7 +1,8 @@
 package clusterclient
 
-// ByTenant groups managed resources by the tenant whose cluster they are on, for kit.Managed's Share: one tenant's slow clusters
-// then leave workers for the others. The platform's own cluster has no limit. At returns the name that [NameOf] gives.
+// ByTenant returns a function for the Share field of kit.Managed. It groups managed resources by the tenant that owns their cluster, so
+// that one tenant's slow clusters cannot occupy all workers. The platform's cluster has no limit. The function at returns the cluster's
+// name from [NameOf].
 func ByTenant[T any](at func(T) string) func(T) string {
 	return func(mg T) string {
 		if tenant, theirs := tenantOf(at(mg)); theirs {

@@ -15,8 +15,8 @@ import (
 
 const streamStdin = 0
 
-// Stream runs a command in a container, as [Cluster.Exec] does, and returns its input and output. They last until ctx ends or the
-// stream is closed.
+// Stream runs a command in a container, as [Cluster.Exec] does, and returns a stream connected to its stdin and stdout. The stream stays
+// open until ctx is done or it is closed.
 func (c *Cluster) Stream(ctx context.Context, namespace, pod, container string, command []string) (io.ReadWriteCloser, error) {
 	transport, address, err := c.execAt(ctx, namespace, pod)
 	if err != nil {
@@ -52,7 +52,7 @@ func (s *stream) Write(p []byte) (int, error) {
 
 func (s *stream) Close() error { return errors.Join(s.PipeReader.Close(), s.conn.CloseNow()) }
 
-// copyOutput returns nil once the command has succeeded.
+// copyOutput copies the command's stdout until the command exits. It returns nil if the command succeeded.
 func copyOutput(ctx context.Context, to io.Writer, conn *websocket.Conn) error {
 	var stderr complaint.Writer
 	for {

@@ -39,7 +39,8 @@ func HTTPRoute() client.Object {
 	return m
 }
 
-// newCache creates a cluster's cache. It holds all Namespaces, because a foreign one may have an environment's name.
+// newCache creates a cluster's cache. It holds all Namespaces, because a namespace that Steading did not create may have an environment's
+// name.
 func newCache(cfg *rest.Config, mapper meta.RESTMapper, k *informerMemory) (cache.Cache, error) {
 	environment, err := labels.NewRequirement(names.LabelEnvironment, selection.Exists, nil)
 	if err != nil {

@@ -45,10 +45,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage/podmetrics"
 )
 
-// name of the provider, its lease and its events.
+// name is the name of the provider, its lease and its event source.
 const name = names.ProviderRuntime
 
-// flags that this provider has beside those of every provider.
+// flags are this provider's flags in addition to those common to all providers.
 type flags struct {
 	Relay      relay.Flags `embed:""`
 	ReadImages bool        `default:"true" negatable:"" help:"Ask the registry of a claim's image for its volumes and command."`

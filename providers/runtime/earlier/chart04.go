@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// inputOf04 has the pods built as Steading v0.4.0 built them. That release took the command of an image without one for unknown.
+// inputOf04 adjusts the input so that pods are built as in Steading v0.4.0. That release treated an image without a command as having an
+// unknown command.
 func inputOf04(in stack.Input) stack.Input {
 	in.Facts = maps.Clone(in.Facts)
 	for name, facts := range in.Facts {
@@ -23,8 +24,8 @@ func inputOf04(in stack.Input) stack.Input {
 	return in
 }
 
-// to04 takes out of a pod what the chart 0.5.0 has brought: the runtime's host name, the limits of docker's containers, and a check that
-// waits for a database's entrypoint.
+// to04 removes from a pod the features that chart 0.5.0 introduced: the runtime's hostname, the limits of docker's containers, and a check
+// that waits for a database's entrypoint.
 func to04(d *stack.Draft) {
 	if d.Container.IsRuntime() {
 		d.Spec.Hostname = d.Container.Hostname
@@ -37,7 +38,7 @@ func to04(d *stack.Draft) {
 	}
 }
 
-// mainOf returns the container that runs the command. For a service with once, that is an init container.
+// mainOf returns the container that runs the command. For a one-off service, that is an init container.
 func mainOf(d *stack.Draft) *corev1.Container {
 	if once := find(d.Spec.InitContainers, names.ServiceContainer); once != nil {
 		return once

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// Values returns the values from which a chart with these features makes the pods. Each chart refuses values that it does not know.
-// The parameter own has the values of a hand-written Release, and is nil for that of a claim.
+// Values returns the Helm values for a runtime chart with the given features. Each chart rejects unknown values. The parameter own contains
+// the values of a hand-written Release, and is nil for a claim's Release.
 func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
 	switch {
 	case slices.Contains(features, v1alpha1.FeatureComposeLike): // The chart 0.5.0, or a later one.
@@ -21,7 +21,7 @@ func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[s
 		}
 	case !slices.Contains(features, v1alpha1.FeatureDockerLike):
 		return stack.Map(valuesOf02(in))
-	case !slices.Contains(features, v1alpha1.FeatureWorkloads), own != nil: // The chart 0.4.0 still has the templates that own values are meant for.
+	case !slices.Contains(features, v1alpha1.FeatureWorkloads), own != nil: // Chart 0.4.0 still has the templates that read hand-written values.
 		v, err := valuesOf03(inputOf04(in))
 		if err != nil {
 			return nil, err
@@ -37,7 +37,7 @@ func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[s
 	return stack.Map(v)
 }
 
-// override gives the builder those of a Release's own values that the templates used to read.
+// override copies into the builder's input those hand-written values that the chart's templates used to read.
 func override(in *stack.Input, own []byte) error {
 	if len(own) == 0 {
 		return nil

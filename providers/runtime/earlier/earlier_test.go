@@ -22,7 +22,7 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files that are missing")
 
-// charts have their features as they were released.
+// charts maps each released chart version to its features.
 var charts = map[string][]v1alpha1.ChartFeature{
 	"0.2.0": {"workspace"},
 	"0.3.0": {"workspace", "docker-like", "services"},
@@ -74,7 +74,7 @@ services:
   dependsOn: [{service: migrate, until: Completed}, {service: db}]`
 )
 
-// traits each give an environment one thing that its pods depend on. They apply in this order.
+// traits each add one setting that affects an environment's pods. They are applied in this order.
 var traits = []struct {
 	name  string
 	apply func(*testing.T, *stack.Input)
@@ -94,7 +94,7 @@ var traits = []struct {
 			w.Stack.Shares = append(w.Stack.Shares, v1alpha1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")})
 		}
 	}},
-	{"beside", func(_ *testing.T, in *stack.Input) { // Without the trait runtime, that is the default image.
+	{"beside", func(_ *testing.T, in *stack.Input) { // Without the trait "runtime", this uses the default image.
 		if w := workspaceOf(in); w.Stack != nil {
 			w.Stack.Alone = false
 		}
@@ -137,7 +137,7 @@ func parse(t *testing.T, text string, into any) {
 	}
 }
 
-// inputOf returns an environment with the traits that a name lists.
+// inputOf returns an environment with the traits listed in name.
 func inputOf(t *testing.T, name string) stack.Input {
 	t.Helper()
 	in := stack.Input{
@@ -192,7 +192,7 @@ func valuesOf(t *testing.T, in stack.Input, features []v1alpha1.ChartFeature, ow
 	return append(raw, '\n')
 }
 
-// A released chart cannot change, so the same values make the same pods.
+// A released chart cannot change, so the same values produce the same pods.
 func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
 	for _, name := range []string{
 		"0.2.0-default", "0.2.0-runtime-repository",

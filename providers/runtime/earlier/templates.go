@@ -41,7 +41,7 @@ type variable struct {
 	Value string `json:"value"`
 }
 
-// dockerLike is what the chart 0.3.0 has added to the workspace.
+// dockerLike contains the workspace values that chart 0.3.0 introduced.
 type dockerLike struct {
 	Init               imagefacts.Init `json:"init"`
 	Volumes            []volume        `json:"volumes,omitempty"`
@@ -89,20 +89,20 @@ type serviceValues struct {
 	Settings        map[string][]byte `json:"settings,omitempty"`
 }
 
-// links are what the services add to the runtime's pod.
+// links are the init containers, mounts and volumes that the services add to the runtime's pod.
 type links struct {
 	InitContainers []corev1.Container   `json:"initContainers,omitempty"`
 	Mounts         []corev1.VolumeMount `json:"mounts,omitempty"`
 	Volumes        []corev1.Volume      `json:"volumes,omitempty"`
 }
 
-// valuesOf02 also serves the chart 0.1.0, which runs no workspace.
+// valuesOf02 returns the values for chart 0.2.0. They also work for chart 0.1.0, which has no workspace.
 func valuesOf02(in stack.Input) (v templateValues) {
 	if in.Workspace == nil {
 		return v
 	}
 	r := cmp.Or(in.Workspace.Runtime, &steading.Runtime{})
-	if in.Workspace.GetStack().Alone { // What stands in for the runtime only keeps the clone. The chart demands an image, and does not use it.
+	if in.Workspace.GetStack().Alone { // The placeholder pod only maintains the clone. The chart requires an image but does not use it.
 		r = &steading.Runtime{Command: []string{agent.Program, service.RestCommand}}
 		v.Image = "none:none"
 	}
@@ -116,7 +116,7 @@ func valuesOf02(in stack.Input) (v templateValues) {
 	return v
 }
 
-// valuesOf03 takes the input for the chart 0.4.0.
+// valuesOf03 returns the values for chart 0.3.0. The input must already be converted for chart 0.4.0.
 func valuesOf03(in stack.Input) (templateValues, error) {
 	v := valuesOf02(in)
 	if in.Workspace == nil {
@@ -126,7 +126,7 @@ func valuesOf03(in stack.Input) (templateValues, error) {
 	for _, c := range in.Workspace.Containers() {
 		started = append(started, names.StartedHost(c.Name))
 	}
-	// The chart adds images, docker and git's credential itself, and knows nothing of the rest.
+	// The chart adds images, docker and the git credential itself, and does not support the other inputs.
 	built, err := stack.Build(stack.Input{
 		Tenant: in.Tenant, Environment: in.Environment, Workspace: in.Workspace, Stopped: in.Stopped,
 		Facts: in.Facts, Settings: in.Settings, Renewals: in.Renewals, Restarts: v1alpha1.Restarts{Asked: in.Restarts.Asked},
@@ -169,7 +169,7 @@ func (s *stackValues) add(workloads []stack.Workload) {
 	}
 }
 
-// linksOf leaves out what the templates give the runtime's pod: the home, the agent, the clone and /dev/shm.
+// linksOf returns the pod's links, omitting what the chart's templates add themselves: the home volume, the agent, the clone and /dev/shm.
 func linksOf(pod corev1.PodSpec) (l links) {
 	for _, c := range pod.InitContainers {
 		if c.Name == names.RuntimeWaitContainer || c.Name == names.LinkContainer {

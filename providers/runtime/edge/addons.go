@@ -119,7 +119,7 @@ func (a *addons) Start(ctx context.Context) error {
 	return a.objects.Start(ctx)
 }
 
-// defined starts or ends the watch of a kind's objects.
+// defined starts or stops the watch of a kind's objects when its CRD appears or disappears.
 func (a *addons) defined(ctx context.Context, kind schema.GroupVersionKind, there bool) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -27,28 +27,28 @@ const defaultPort = 80
 
 var policyKind = networkingv1.SchemeGroupVersion.WithKind("NetworkPolicy")
 
-// A backend is an exposed service with the port that its route leads to.
+// A backend is an exposed service with the target port of its route.
 type backend struct {
 	v1alpha1.ExposedService
 	number int32
 	// found is the Service, and port its exposed port. Found is nil if either is missing.
 	found *corev1.Service
 	port  corev1.ServicePort
-	// lack says which of them is missing.
+	// lack describes the missing Service or port. It is nil if both exist.
 	lack error
 
-	// paths are the backends that answer parts of the host. Each has a path, and no host.
+	// paths are the backends for individual paths of the host. Each has a path, and no host.
 	paths []backend
 	path  string
 }
 
-// backendOf looks for a service among the Services of its namespace.
+// backendOf resolves an exposed service against the Services of its namespace.
 func backendOf(s v1alpha1.ExposedService, all []corev1.Service) backend {
 	service, port, err := find(s, all)
 	return backend{ExposedService: s, number: cmp.Or(port.Port, defaultPort), found: service, port: port, lack: err}
 }
 
-// servedBy reports whether a Release has made the backend's Service, or may be about to.
+// servedBy reports whether the backend's Service belongs to a Release. It is also true if the Service does not exist yet.
 func (b backend) servedBy(r v1alpha1.ReleaseParameters) bool {
 	if b.found == nil {
 		return true
@@ -56,8 +56,8 @@ func (b backend) servedBy(r v1alpha1.ReleaseParameters) bool {
 	return b.found.Labels[names.LabelComponent] == cmp.Or(r.Component, &v1alpha1.ReleaseComponent{}).Name
 }
 
-// observeBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so
-// that nobody else can take it.
+// observeBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so that
+// no other environment can claim the host.
 func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []v1alpha1.ExposedService, in *inside) ([]backend, error) {
 	all := &corev1.ServiceList{}
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
@@ -85,7 +85,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 		case b.lack != nil:
 			missing = append(missing, b.lack.Error())
 		case (service.Labels[names.LabelComponent]+service.Labels[names.LabelService] != "" || p.Gate.NeedsLogin()) && len(service.Spec.Selector) > 0:
-			// Without a login, the runtime's chart opens its own ports.
+			// If no sign-in is required, the runtime chart opens its own ports.
 			policies = append(policies, opening(p, b.key(), service.Spec.Selector, b.port))
 		}
 	}
@@ -123,7 +123,7 @@ func find(s v1alpha1.ExposedService, all []corev1.Service) (*corev1.Service, cor
 		s.Service, wanted[0], cmp.Or(strings.Join(choices, " or "), "a service with a TCP port"), fieldOf(s))
 }
 
-// fieldOf is where the claim names a service.
+// fieldOf returns the claim's field that lists the service.
 func fieldOf(s v1alpha1.ExposedService) string {
 	if s.Host == "" {
 		return "spec.expose.routes"
@@ -131,7 +131,7 @@ func fieldOf(s v1alpha1.ExposedService) string {
 	return "spec.expose.services"
 }
 
-// noService says what to write instead. Many charts add their own name to that of the release.
+// noService returns the error for a missing Service, with suggestions. Many charts append their own name to the release name.
 func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 	var others, longer []string
 	for _, o := range all {
@@ -147,7 +147,7 @@ func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 	return fmt.Errorf("there is no Service %s (the namespace has %s): %s in %s", s.Service, cmp.Or(strings.Join(others, ", "), "none"), advice, fieldOf(s))
 }
 
-// installing reports whether a Release of the environment may be about to make Services.
+// installing reports whether a Release of the environment may be about to create Services.
 func (e *external) installing(ctx context.Context, id v1alpha1.Identity) bool {
 	releases, _ := e.releases(ctx, id) // The cache fails only when the manager stops.
 	return slices.ContainsFunc(releases, func(r v1alpha1.Release) bool {
@@ -163,8 +163,8 @@ func (e *external) releases(ctx context.Context, id v1alpha1.Identity) ([]v1alph
 	return l.Items, errors.Wrap(err, "cannot list the environment's Releases")
 }
 
-// opening returns a network policy that opens one port of a Service's pods. Behind a login it lets in the gate alone. Otherwise it
-// lets in all sources, since the ingress controller may run anywhere.
+// opening returns a network policy that opens one port of a Service's pods. If sign-in is required, it allows only the gate. Otherwise it
+// allows all sources, since the ingress controller may run anywhere.
 func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, port corev1.ServicePort) *networkingv1.NetworkPolicy {
 	policy := &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.RouteOf(p.Identity.Tenant, service)},

@@ -38,7 +38,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// root of the module.
+// root is the path of the module's root directory.
 const root = "../../../"
 
 // A bench is a control plane that reconciles Edges with the provider's real permissions. Polls are an hour apart, so only watches
@@ -53,7 +53,7 @@ type bench struct {
 	gates *edgeoperators.Gateways
 }
 
-// A skewed clock can be put forward, and back.
+// skewed is a real clock with an adjustable offset.
 type skewed struct {
 	clock.RealClock
 	by atomic.Int64
@@ -119,7 +119,7 @@ func (b *bench) install(t *testing.T) {
 	})
 }
 
-// start the provider, as its own account.
+// start starts the provider with its own ServiceAccount.
 func (b *bench) start(t *testing.T) {
 	t.Helper()
 	kubeconfig, err := b.plane.ServiceAccountKubeconfig(t.Context(), names.SystemNamespace, "provider-runtime")
@@ -163,7 +163,7 @@ func (b *bench) create(t *testing.T, obj client.Object) {
 	}
 }
 
-// define the kinds of an addon.
+// define installs an addon's CRDs.
 func (b *bench) define(t *testing.T, m edgeoperators.Module) {
 	t.Helper()
 	crds, err := edgeoperators.Definitions(t.Context(), m)
@@ -227,7 +227,7 @@ func host(environment string) string {
 	return names.Host("mcp", "acme", environment, "services.example.com")
 }
 
-// wait until an Edge has these verdicts.
+// wait waits until an Edge reports these exposure and certificate results.
 func (b *bench) wait(t *testing.T, e *v1alpha1.Edge, exposed, certificate string) {
 	t.Helper()
 	harness.Eventually(t, fmt.Sprintf("%s is %s, %s", e.Name, exposed, certificate), func(context.Context) error {
@@ -259,7 +259,7 @@ func (b *bench) waitGone(t *testing.T, obj client.Object) {
 	})
 }
 
-// wantNothingOwned lists what an Edge makes, by identity.
+// wantNothingOwned checks that no objects with the Edge's identity remain.
 func (b *bench) wantNothingOwned(t *testing.T, id v1alpha1.Identity) {
 	t.Helper()
 	for _, kind := range []string{
@@ -279,7 +279,7 @@ func (b *bench) wantNothingOwned(t *testing.T, id v1alpha1.Identity) {
 	}
 }
 
-// records of an Edge.
+// records returns the DNSEndpoint of an Edge.
 func records(e *v1alpha1.Edge) *unstructured.Unstructured {
 	u := &unstructured.Unstructured{Object: map[string]any{}}
 	u.SetAPIVersion("externaldns.k8s.io/v1alpha1")

@@ -28,7 +28,7 @@ type issue struct {
 	problem *problem
 	// source is the Secret with the certificate, nil while there is none.
 	source *corev1.Secret
-	// asked is true if the operator has configured an issuer.
+	// asked is true if a certificate is expected, as when the operator has configured an issuer.
 	asked bool
 }
 
@@ -74,8 +74,8 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, se
 	return is, e.compareCertificate(ctx, p, certificate(p, settings, services), is)
 }
 
-// observeShared is for hosts that use the ingress controller's certificate, which Steading never sees. It plans to delete the Certificate
-// of an earlier zone.
+// observeShared handles hosts that use the ingress controller's certificate, which Steading never reads. It plans to delete any Certificate
+// left from an earlier zone.
 func (e *external) observeShared(ctx context.Context, p v1alpha1.EdgeParameters) (*issue, error) {
 	is := &issue{asked: true}
 	installed, err := e.addons.Installed(ctx, certificateKind)
@@ -132,7 +132,7 @@ func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParame
 	return err
 }
 
-// judge derives a problem from the Certificate's status, or nil once it is issued.
+// judge derives a problem from the Certificate's status. It returns nil once the certificate is issued.
 func (e *external) judge(ctx context.Context, p v1alpha1.EdgeParameters, have *unstructured.Unstructured, issued bool) (*problem, error) {
 	var ready, ongoing condition
 	status, _, _ := unstructured.NestedMap(have.Object, "status")
@@ -221,7 +221,7 @@ func challengesOf(ctx context.Context, from client.Reader, domain string) ([]uns
 	return out, nil
 }
 
-// challengedDomain returns the environment's domain that a challenge is for. One by HTTP-01 names a host of that domain.
+// challengedDomain returns the environment's domain that a challenge is for. An HTTP-01 challenge names a host in that domain.
 func challengedDomain(challenge *unstructured.Unstructured) string {
 	name, _, _ := unstructured.NestedString(challenge.Object, "spec", "dnsName")
 	if by, _, _ := unstructured.NestedString(challenge.Object, "spec", "type"); by == "HTTP-01" {
@@ -230,7 +230,7 @@ func challengedDomain(challenge *unstructured.Unstructured) string {
 	return name
 }
 
-// A condition of an object of any kind.
+// A condition is a status condition read from an unstructured object.
 type condition struct {
 	kind, status, reason, message string
 	generation                    int64

@@ -138,8 +138,9 @@ func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec,
 	})
 }
 
-// findChallenges plans to delete those whose Order is gone, upon which cert-manager removes their DNS records. The garbage collector
-// leaves them, because cert-manager 1.20 makes the issuer a second owner. A challenge with an Order may be that of a new environment.
+// findChallenges plans to delete the ACME challenges whose Order is gone, which causes cert-manager to remove their DNS records. The
+// garbage collector does not delete them, because cert-manager 1.20 adds the issuer as a second owner. A challenge that has an Order may
+// belong to a new environment.
 func (c *cleaner) findChallenges(ctx context.Context, domain string, l *leftovers) error {
 	challenges, err := challengesOf(ctx, c.system, domain)
 	for i := range challenges {
@@ -181,7 +182,7 @@ func (c *cleaner) remove(ctx context.Context, l *leftovers) error {
 
 // sweep deletes as much as it can without waiting, and returns the rest.
 func (c *cleaner) sweep(ctx context.Context, r v1alpha1.EdgeRemainderSpec) (*leftovers, error) {
-	// Twice, since the certificate's Secret follows the certificate, and the gate's table follows its routes.
+	// Two rounds are needed, since the certificate's Secret is deleted after the Certificate, and the gate's ConfigMap after its routes.
 	for range 2 {
 		l := c.find(ctx, r)
 		if len(l.deletable) == 0 {

@@ -19,8 +19,8 @@ import (
 // timeout limits an Edge's deletion, which the rest of the environment waits for.
 const timeout = time.Minute
 
-// observeDeletion returns Differs while objects and time remain. After the deadline it sweeps once more, in case the provider was
-// down, and hands any leftovers to an EdgeRemainder.
+// observeDeletion returns Differs while objects remain and the deadline has not passed. After the deadline it sweeps once more, in case the
+// provider was down, and hands any leftovers to an EdgeRemainder.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (kit.State, error) {
 	l := e.cleaner().find(ctx, remainderOf(mg))
 	if len(l.words) > 0 && e.timeLeft(mg) > 0 {

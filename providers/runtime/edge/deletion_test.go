@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// stands returns a world with an exposed Edge that has its certificate.
+// stands returns a fixture with an exposed Edge whose certificate is issued.
 func stands(t *testing.T) (*world, *v1alpha1.Edge) {
 	t.Helper()
 	w := newWorld(t, environment()...)
@@ -113,7 +113,7 @@ func TestDeletion(t *testing.T) {
 		world  func(*world)
 		// left is the remainder's expected content after a minute, or empty if there is no remainder.
 		left string
-		// held is whether what is in the namespace stays for now.
+		// held is true if the objects in the namespace are not deleted yet.
 		held bool
 		// stays checks for an object that the Edge must not delete.
 		stays func(*world) bool
@@ -274,7 +274,7 @@ func (w *world) tidy() (reconcile.Result, error) {
 	return newTidier(w).Reconcile(context.Background(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-dev-uid-1"}})
 }
 
-// leftBehind is a world in which a minute was not enough.
+// leftBehind returns a fixture in which the Edge's cleanup did not finish within a minute.
 func leftBehind(t *testing.T, mess func(*world)) (*world, *v1alpha1.Edge) {
 	t.Helper()
 	w, mg := stands(t)

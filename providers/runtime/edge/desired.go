@@ -32,10 +32,10 @@ var (
 // deployer may not write.
 const managedInside = names.ManagedBy + "-edge"
 
-// ttl of the DNS records, in seconds. It bounds how long clients use an environment's old address.
+// ttl is the TTL of the DNS records, in seconds. It limits how long clients use an environment's old IP address.
 const ttl = 60
 
-// name of the Edge's objects on the control plane.
+// name returns the name of the Edge's objects on the control plane.
 func name(p v1alpha1.EdgeParameters) string {
 	return names.Environment(p.Identity.Tenant, p.Identity.Environment)
 }
@@ -48,7 +48,7 @@ func newObject(kind schema.GroupVersionKind, namespace, name string) *unstructur
 	return u
 }
 
-// stampInside puts the identity on what the deployer writes.
+// stampInside adds the environment's identity to an object that the deployer writes.
 func stampInside(obj client.Object, id v1alpha1.Identity) {
 	kit.Stamp(obj, id)
 	l := obj.GetLabels()
@@ -56,7 +56,7 @@ func stampInside(obj client.Object, id v1alpha1.Identity) {
 	obj.SetLabels(l)
 }
 
-// dnsEndpoint has the records of the services: A and AAAA, or CNAME, to the addresses of the context's ingress.
+// dnsEndpoint returns a DNSEndpoint with A and AAAA records, or CNAME records, that point the services' hosts at the context's ingress.
 func dnsEndpoint(p v1alpha1.EdgeParameters, services []v1alpha1.ExposedService) *unstructured.Unstructured {
 	var v4, v6, alias []string
 	for _, a := range p.Exposure.Ingress.Addresses {
@@ -88,8 +88,9 @@ func dnsEndpoint(p v1alpha1.EdgeParameters, services []v1alpha1.ExposedService) 
 	return u
 }
 
-// certificate returns a wildcard Certificate, unless the challenge is HTTP-01, which cannot prove one. A list of hosts is issued again
-// for each new service, and issuers have rate limits. The common name is omitted, because it is limited to 64 characters.
+// certificate returns a wildcard Certificate, unless the challenge is HTTP-01, which cannot validate wildcards. A wildcard is preferred
+// because a list of hosts has to be reissued for each new service, and issuers have rate limits. The common name is omitted, because it is
+// limited to 64 characters.
 func certificate(p v1alpha1.EdgeParameters, settings *v1alpha1.Certificates, services []v1alpha1.ExposedService) *unstructured.Unstructured {
 	hosts := []string{"*." + domainOf(p)}
 	if settings.Challenge == v1alpha1.ChallengeHTTP01 {
@@ -117,7 +118,7 @@ func certificate(p v1alpha1.EdgeParameters, settings *v1alpha1.Certificates, ser
 	return u
 }
 
-// secretCopy is what the routes need of the certificate's Secret.
+// secretCopy returns a copy of the certificate's Secret with only the keys that the routes need.
 func secretCopy(p v1alpha1.EdgeParameters, from *corev1.Secret) *corev1.Secret {
 	s := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.CertificateSecret},
@@ -131,8 +132,8 @@ func secretCopy(p v1alpha1.EdgeParameters, from *corev1.Secret) *corev1.Secret {
 	return s
 }
 
-// routes returns one Ingress, or an HTTPRoute per service. Encrypted affects only the Ingress: a Gateway's listeners have their own
-// certificates.
+// routes returns one Ingress, or an HTTPRoute per service. The parameter encrypted affects only the Ingress, because a Gateway's listeners
+// have their own certificates.
 func routes(p v1alpha1.EdgeParameters, services []backend, encrypted bool) ([]*unstructured.Unstructured, error) {
 	if len(services) == 0 {
 		return nil, nil

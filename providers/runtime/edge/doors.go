@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// sideDoor reports a route or network policy that leads past the login. Admission refuses new ones, and charts lose theirs when
-// they are deployed again. This finds those that were made by hand before, or on a cluster without the admission policies.
+// sideDoor reports a route or network policy that bypasses sign-in. An admission policy rejects new ones, and those of charts are removed
+// at the next deployment. sideDoor finds those that were created manually beforehand, or on a cluster without the admission policies.
 func (e *external) sideDoor(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
 	var doors []client.Object
 	for _, kind := range []schema.GroupVersionKind{ingressKind, httpRouteKind} {

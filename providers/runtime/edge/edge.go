@@ -37,7 +37,7 @@ type external struct {
 	todo []change
 }
 
-// Observe checks the control plane and the environment's cluster, and sets the verdicts. Missing objects count as Differs.
+// Observe checks the control plane and the environment's cluster, and sets the results in the status. Missing objects count as Differs.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, error) {
 	if crossplane.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg)
@@ -105,7 +105,7 @@ func (e *external) ours(ctx context.Context, obj client.Object, p v1alpha1.EdgeP
 	return e.o.Claims.Ours(ctx, obj, p.Identity, kit.EnvironmentClaim(p.Claim))
 }
 
-// Apply makes the changes that Observe planned.
+// Apply writes the changes that Observe planned.
 func (e *external) Apply(ctx context.Context, _ *v1alpha1.Edge) error {
 	for _, c := range e.todo {
 		if err := c.make(ctx); err != nil {

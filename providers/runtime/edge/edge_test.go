@@ -178,7 +178,7 @@ func TestVerdicts(t *testing.T) {
 		world       func(*world)
 		exposed     string
 		certificate string
-		// says is in one of the messages.
+		// says is a substring expected in one of the messages.
 		says string
 	}{
 		"NoIssuer": {

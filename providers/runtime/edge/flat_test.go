@@ -23,7 +23,7 @@ func TestFlatHostsUseTheControllersCertificate(t *testing.T) {
 	w.converge(mg)
 	w.issue(mg)
 	w.converge(mg)
-	flatHosts(mg) // As after a change of the zone.
+	flatHosts(mg) // Simulate a change of the zone.
 	w.converge(mg)
 	wantVerdicts(t, mg, "Exposed", "Issued")
 	route, ns := &networkingv1.Ingress{}, &corev1.Namespace{}

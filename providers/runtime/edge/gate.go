@@ -22,26 +22,26 @@ const gateStart = 2 * time.Minute
 
 var gateStarting = &problem{steading.ReasonExposing, "the gate is starting"}
 
-// A passage says how an Edge uses its cluster's gate.
+// A passage describes how an Edge uses its cluster's gate.
 type passage struct {
 	// wanted is true if the claim or a restore needs the gate.
 	wanted bool
 	// installed is true if the gate runs on the cluster, or is about to.
 	installed bool
-	// pods is how many of its pods take requests.
+	// pods is the number of the gate's available pods.
 	pods int32
-	// problem says why the gate cannot take requests.
+	// problem is the reason why the gate cannot serve requests, or nil.
 	problem  *problem
 	loginURL string
 	task     v1alpha1.Task
 }
 
-// takes reports whether the routes lead to the gate. Those without a login avoid a gate that is down.
+// takes reports whether the routes point to the gate. Routes that do not require sign-in bypass a gate that is down.
 func (g *passage) takes(p v1alpha1.EdgeParameters) bool {
 	return g.installed && (g.problem == nil || p.Gate.NeedsLogin())
 }
 
-// observeGate finds out whether the Edge needs a gate, and plans its installation.
+// observeGate determines whether the Edge needs a gate, and plans its installation.
 func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, in *inside) (*passage, error) {
 	p, g := mg.Spec.ForProvider, &passage{}
 	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &g.task); client.IgnoreNotFound(err) != nil {
@@ -73,7 +73,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *place
 	}
 	gate, err := gating.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
 	if err == nil && !gate.Ready && len(gate.Changes) > 0 {
-		// A dry run turns a missing right into a verdict.
+		// Use a dry run, so that a missing permission is reported in the status.
 		if tried := installing(client.NewDryRunClient(pl.provider), gate.Changes[0]).make(ctx); kerrors.IsForbidden(tried) {
 			err = tried
 		}
@@ -108,8 +108,8 @@ func installing(as client.Client, c keep.Change) change {
 	return change{as: as, want: c.Want, have: c.Have, shared: true}
 }
 
-// atGate returns the Edge as it is in the gate's namespace, where the provider writes by itself. An Ingress cannot name a Service of
-// another namespace, and no chart can change a route there.
+// atGate returns the Edge's parameters and clients adjusted for the gate's namespace, where the provider writes with its own account. The
+// routes live there because an Ingress cannot reference a Service in another namespace, and because no chart can change them there.
 func atGate(p v1alpha1.EdgeParameters, pl *place) (v1alpha1.EdgeParameters, *place) {
 	there := *pl
 	p.Namespace, there.deployer = names.GateNamespace, pl.provider
@@ -129,8 +129,8 @@ func toGate(services []backend) []backend {
 	return out
 }
 
-// observeWays plans the routes: to the gate, to the services, or none at all for a login without a gate. Routes that move are
-// deleted first, because ingress-nginx refuses a second one for a host.
+// observeWays plans the routes. They point to the gate or directly to the services, and there are none if sign-in is required but no gate
+// is installed. Routes that move are deleted first, because ingress-nginx rejects a second route for the same host.
 func (e *external) observeWays(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []backend, in *inside) error {
 	p := mg.Spec.ForProvider
 	g, err := e.observeGate(ctx, mg, pl, in)
@@ -190,7 +190,7 @@ func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, in *i
 	return err
 }
 
-// leaveGate plans to delete what the Edge has at the gate. The status says that there is something until all of it is gone.
+// leaveGate plans to delete the Edge's objects in the gate's namespace. The status keeps its gate entry until all of them are gone.
 func leaveGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, in *inside) error {
 	if mg.Status.AtProvider.Gate == nil {
 		return nil

@@ -41,7 +41,7 @@ func (w *world) turnGateOn() {
 	w.must(w.Update(w.t.Context(), c))
 }
 
-// runGate plays the controller of Deployments.
+// runGate simulates the Deployment controller for the gate.
 func (w *world) runGate(pods int32) {
 	w.t.Helper()
 	d := &appsv1.Deployment{}
@@ -50,7 +50,7 @@ func (w *world) runGate(pods int32) {
 	w.must(w.Status().Update(w.t.Context(), d))
 }
 
-// wantWay converges, and expects the reasons of the verdicts and the namespace of the only Ingress.
+// wantWay converges, and checks the reasons in the status and the namespace of the only Ingress.
 func (w *world) wantWay(mg *v1alpha1.Edge, exposed, gate, namespace string) {
 	w.t.Helper()
 	w.converge(mg)

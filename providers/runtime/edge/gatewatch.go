@@ -40,7 +40,7 @@ func (w enqueuer) table(_ string, obj client.Object) []reconcile.Request {
 	return kit.Requests(obj.GetName())
 }
 
-// powerChanged selects the changes of a Placement that the gate is told about.
+// powerChanged selects the Placement changes that affect the gate's configuration.
 func powerChanged() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Placement) bool {
 		was, is := before.Status.AtProvider, now.Status.AtProvider
@@ -49,7 +49,7 @@ func powerChanged() predicate.Predicate {
 	})
 }
 
-// progressChanged selects the changes of a Release that the gate is told about, besides those of [servicesMayChange].
+// progressChanged selects the Release changes that affect the gate's configuration, in addition to those of [servicesMayChange].
 func progressChanged() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Release) bool {
 		was, is := before.Status.AtProvider, now.Status.AtProvider

@@ -44,8 +44,8 @@ type secretReference struct {
 	Name      string `json:"name"`
 }
 
-// observeGateway reports the first host that the Gateway has no certificate for. It goes by the listeners, because it may not read
-// their Secrets.
+// observeGateway reports the first host that the Gateway has no certificate for. It inspects only the listeners, because the provider may
+// not read their Secrets.
 func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
 	ref := p.Exposure.Ingress.GatewayRef
 	u, _, err := keep.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
@@ -78,8 +78,8 @@ func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (
 	return nil, nil //nolint:nilnil // There is no problem.
 }
 
-// certifies reports whether the listener was made for the host, or has the environment's certificate. An asterisk stands for
-// several labels in a listener, but for only one in a certificate.
+// certifies reports whether the listener is configured specifically for the host, or uses the environment's certificate. A matching
+// wildcard is not enough, because it matches several labels in a listener, but only one in a certificate.
 func (l listener) certifies(p v1alpha1.EdgeParameters, host string) bool {
 	if l.Protocol != "HTTPS" || l.Hostname != "" && !covers(l.Hostname, host) {
 		return false

@@ -18,12 +18,13 @@ const (
 
 func suffixOf(p v1alpha1.EdgeParameters) string { return p.Exposure.HostSuffix(p.Identity) }
 
-// domainOf returns the domain of the environment's wildcard certificate. It is kept from other tenants while the hosts are flat too.
+// domainOf returns the domain of the environment's wildcard certificate. The domain is reserved against other tenants even while the hosts
+// are flat.
 func domainOf(p v1alpha1.EdgeParameters) string {
 	return names.Domain(p.Identity.Tenant, p.Identity.Environment, p.Exposure.Zone)
 }
 
-// refuseHost says why a host cannot be exposed; empty when it can.
+// refuseHost returns the reason why a host cannot be exposed, or "".
 func refuseHost(s v1alpha1.ExposedService, suffix string) string {
 	if !strings.HasSuffix(s.Host, suffix) {
 		return fmt.Sprintf("host %s of service %s does not end in %s, as all hosts of this environment do", s.Host, s.Name, suffix)
@@ -37,7 +38,7 @@ func refuseHost(s v1alpha1.ExposedService, suffix string) string {
 	return ""
 }
 
-// refuseName says why a name cannot be in DNS; empty when it can.
+// refuseName returns the reason why a name is not a valid DNS name, or "".
 func refuseName(name, what string) string {
 	if over := len(name) - longestName; over > 0 {
 		return fmt.Sprintf("%s %s has %d characters and DNS allows %d: give the context a zone that is shorter by %d", what, name, len(name), longestName, over)

@@ -41,7 +41,7 @@ func TestHTTP01CertifiesEachHost(t *testing.T) {
 		}
 	}
 	w.converge(mg)
-	wantVerdicts(t, mg, "Exposed", "Issuing") // The solver's Ingress does not take the host.
+	wantVerdicts(t, mg, "Exposed", "Issuing") // The solver's Ingress does not count as a host conflict.
 	wantHosts(mcpHost)
 
 	w.issue(mg)

@@ -27,7 +27,7 @@ type inside struct {
 	problem *problem
 	// missing names the Services and ports that do not exist. While they are being created, awaited is set instead.
 	missing, awaited *problem
-	// hosts that are routed.
+	// hosts are the routed hosts.
 	hosts []string
 	// copied is true if the certificate's Secret exists in the namespace.
 	copied bool
@@ -36,13 +36,13 @@ type inside struct {
 	// certificate is the Secret to copy, or nil.
 	certificate *corev1.Secret
 
-	// gate, closed and visit go into the status as they are.
+	// gate, closed and visit are copied to the status.
 	gate   *v1alpha1.Verdict
 	closed bool
 	visit  *v1alpha1.Visit
 }
 
-// unchanged returns what the status keeps while the namespace cannot be observed.
+// unchanged returns the state that the status retains while the namespace cannot be observed.
 func unchanged(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) *inside {
 	in := &inside{hosts: held(mg, services), gate: mg.Status.AtProvider.Gate}
 	if mg.Spec.ForProvider.Gate != nil {
@@ -289,7 +289,7 @@ func routesOf(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) (ownRou
 	return out, nil
 }
 
-// madeInside selects what an Edge made in an environment's namespace.
+// madeInside selects the objects that an Edge created in an environment's namespace.
 func madeInside(id v1alpha1.Identity) client.MatchingLabels {
 	l := kit.Labels(id)
 	l[names.LabelManagedBy] = managedInside

@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// onLocalhost reports whether the Edge's hosts are the visitor's own machine. Browsers trust those without TLS.
+// onLocalhost reports whether the Edge's hosts are under .localhost, which browsers trust without TLS.
 func onLocalhost(p v1alpha1.EdgeParameters) bool { return strings.HasSuffix(domainOf(p), ".localhost") }
 
 // link returns the URL of the first routed host, or "".

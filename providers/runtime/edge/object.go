@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// A change is a planned write, with the client that makes it.
+// A change is a planned write, with the client that performs it.
 type change struct {
 	as client.Client
 	// want is the desired object. Nil deletes it.
@@ -59,5 +59,5 @@ func remove(ctx context.Context, as client.Client, obj client.Object) error {
 	return keep.Delete(ctx, as, obj)
 }
 
-// notServed reports whether a list failed because the API server does not know the kind.
+// notServed reports whether a list failed because the API server does not serve the kind.
 func notServed(err error) bool { return apimeta.IsNoMatchError(err) || kerrors.IsNotFound(err) }

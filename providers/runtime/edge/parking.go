@@ -15,7 +15,8 @@ import (
 const annotationPolicy = "steading.dev/dns-policy"
 
 // nowhere maps record types to reserved targets (RFC 5737, 6666 and 2606). With the policy upsert-only, external-dns never deletes a
-// record. Unused names are parked on these targets, so that they do not point to the next owner of the ingress's address.
+// record. Unused names are therefore parked, that is, pointed at these targets, so that they do not resolve to the next owner of the
+// ingress's IP address.
 var nowhere = map[any]string{"A": "192.0.2.1", "AAAA": "100::1", "CNAME": "gone.invalid"}
 
 // park keeps removed names in want, with reserved targets, until external-dns has processed them.

@@ -11,13 +11,14 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// targetOf returns the service that a route leads to. It has no host.
+// targetOf returns the target service of a route. The result has no host.
 func targetOf(p v1alpha1.EdgeParameters, r steading.Route) v1alpha1.ExposedService {
 	name, port, _ := strings.Cut(r.Service, ":")
 	return v1alpha1.ExposedService{Name: name, Service: names.ServiceOf(p.Identity.Tenant, name), Port: port}
 }
 
-// key tells a backend's own objects from those of others. A service may have one port at its host, and others at paths.
+// key returns a unique key for naming the backend's objects. It includes the port for a path, because a service may expose one port at its
+// host and others at paths.
 func (b backend) key() string {
 	if b.Host != "" {
 		return b.Name
@@ -28,7 +29,7 @@ func (b backend) key() string {
 // ways returns the backends of a host: its own for /, and then those of its paths.
 func (b backend) ways() []backend { return append([]backend{b}, b.paths...) }
 
-// prefix is the path that leads to a backend.
+// prefix returns the backend's path prefix.
 func (b backend) prefix() string { return cmp.Or(b.path, steading.RootPath) }
 
 // everyBackend returns the backends of all hosts and paths, each once.
@@ -43,7 +44,7 @@ func everyBackend(hosts []backend) (all []backend) {
 	return all
 }
 
-// hostAtGate is what the gate is told of a host. The addresses are by the keys of the backends.
+// hostAtGate returns the gate's configuration for a host. The map addresses is indexed by backend key.
 func hostAtGate(p v1alpha1.EdgeParameters, host backend, addresses map[string][]string) route.Host {
 	h := route.Host{Name: strings.ToLower(host.Host), Backends: addresses[host.key()]}
 	for _, r := range p.Routes {

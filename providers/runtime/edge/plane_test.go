@@ -76,7 +76,7 @@ func (b *bench) testAddonsCome(t *testing.T) {
 	})
 }
 
-// wantServed verifies the certificate that the route has, as a client would.
+// wantServed verifies the route's certificate, as a client would.
 func (b *bench) wantServed(t *testing.T, e *v1alpha1.Edge) {
 	t.Helper()
 	p := e.Spec.ForProvider
@@ -123,7 +123,7 @@ func (b *bench) wantTold(t *testing.T, claim string, reasons ...string) {
 	})
 }
 
-// wantRest expects an Edge that is as it should be to write nothing.
+// wantRest checks that an up-to-date Edge writes nothing.
 func (b *bench) wantRest(t *testing.T, e *v1alpha1.Edge) {
 	t.Helper()
 	versions := func() string {
@@ -141,7 +141,7 @@ func (b *bench) wantRest(t *testing.T, e *v1alpha1.Edge) {
 		}
 		return strings.Join(out, " ")
 	}
-	time.Sleep(2 * time.Second) // What was just written is seen once more.
+	time.Sleep(2 * time.Second) // Let the reconciles for recent writes finish.
 	before := versions()
 	// Trigger a reconcile, which should change nothing.
 	woken := records(e)
@@ -191,7 +191,7 @@ func (b *bench) testDrift(t *testing.T) {
 	b.waitGone(t, e)
 }
 
-// wantBack deletes an object and waits for another in its place.
+// wantBack deletes an object and waits until it is recreated.
 func (b *bench) wantBack(t *testing.T, obj client.Object) {
 	t.Helper()
 	if err := b.Get(t.Context(), client.ObjectKeyFromObject(obj), obj); err != nil {
@@ -357,7 +357,7 @@ func (b *bench) testRemainder(t *testing.T) {
 	b.wantNothingOwned(t, e.Spec.ForProvider.Identity)
 }
 
-// testAddonsGo deletes one Edge whose addons do not run, and one whose addons' kinds are gone.
+// testAddonsGo deletes one Edge while the addons are not running, and another after their CRDs are removed.
 func (b *bench) testAddonsGo(t *testing.T) {
 	idle, gone := b.edge(t, "idle"), b.edge(t, "gone")
 	b.wait(t, idle, "Exposed", "Issued")
@@ -379,7 +379,7 @@ func (b *bench) testAddonsGo(t *testing.T) {
 		}
 	}
 	b.wait(t, gone, "OperatorMissing", "OperatorMissing")
-	b.certs.Gone(false) // So that the challenges go, and their definition can.
+	b.certs.Gone(false) // Let the challenges be deleted, so that their CRD can be.
 	if err := b.Delete(t.Context(), &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "challenges.acme.cert-manager.io"}}); err != nil {
 		t.Fatal(err)
 	}

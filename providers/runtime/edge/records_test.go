@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// justChanged shows old objects as an API server does after an update.
+// justChanged makes old objects look recently updated, as an API server does after an update.
 type justChanged struct{ client.Reader }
 
 func (r justChanged) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {

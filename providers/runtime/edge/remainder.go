@@ -124,7 +124,7 @@ func (t *tidier) end(ctx context.Context, r *v1alpha1.EdgeRemainder, really bool
 	return nil
 }
 
-// count updates the gauge of remainders from the cache.
+// count updates the EdgeRemainder gauge from the cache.
 func (t *tidier) count(ctx context.Context) {
 	l := &v1alpha1.EdgeRemainderList{}
 	if err := t.cache.List(ctx, l, client.InNamespace(names.SystemNamespace)); err == nil {

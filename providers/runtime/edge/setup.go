@@ -37,7 +37,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) er
 }
 
 func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
-	// Connect does not contact the environment's cluster, so that Observe can report an outage in the verdicts.
+	// connect does not contact the environment's cluster, so that Observe can report an outage in the status.
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
 		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), addons: addonWatch, reach: reachBy(clusterSet)}, nil
 	}
@@ -77,7 +77,7 @@ func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusterclie
 	return kit.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
 
-// hostsChanged selects the events that may free or take a host.
+// hostsChanged selects the events that may release or claim a host.
 func hostsChanged() predicate.Predicate {
 	return predicate.Funcs{
 		UpdateFunc: func(e event.UpdateEvent) bool {

@@ -25,17 +25,17 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
-// longestMark bounds what a tenant's gate can put into the status, in bytes.
+// longestMark is the maximum size in bytes of the visit marker that a tenant's gate can put into the status.
 const longestMark = 100
 
 var serviceKind = corev1.SchemeGroupVersion.WithKind("Service")
 
-// table returns the ConfigMap by which the provider and the gate talk about an environment, without content.
+// table returns an empty ConfigMap with the name of the one through which the provider and the gate exchange an environment's state.
 func table(namespace string) *corev1.ConfigMap {
 	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: namespace}}
 }
 
-// observeTable plans what the gate is told about the environment, and reads the gate's answers.
+// observeTable plans the gate's configuration for the environment, and reads the annotations that the gate has written.
 func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *place, g *passage, services []backend, in *inside) error {
 	p, want := mg.Spec.ForProvider, table(mg.Spec.ForProvider.Namespace)
 	r, err := e.describe(ctx, mg, g, services)
@@ -76,7 +76,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *plac
 	return nil
 }
 
-// describe gathers the route, except for its hosts.
+// describe builds the gate's route configuration, except for its hosts.
 func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, services []backend) (route.Route, error) {
 	p := mg.Spec.ForProvider
 	env := gating.Environment{Gate: p.Gate, Invited: p.Invited, Task: g.task}
@@ -99,7 +99,8 @@ func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, 
 	return r, err
 }
 
-// observeHosts returns the address of each host's backend, and plans the Services that have these addresses.
+// observeHosts returns the hosts with the IP address and port of their backends, and plans the backend Services that provide these
+// addresses.
 func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend) ([]route.Host, []change, error) {
 	own := &unstructured.UnstructuredList{}
 	own.SetGroupVersionKind(serviceKind)
@@ -108,7 +109,7 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, ser
 	}
 	left := map[string]*unstructured.Unstructured{}
 	for i := range own.Items {
-		// They go by name, so that an adopted environment takes them over.
+		// Select by name instead of identity, so that an adopted environment takes them over.
 		if name := own.Items[i].GetName(); gating.IsBackend(name) {
 			left[name] = &own.Items[i]
 		}
@@ -129,7 +130,7 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, ser
 			todo = append(todo, change{as: pl.deployer, want: want})
 			continue
 		}
-		// Differs allows further labels in a selector, which would keep out the Service's present pods.
+		// Differs allows extra labels in a selector, but they would exclude the Service's current pods.
 		if selector, _, _ := unstructured.NestedMap(have.Object, "spec", "selector"); keep.Differs(want, have) || len(selector) != len(s.found.Spec.Selector) {
 			todo = append(todo, change{as: pl.deployer, want: want, have: have})
 		}
@@ -147,11 +148,12 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, ser
 	return hosts, todo, nil
 }
 
-// findAtGate lists what an Edge has for the gate. The table goes last: without it there is nothing else to look for.
+// findAtGate lists the objects that an Edge created for the gate. The table ConfigMap is deleted last, because the other objects are only
+// searched for while it exists.
 func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *place, l *leftovers) error {
 	have, exists, err := keep.Find(ctx, pl.provider, table(r.Namespace))
 	if kerrors.IsForbidden(err) {
-		return nil // A credential without these rights has made nothing there.
+		return nil // A credential without this permission created nothing there.
 	}
 	if id, _ := kit.IdentityOf(have); err != nil || !exists || id != r.Identity {
 		return err

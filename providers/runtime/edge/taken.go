@@ -170,8 +170,8 @@ type foreignRoute struct {
 	environments bool
 }
 
-// takes reports whether the route conflicts with a host. Only another environment's wildcard conflicts; the operator's yields to an
-// exact host.
+// takes reports whether the route conflicts with a host. A wildcard conflicts only if it belongs to another environment; an exact host
+// takes precedence over the operator's wildcard.
 func (r foreignRoute) takes(host string) bool {
 	return slices.ContainsFunc(r.hosts, func(h string) bool {
 		return covers(h, host) && (r.environments || !strings.HasPrefix(h, "*"))
@@ -219,7 +219,7 @@ func foreignRoutes(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) ([
 	return out, nil
 }
 
-// admit returns the services whose hosts are valid and free, and the problem of the first refused one.
+// admit returns the services whose hosts are valid and free, and the problem of the first rejected service.
 func (e *external) admit(ctx context.Context, mg *v1alpha1.Edge, pl *place, rivals []v1alpha1.Edge) ([]v1alpha1.ExposedService, *problem, error) {
 	p := mg.Spec.ForProvider
 	var foreign []foreignRoute

@@ -18,7 +18,7 @@ import (
 
 const host = "mcp.acme-dev.services.example.com"
 
-// rival is another environment's Edge that wants the same host.
+// rival returns another environment's Edge that requests the same host.
 func rival(age time.Duration, uid types.UID, hosts ...string) *v1alpha1.Edge {
 	return edge(func(e *v1alpha1.Edge) {
 		e.Name, e.UID, e.CreationTimestamp = "globex-web", uid, metav1.NewTime(now.Add(-age))
@@ -36,7 +36,7 @@ func ingressOf(namespace, host string, by *v1alpha1.Identity) *networkingv1.Ingr
 	return i
 }
 
-// TestHostTaken has two environments want one host (projectcapsule/capsule#215, #218, #225, #358).
+// TestHostTaken tests two environments that request the same host (projectcapsule/capsule#215, #218, #225, #358).
 func TestHostTaken(t *testing.T) {
 	other := &v1alpha1.Identity{Tenant: "globex", Environment: "web", UID: "uid-2"}
 	routed := func(hosts ...string) func(*v1alpha1.Edge) {

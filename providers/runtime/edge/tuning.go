@@ -11,10 +11,11 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// annotationGiven of a route lists the keys that came from ingress.annotations, so that they can be told from those of controllers.
+// annotationGiven lists the annotation keys of a route that came from ingress.annotations, to distinguish them from annotations that
+// controllers add.
 const annotationGiven = "steading.dev/given-annotations"
 
-// tune gives a route the settings that its controller needs.
+// tune applies the context's ingress annotations and request timeout to a route.
 func tune(route *unstructured.Unstructured, ingress steading.ContextIngress) {
 	if len(ingress.Annotations) > 0 {
 		all := labels.Merge(ingress.Annotations, route.GetAnnotations())
@@ -44,8 +45,8 @@ func hasTimeouts(route *unstructured.Unstructured) bool {
 	return slices.ContainsFunc(rulesOf(route), func(rule map[string]any) bool { return rule["timeouts"] != nil })
 }
 
-// dropGiven removes from a route the annotations that the settings gave it and no longer have. It reports whether there were any, or
-// whether the route has such a timeout, which a comparison takes for a default.
+// dropGiven removes from have the annotations that came from ingress.annotations and are no longer configured. It reports whether it
+// removed any, or whether have has a timeout that is no longer configured, which keep.Differs would ignore as a server default.
 func dropGiven(have, want *unstructured.Unstructured) bool {
 	all, wanted := have.GetAnnotations(), want.GetAnnotations()
 	before := len(all)

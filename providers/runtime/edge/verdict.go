@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A problem is the reason and message of a negative verdict.
+// A problem is the reason and message of a negative result.
 type problem struct {
 	reason  xpv2.ConditionReason
 	message string
@@ -34,7 +34,7 @@ var (
 	issuing  = &problem{steading.ReasonIssuing, "the certificate is being issued"}
 )
 
-// grace is how long other controllers get before the status names what they have not done.
+// grace is how long other controllers have before the status reports their pending work.
 const grace = 15 * time.Second
 
 // fresh reports whether an object is within its grace period, and requeues the Edge for the end of it.
@@ -61,7 +61,7 @@ func first(ps ...*problem) *problem {
 	return nil
 }
 
-// verdict converts a problem to a verdict. A nil problem is OK, with reason good.
+// verdict converts a problem to a v1alpha1.Verdict. A nil problem is OK, with the reason given in good.
 func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 	if p == nil {
 		return v1alpha1.Verdict{OK: true, Reason: string(good)}
@@ -88,7 +88,7 @@ func asProblem(err error) (*problem, error) {
 	}
 }
 
-// report writes the verdicts to the status and the Ready condition, and emits an event on the claim when a reason changes.
+// report writes the results to the status and the Ready condition, and emits an event on the claim when a reason changes.
 func (e *external) report(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.EdgeObservation, certificates bool) {
 	before := mg.Status.AtProvider
 	mg.Status.AtProvider = now

@@ -43,7 +43,7 @@ type world struct {
 	clock  *clocktesting.FakeClock
 	events *record.FakeRecorder
 
-	// absent kinds have no operator.
+	// absent contains the kinds whose operator is not installed.
 	absent map[schema.GroupVersionKind]bool
 	// unreachable makes the environment's cluster fail.
 	unreachable bool
@@ -51,7 +51,7 @@ type world struct {
 	because error
 	// notYet makes the cluster return ErrNotYet.
 	notYet bool
-	// writes that were made, by verb and object.
+	// writes lists the performed writes, by verb and object.
 	writes []string
 }
 
@@ -80,7 +80,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	return w
 }
 
-// intercept notes writes, and knows no kinds that are absent.
+// intercept records writes, and treats absent kinds as not served.
 func (w *world) intercept() interceptor.Funcs {
 	note := func(verb string, obj client.Object) { w.writes = append(w.writes, verb+" "+keep.Describe(obj)) }
 	unknown := func(obj runtime.Object) error {
@@ -123,7 +123,7 @@ func (w *world) intercept() interceptor.Funcs {
 
 var noMatch = kindUnknown()
 
-// Installed says which addons there are.
+// Installed reports whether an addon's kind is served.
 func (w *world) Installed(_ context.Context, kind schema.GroupVersionKind) (bool, error) {
 	return !w.absent[kind], nil
 }
@@ -169,7 +169,7 @@ func (w *world) converge(mg *v1alpha1.Edge) {
 	w.t.Fatalf("it does not come to rest: %v", w.writes)
 }
 
-// issue plays cert-manager.
+// issue simulates cert-manager.
 func (w *world) issue(mg *v1alpha1.Edge) {
 	w.t.Helper()
 	c := w.get(certificateKind, names.EdgeNamespace, "acme-dev")

@@ -177,7 +177,8 @@ func (t *counter) pods(to *[]needs.Pods, p needs.Pods, pod corev1.PodSpec) error
 	return nil
 }
 
-// extendedOf returns a pod's extended resources, or nil. Init containers run before the others, and sidecars beside them.
+// extendedOf returns a pod's extended resources, or nil. Init containers run before the other containers, and sidecars concurrently with
+// them.
 func extendedOf(pod corev1.PodSpec) map[string]int64 {
 	together, most := map[string]int64{}, map[string]int64{}
 	for i, c := range slices.Concat(pod.InitContainers, pod.Containers) {

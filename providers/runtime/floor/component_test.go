@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// rendered is what a component's chart renders.
+// rendered parses a manifest into objects, as if a component's chart had rendered it.
 func rendered(t *testing.T, manifest string) []*unstructured.Unstructured {
 	t.Helper()
 	objects, err := decode(strings.ReplaceAll(manifest, "\t", " "))

@@ -22,8 +22,8 @@ const (
 	Namespace = "floor-floor"
 )
 
-// Values returns placeholder values for computing a runtime chart's floor, as JSON. They have the default runtime's pod, unless the chart
-// is empty, and so builds that pod itself.
+// Values returns placeholder values for computing a runtime chart's floor, as JSON. They include the default runtime's pod, unless chart is
+// empty, which means that the chart's templates build that pod.
 func Values(chart stack.Chart, docker bool) ([]byte, error) {
 	const name, image = "floor", "floor:floor"
 	values := map[string]any{"tenant": name, "environment": name, "version": name, "image": image, "docker": map[string]any{"enabled": docker}}

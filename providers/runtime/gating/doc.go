@@ -1,5 +1,6 @@
-// Package gating is provider-runtime's side of the gate, the proxy that puts a login and waking in front of exposed services.
+// Package gating is provider-runtime's side of the gate, the auth proxy in front of exposed services that enforces sign-in and starts
+// stopped environments on request.
 //
-// It says what a cluster needs to run a gate, what the gate is told about an environment, and which objects would lead past it.
-// The controller of Edges does the writing. Package gate/route is the contract with the gate itself.
+// It defines the objects that a cluster needs to run a gate, builds the gate's configuration for an environment, and identifies objects
+// that would bypass the gate. The Edge controller writes the objects. Package gate/route is the contract with the gate itself.
 package gating

@@ -23,8 +23,8 @@ func Peer() networkingv1.NetworkPolicyPeer {
 	}
 }
 
-// Opens reports whether a rule of a tenant's network policy lets in more than the gate and the namespace's own pods. The runtime
-// chart's rule for scrapers of metrics does not count. The admission policy refuse-side-doors judges alike.
+// Opens reports whether a rule of a tenant's network policy allows traffic from sources other than the gate and the namespace's own pods.
+// The runtime chart's rule for metrics scrapers does not count. The admission policy refuse-side-doors applies the same check.
 func Opens(tenant, policy string, rule networkingv1.NetworkPolicyIngressRule) bool {
 	if len(rule.From) == 0 {
 		return true
@@ -37,17 +37,17 @@ func Opens(tenant, policy string, rule networkingv1.NetworkPolicyIngressRule) bo
 	})
 }
 
-// IsRoute reports whether objects of a kind bring requests from outside the cluster.
+// IsRoute reports whether objects of a kind route requests from outside the cluster.
 func IsRoute(kind schema.GroupKind) bool {
 	return kind.Group == networkingv1.GroupName && kind.Kind == "Ingress" ||
 		kind.Group == "gateway.networking.k8s.io" && strings.HasSuffix(kind.Kind, "Route")
 }
 
-// IsBackend reports whether a Service has a name that is kept for a [Backend].
+// IsBackend reports whether a Service's name is reserved for a [Backend].
 func IsBackend(service string) bool { return strings.HasPrefix(service, names.Gate+"-") }
 
-// Backend returns the Service by which the gate reaches one port of an exposed Service's pods. A chart can delete its own Service,
-// whose address might then go to another tenant. It cannot touch this one.
+// Backend returns the Service through which the gate reaches one port of an exposed Service's pods. A separate Service is needed because a
+// chart can delete its own, whose IP address might then be assigned to another tenant. A chart cannot modify this one.
 func Backend(exposed string, of *corev1.Service, port corev1.ServicePort) (*unstructured.Unstructured, error) {
 	sum := sha256.Sum256([]byte(exposed)) // The name itself may be too long.
 	return withoutDefaults(corev1.SchemeGroupVersion.WithKind("Service"), &corev1.Service{

@@ -21,7 +21,7 @@ type Image struct {
 	credential []byte
 }
 
-// WithCredential returns the image with the logins for its registry from a pull Secret in steading-system. Like the kubelet, it
+// WithCredential returns the image with the credentials for its registry from a pull Secret in steading-system. Like the kubelet, it
 // ignores a Secret that is missing or malformed.
 func (i Image) WithCredential(ctx context.Context, platform client.Reader, secret string) (Image, error) {
 	s, found, err := keep.Find(ctx, platform, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: secret}})
@@ -48,8 +48,8 @@ func (i Image) pullSecretRefs() []corev1.LocalObjectReference {
 	return []corev1.LocalObjectReference{{Name: names.PullSecret}}
 }
 
-// dropCredential returns the changes that remove a credential which the Deployment has and the image no longer does. [keep.Diff]
-// ignores such an additional field.
+// dropCredential returns the changes that remove the pull Secret if the Deployment references one and the image no longer has a credential.
+// [keep.Diff] would ignore the extra field.
 func (i Image) dropCredential(ctx context.Context, cluster client.Reader, have *appsv1.Deployment) ([]keep.Change, error) {
 	if i.credential != nil || !slices.Contains(have.Spec.Template.Spec.ImagePullSecrets, corev1.LocalObjectReference{Name: names.PullSecret}) {
 		return nil, nil
@@ -58,7 +58,7 @@ func (i Image) dropCredential(ctx context.Context, cluster client.Reader, have *
 	want.Spec.Template.Spec.ImagePullSecrets = nil
 	changes := []keep.Change{{Want: want, Have: have}}
 	s, found, err := keep.Find(ctx, cluster, i.pullSecret())
-	if found { // The Secret goes first, because only the Deployment's reference shows that it may exist.
+	if found { // Delete the Secret first: only the Deployment's reference shows that it may exist.
 		changes = slices.Insert(changes, 0, keep.Change{Have: s})
 	}
 	return changes, err

@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// Ports of the gate's Service. Both lead to one listener, but a Gateway chooses its protocol by the port.
+// Ports of the gate's Service. Both target the same listener, but a Gateway chooses its protocol by the port.
 const (
 	PortHTTP = 80
 	PortH2C  = 81
@@ -38,24 +38,25 @@ const H2C = "kubernetes.io/h2c"
 const (
 	labelName   = "app.kubernetes.io/name"
 	labelPartOf = "app.kubernetes.io/part-of"
-	// installer is the managed-by label of a namespace that the provider has made for a gate. The platform's comes with the chart.
+	// installer is the managed-by label value of a gate namespace that the provider created. On the platform's cluster, the chart creates
+	// the namespace.
 	installer = names.ManagedBy + "-gate"
 )
 
 // An Installation is the state of a cluster's gate.
 type Installation struct {
-	// Changes complete or repair it, in this order.
+	// Changes complete or repair the installation, and must be applied in order.
 	Changes []keep.Change
-	// Created is when its Deployment was made. It is nil without one.
+	// Created is the creation time of the Deployment, or nil if there is none.
 	Created *metav1.Time
-	// Ready is whether a pod takes requests.
+	// Ready is true if at least one pod is available.
 	Ready bool
-	// Pods is how many do.
+	// Pods is the number of available pods.
 	Pods int32
 }
 
-// Inspect compares a cluster with the gate that it should run. It returns a [kit.NotOursError] if the gate's namespace is somebody
-// else's.
+// Inspect compares a cluster's gate with the desired state. It returns a [kit.NotOursError] if the gate's namespace does not belong to
+// Steading.
 func Inspect(ctx context.Context, cluster client.Reader, image Image, ports address.APIServerPorts) (Installation, error) {
 	wanted, err := objects(image, ports)
 	if err != nil {
@@ -71,7 +72,7 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 		return Installation{}, &kit.NotOursError{What: keep.Describe(ns)}
 	}
 	in := Installation{}
-	// The key is never replaced: that would sign everybody out.
+	// The key is never replaced, because that would sign out all users.
 	if _, exists, err = keep.Find(ctx, cluster, cookieKey()); err != nil {
 		return in, err
 	}
@@ -83,7 +84,7 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 		return in, err
 	}
 	in.Changes = append(in.Changes, changes...)
-	// The credential of a Context may be from before the gate had a budget.
+	// A Context's credential may predate the gate's PodDisruptionBudget, and have no permission for it.
 	if changes, err = keep.Diff(ctx, cluster, budget()); err != nil && !kerrors.IsForbidden(err) {
 		return in, err
 	}
@@ -98,7 +99,7 @@ func Inspect(ctx context.Context, cluster client.Reader, image Image, ports addr
 	return in, err
 }
 
-// Uninstall deletes a gate that the provider has installed, unless it still serves an environment, as of another Context.
+// Uninstall deletes a gate that the provider has installed, unless it still serves an environment, for example one of another Context.
 func Uninstall(ctx context.Context, cluster client.Client) error {
 	like := &unstructured.Unstructured{}
 	like.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
@@ -138,7 +139,8 @@ func meta() metav1.ObjectMeta {
 	}
 }
 
-// objects returns what runs a gate, restrictions first. Its account has no rights outside its namespace, and reads no certificate.
+// objects returns the objects that run a gate, restrictions first. The gate's ServiceAccount has no permissions outside its namespace, and
+// cannot read certificates.
 func objects(image Image, ports address.APIServerPorts) ([]client.Object, error) {
 	s, err := withoutDefaults(corev1.SchemeGroupVersion.WithKind("Service"), service())
 	if err != nil {
@@ -184,7 +186,7 @@ func service() *corev1.Service {
 	}}
 }
 
-// budget lets a drain take one pod at a time, and any that is not ready.
+// budget returns a PodDisruptionBudget that allows the eviction of one ready pod at a time, and of any unready pod.
 func budget() *policyv1.PodDisruptionBudget {
 	return &policyv1.PodDisruptionBudget{ObjectMeta: meta(), Spec: policyv1.PodDisruptionBudgetSpec{
 		Selector: &metav1.LabelSelector{MatchLabels: selector()}, MaxUnavailable: new(intstr.FromInt32(1)),
@@ -192,7 +194,8 @@ func budget() *policyv1.PodDisruptionBudget {
 	}}
 }
 
-// deployment has two replicas, on two nodes where the cluster has them. They share sessions and used links.
+// deployment returns the gate's Deployment with two replicas, on different nodes if possible. The replicas share sessions and the record of
+// used links.
 func deployment(image Image) *appsv1.Deployment {
 	probe := func(path string, period, failures int32) *corev1.Probe {
 		get := &corev1.HTTPGetAction{Path: path, Port: intstr.FromInt32(route.HealthPort)}
@@ -228,7 +231,7 @@ func deployment(image Image) *appsv1.Deployment {
 	}}
 }
 
-// withoutDefaults returns an object as unstructured, for which [keep.Differs] ignores what the API server adds.
+// withoutDefaults converts an object to unstructured, so that [keep.Differs] ignores the defaults that the API server adds.
 func withoutDefaults(kind schema.GroupVersionKind, obj client.Object) (*unstructured.Unstructured, error) {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
 	u := &unstructured.Unstructured{Object: content}

@@ -5,7 +5,7 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// Subjects returns those of a Tenant as the gate knows them.
+// Subjects converts a Tenant's subjects to the gate's format.
 func Subjects(of []steading.Subject) (all route.Subjects) {
 	for _, s := range of {
 		all.Add(s.Kind, s.Namespace, s.Name)
@@ -13,7 +13,7 @@ func Subjects(of []steading.Subject) (all route.Subjects) {
 	return all
 }
 
-// Team returns a tenant's members and viewers, with those whom one environment has invited.
+// Team returns a tenant's members and viewers, together with the users that one environment has invited.
 func Team(all []steading.Subject, invited []steading.Colleague) route.Team {
 	t := route.Team{All: Subjects(all)}
 	for _, c := range invited {

@@ -11,21 +11,21 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// Bounds of the time between two reports of use. Each report costs the composite a reconcile.
+// leastReport and maxReport bound the interval at which the gate reports activity. Each report causes a reconcile of the composite.
 const leastReport, maxReport = 2 * time.Second, 5 * time.Minute
 
-// An Environment is what the control plane knows of an environment behind the gate. Objects that do not exist are empty.
+// An Environment is the control plane's state of an environment behind the gate. Objects that do not exist have their zero value.
 type Environment struct {
 	// Gate is nil if the environment is behind the gate only for a restore.
 	Gate      *v1alpha1.EdgeGate
 	Invited   []steading.Colleague
 	Placement v1alpha1.Placement
 	Task      v1alpha1.Task
-	// Releases are those that serve the exposed ports.
+	// Releases are the Releases that serve the exposed ports.
 	Releases []v1alpha1.Release
 }
 
-// Restore returns the ID of the restore for which the addresses are closed, or "".
+// Restore returns the ID of the restore during which the environment's URLs are blocked, or "".
 func Restore(t *v1alpha1.Task) string {
 	hold, seen := t.Spec.ForProvider.Hold, t.Status.AtProvider
 	if hold == nil || !hold.Closed || seen.Ended != nil && seen.PausedAt == nil {
@@ -34,7 +34,8 @@ func Restore(t *v1alpha1.Task) string {
 	return string(t.UID)
 }
 
-// Route tells the gate whom to let in, and what to do with their requests. The caller adds the identity, the hosts and the key.
+// Route returns the gate's configuration: who has access, and how requests are handled. The caller adds the identity, the hosts and the
+// key.
 func (e *Environment) Route() route.Route {
 	gate := cmp.Or(e.Gate, &v1alpha1.EdgeGate{Access: steading.AccessPublic})
 	r := route.Route{Access: route.Access(gate.Access), Restore: Restore(&e.Task)}
@@ -53,7 +54,8 @@ func (e *Environment) Route() route.Route {
 	return r
 }
 
-// state has fixed messages, because strangers may read them. Those of conditions can quote logs.
+// state returns the environment's state and a message for visitors. The messages are fixed, because anonymous visitors may read them, and
+// condition messages can quote logs.
 func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
 	schedule := e.Placement.Status.AtProvider.Schedule
 	switch {
@@ -94,7 +96,7 @@ func serves(r v1alpha1.Release) bool {
 	return r.Spec.ForProvider.Power == steading.PowerRunning && d != nil && d.Power == steading.PowerRunning
 }
 
-// causes say why a start does not go on, by the reason of its Release.
+// causes maps a Release's reason to a message that explains why the start is blocked.
 var causes = map[string]string{
 	string(steading.ReasonImagePull):         "Its image cannot be pulled.",
 	string(steading.ReasonContainerCrashing): "A container keeps crashing.",

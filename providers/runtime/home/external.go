@@ -24,8 +24,8 @@ import (
 
 const fieldOwner = names.ProviderRuntime
 
-// recount is how long a new quota may go uncounted before it is recreated. If a quota is created before Kubernetes has discovered a
-// kind, the next count is five minutes later.
+// recount is how long a new quota may have no usage in its status before it is recreated. If a quota is created before Kubernetes has
+// discovered a kind, the quota controller next counts that kind five minutes later.
 const recount = 5 * time.Second
 
 type connector struct {

@@ -35,7 +35,7 @@ import (
 
 var epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 
-// world is an API server, and what a Home's controller does there.
+// world is a test fixture with a fake API server and the Home controller.
 type world struct {
 	t      *testing.T
 	kube   client.Client
@@ -116,7 +116,7 @@ func (w *world) settle() *world {
 	return w
 }
 
-// count plays the quota controller's first pass over the tenant's namespace.
+// count simulates the quota controller's first sync of the tenant's namespace.
 func (w *world) count() *world {
 	w.t.Helper()
 	q := &corev1.ResourceQuota{}
@@ -193,7 +193,7 @@ func (w *world) said(what string) bool {
 	return false
 }
 
-// claim of the tenant, which is being deleted.
+// claim returns the Tenant, which is being deleted.
 func claim() *steading.Tenant {
 	at := metav1.NewTime(epoch)
 	return &steading.Tenant{ObjectMeta: metav1.ObjectMeta{
@@ -274,7 +274,7 @@ func TestAHomeIsNotReadyWhileAnyKindIsUncounted(t *testing.T) {
 			counted := &corev1.ResourceQuota{}
 			w.get(counted, "tenant-acme", names.Quota)
 			partly := counted.DeepCopy()
-			delete(partly.Status.Used, kind) // As after an upgrade that adds the kind.
+			delete(partly.Status.Used, kind) // Simulate an upgrade that adds the kind.
 			w.update(partly)
 			if kit.IsReady(w.settle().home) {
 				t.Error("the Home is ready, although the API server rejects the kind")

@@ -27,7 +27,7 @@ var claimKinds = []string{steading.EnvironmentKind, steading.ContextKind, steadi
 // outlast those resources.
 var servedElsewhere = []string{steading.ContextKind, steading.RunnerPoolKind}
 
-// observeLeaving reports whether there is anything left to wait for or to delete.
+// observeLeaving is Observe during deletion. It returns Missing once nothing is left to wait for or to delete.
 func (e *external) observeLeaving(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
 	if doomed, err := e.doomed(ctx, h); doomed || err != nil {
 		return kit.Current, err
@@ -44,8 +44,8 @@ func (e *external) observeLeaving(ctx context.Context, h *v1alpha1.Home) (kit.St
 	return kit.Missing, nil
 }
 
-// Delete advances in steps, enqueued by each dependent's deletion. It waits for the tenant's resources, revokes the owners'
-// permissions, and deletes or retains the namespace.
+// Delete waits for the tenant's resources, revokes the owners' permissions, and deletes or retains the namespace. It takes several
+// reconciles; each dependent's deletion enqueues the Home.
 func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 	e.RequeueAfter(e.backoff.Next(h.DeletionTimestamp.Time, e.clock.Now()))
 	doomed, err := e.doomed(ctx, h)
@@ -91,7 +91,7 @@ func deletes(h *v1alpha1.Home) bool {
 	return h.Spec.ForProvider.Settings.DeletionPolicy == steading.DeletionDelete
 }
 
-// doomed reports whether the namespace exists, is ours, and has the deletion policy Delete.
+// doomed reports whether the namespace is to be deleted: it exists, belongs to the tenant, and the deletion policy is Delete.
 func (e *external) doomed(ctx context.Context, h *v1alpha1.Home) (bool, error) {
 	if e.ns == nil || !deletes(h) {
 		return false, nil
@@ -196,13 +196,13 @@ func (e *external) goesOn(ctx context.Context, h *v1alpha1.Home) error {
 	return e.claims.Deleting(ctx, claimOf(h))
 }
 
-// inUse reports whether a namespace that is to be retained still has the mark that refuses its deletion.
+// inUse reports whether a namespace that is to be retained still has the annotation that prevents its deletion.
 func (e *external) inUse(h *v1alpha1.Home) bool {
 	return !deletes(h) && e.ns != nil && metav1.HasAnnotation(e.ns.ObjectMeta, names.AnnotationInUse) &&
 		kit.Ours(e.ns, h.Spec.ForProvider.Identity, "") == nil
 }
 
-// release lets operators delete the retained namespace.
+// release removes the in-use annotation, so that operators can delete the retained namespace.
 func (e *external) release(ctx context.Context, h *v1alpha1.Home) error {
 	if !e.inUse(h) {
 		return nil
@@ -212,7 +212,7 @@ func (e *external) release(ctx context.Context, h *v1alpha1.Home) error {
 	return errors.Wrapf(client.IgnoreNotFound(e.client.Patch(ctx, e.ns, patch)), "cannot release namespace %s", e.ns.Name)
 }
 
-// retained emits the event that the namespace is kept.
+// retained emits an event that the namespace is retained.
 func (e *external) retained(ctx context.Context, h *v1alpha1.Home) {
 	if e.ns == nil {
 		return
@@ -231,7 +231,7 @@ func (e *external) rightsLeft(ctx context.Context, h *v1alpha1.Home) ([]keep.Cha
 	return append(left, former...), err
 }
 
-// deletionsOf returns deletions for those of the rights that exist and are the Home's.
+// deletionsOf returns deletions for the RBAC objects that exist and belong to the Home.
 func deletionsOf(ctx context.Context, from client.Reader, h *v1alpha1.Home, rights []client.Object) ([]keep.Change, error) {
 	var left []keep.Change
 	for _, right := range rights {

@@ -136,11 +136,11 @@ func TestRunnerPoolsGoFirst(t *testing.T) {
 	}
 }
 
-// terminating is a namespace that is being deleted, and cannot be.
+// terminating puts the namespace into a blocked deletion.
 func (w *world) terminating(cs ...corev1.NamespaceCondition) {
 	w.t.Helper()
 	ns := w.namespace()
-	ns.Finalizers = []string{metav1.FinalizerOrphanDependents} // Kubernetes' own, which holds up nothing.
+	ns.Finalizers = []string{metav1.FinalizerOrphanDependents} // A Kubernetes finalizer, which does not count as a blocker.
 	w.update(ns)
 	w.delete(ns)
 	ns = w.namespace()

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// backstop is the quota's headroom over the tenant's environment limit. Admission should refuse first, because it explains why and
-// ignores environments that are being deleted.
+// backstop is the quota's headroom over the tenant's environment limit. Admission should reject a claim before the quota does, because it
+// explains why and ignores environments that are being deleted.
 const backstop = 10
 
 // The quota limits the objects that owners can create, because all tenants share the control plane's storage.
@@ -113,7 +113,7 @@ func quotaOf(h *v1alpha1.Home, u unadmitted) *corev1.ResourceQuota {
 	limit := *p.Settings.Quota.WithDefaults().MaxEnvironments
 	claims := int64(limit)
 	if p.Settings.Builds != nil {
-		claims *= 2 // There may be as many builders.
+		claims *= 2 // There may be as many builders as environments.
 	}
 	hard := corev1.ResourceList{}
 	for name, most := range map[corev1.ResourceName]int64{

@@ -32,7 +32,7 @@ func OfTenants() []client.Object {
 	return []client.Object{&corev1.Namespace{}, &corev1.ResourceQuota{}, &rbacv1.Role{}, &networkingv1.NetworkPolicy{}}
 }
 
-// dependents of a Home are all managed resources of its tenant.
+// dependents returns the kinds of managed resources that a Home waits for: all those of its tenant.
 func dependents() []client.Object {
 	return []client.Object{&v1alpha1.Placement{}, &v1alpha1.Boundary{}, &v1alpha1.Release{}, &v1alpha1.Edge{}, &v1alpha1.Cluster{}}
 }

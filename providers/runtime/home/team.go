@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// teamOf returns the RoleBindings of members and viewers. One without subjects should not exist.
+// teamOf returns the RoleBindings of members and viewers. Those without subjects are returned in empty, and should not exist.
 func teamOf(h *v1alpha1.Home) (wanted, empty []client.Object) {
 	p := h.Spec.ForProvider
 	add := func(name, role string, subjects []steading.Subject) {
@@ -31,14 +31,15 @@ func teamOf(h *v1alpha1.Home) (wanted, empty []client.Object) {
 	return wanted, empty
 }
 
-// formerTeam returns deletions for the bindings whose last subject has left. It asks the cache, so that a tenant without a team costs
-// no request.
+// formerTeam returns deletions for the RoleBindings whose last subject was removed. It reads from the cache, so that a tenant without
+// members or viewers causes no API request.
 func (e *external) formerTeam(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
 	_, empty := teamOf(h)
 	return deletionsOf(ctx, e.client, h, empty)
 }
 
-// ofTeam selects every event of these bindings, since one may reach the cache after its last subject has left.
+// ofTeam selects every event of the members' and viewers' RoleBindings, since a binding may reach the cache after its last subject was
+// removed.
 func ofTeam() predicate.Predicate {
 	return predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetName() == names.Members || o.GetName() == names.Viewers })
 }

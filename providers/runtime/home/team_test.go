@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// notedReads notes the names that are read from the API server.
+// notedReads records the names of the objects that are read from the API server.
 type notedReads struct {
 	client.Reader
 	names map[string]bool

@@ -16,13 +16,14 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// mostUnadmitted bounds what unadmitted claims add to the quota. An owner could otherwise raise it without end, by inventing people.
+// mostUnadmitted is the maximum that unadmitted claims add to the quota. An owner could otherwise raise the quota indefinitely, by
+// inventing user names.
 const mostUnadmitted = 200
 
-// unadmitted counts, by person, the claims that admission has seen and that hold nothing: refused, planned and expired ones.
+// unadmitted counts, by user, the claims that admission has evaluated and that have no grant: rejected claims, dry runs and expired claims.
 //
-// The quota has one count for the whole tenant, so it grows by these claims, and they use up nobody else's room. In turn, the API server
-// refuses further claims to a member who has too many.
+// The ResourceQuota has a single count for the whole tenant. It is raised by the number of these claims, so that they do not use up other
+// users' quota. To compensate, the API server rejects further claims from a member who has too many.
 type unadmitted map[string]int
 
 func (e *external) countUnadmitted(ctx context.Context, h *v1alpha1.Home) (unadmitted, error) {
@@ -38,7 +39,7 @@ func (e *external) countUnadmitted(ctx context.Context, h *v1alpha1.Home) (unadm
 	return counts, errors.Wrap(err, "cannot list the tenant's Placements")
 }
 
-// unadmittedPerson returns the person of a Placement that counts, or "".
+// unadmittedPerson returns the user of an unadmitted Placement, or "" for any other Placement.
 func unadmittedPerson(p *v1alpha1.Placement) string {
 	if seen := p.Status.AtProvider; meta.WasDeleted(p) || seen.DecidedGeneration == 0 || seen.Grant != nil {
 		return ""
@@ -50,7 +51,7 @@ func unadmittedChanged() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Placement) bool { return unadmittedPerson(before) != unadmittedPerson(now) })
 }
 
-// room is what the claims add to the quota.
+// room returns the amount by which the unadmitted claims raise the quota.
 func (u unadmitted) room() int64 {
 	var sum int64
 	for _, n := range u {
@@ -59,7 +60,7 @@ func (u unadmitted) room() int64 {
 	return min(sum, mostUnadmitted)
 }
 
-// overdrawn is the value of [names.AnnotationOverdrawn].
+// overdrawn returns the value of [names.AnnotationOverdrawn]: the users with too many unadmitted claims.
 func (u unadmitted) overdrawn() string {
 	people := slices.DeleteFunc(slices.Sorted(maps.Keys(u)), func(person string) bool { return u[person] < backstop })
 	return strings.Join(people, "\n")

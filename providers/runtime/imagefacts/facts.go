@@ -1,9 +1,9 @@
-// Package imagefacts knows what a pod has to allow for before it runs a claim's image: the image's VOLUMEs, and whether its command
-// wants an init.
+// Package imagefacts determines the properties of a claim's image that affect its pod: the image's VOLUMEs, and whether its command needs
+// an init process.
 //
-// Facts have two sources. A [Reader] asks the registry, which may be closed to the provider. A pod's init container reports the
-// VOLUMEs that it finds unmounted. The runtime's Deployment keeps the sum in an annotation, so that a stop or an outage of the
-// registry forgets nothing.
+// These facts have two sources. A [Reader] queries the registry, which may be inaccessible to the provider. A pod's init container reports
+// the VOLUMEs that it finds unmounted. The combined result is stored in an annotation of the runtime's Deployment, so that it survives a
+// stop or a registry outage.
 package imagefacts
 
 import (
@@ -23,17 +23,17 @@ import (
 // Annotation of the runtime's Deployment that holds its [Facts] as JSON.
 const Annotation = names.AnnotationImageFacts
 
-// Facts about an image.
+// Facts are the known properties of an image.
 type Facts struct {
-	// Image as the pod names it.
+	// Image is the image reference in the pod.
 	Image string `json:"image"`
-	// Digest whose configuration was read. Empty: the registry gave none.
+	// Digest identifies the image whose configuration was read. It is empty if the registry returned none.
 	Digest  string   `json:"digest,omitempty"`
 	Volumes []string `json:"volumes,omitempty"`
-	// Entrypoint and Cmd of the image. Both are left out if they are long.
+	// Entrypoint and Cmd are those of the image. Both are omitted if they are too long.
 	Entrypoint []string `json:"entrypoint,omitempty"`
 	Cmd        []string `json:"cmd,omitempty"`
-	// NoCommand is true of an image that has neither, such as one built from scratch.
+	// NoCommand is true if the image has neither Entrypoint nor Cmd, such as an image built from scratch.
 	NoCommand bool `json:"noCommand,omitempty"`
 }
 
@@ -47,19 +47,19 @@ func Of(annotations map[string]string) Facts {
 	return f
 }
 
-// String is the value of [Annotation].
+// String returns the value of [Annotation].
 func (f Facts) String() string {
 	raw, _ := json.Marshal(f) //nolint:errchkjson // It holds only text.
 	return string(raw)
 }
 
-// With returns the facts with further volumes.
+// With returns the facts with additional volumes.
 func (f Facts) With(found []string) Facts {
 	f.Volumes = volumes.Clean(slices.Concat(f.Volumes, found))
 	return f
 }
 
-// Check refuses an image whose volumes cannot all be kept.
+// Check returns an error if the image declares more volumes than can be persisted.
 func (f Facts) Check() error {
 	if len(f.Volumes) > volumes.Most {
 		return fmt.Errorf("image %s declares %d volumes, and at most %d can be kept: build it with fewer", f.Image, len(f.Volumes), volumes.Most)
@@ -67,7 +67,7 @@ func (f Facts) Check() error {
 	return nil
 }
 
-// An Init is the process in front of a runtime's command, as the runtime chart names it.
+// An Init is the init process that runs before a runtime's command, by its name in the runtime chart.
 type Init string
 
 // Inits.
@@ -75,7 +75,8 @@ const (
 	NoInit Init = ""
 	// Agent starts the claim's command.
 	Agent Init = "agent"
-	// Pause is the pod's own first process. It needs no knowledge of the image's command, which the node may have in another version.
+	// Pause uses the pod's pause process as init. This does not depend on the image's command, which may differ in the version of the image
+	// on the node.
 	Pause Init = "pause"
 )
 

@@ -84,7 +84,7 @@ func TestInitFor(t *testing.T) {
 	}
 }
 
-// configured is a registry whose only image has this configuration.
+// configured is a fake registry whose only image has this configuration.
 type configured v1.Config
 
 func (configured) Digest(context.Context, string) (string, error) { return "sha256:aa", nil }

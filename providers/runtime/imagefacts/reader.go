@@ -13,33 +13,33 @@ import (
 )
 
 const (
-	// timeout is how long a start waits for a registry's first answer.
+	// timeout is how long a start waits for a registry's first response.
 	timeout = 5 * time.Second
-	// configTimeout is how long it then waits for an image's configuration, which takes several requests.
+	// configTimeout is how long a start then waits for an image's configuration, which takes several requests.
 	configTimeout = 30 * time.Second
-	// silence is how long a registry is left alone that did not answer in time twice in a row.
+	// silence is how long a registry is skipped after two consecutive timeouts.
 	silence = 5 * time.Minute
-	// memory is how long an image's configuration is remembered.
+	// memory is how long an image's configuration is cached.
 	memory = 24 * time.Hour
-	// longestCommand is the most bytes of a command that are kept.
+	// longestCommand is the maximum size of a stored command, in bytes.
 	longestCommand = 1024
 )
 
-// A Registry answers with one tenant's credentials.
+// A Registry queries image registries with one tenant's credentials.
 type Registry interface {
 	Digest(ctx context.Context, image string) (string, error)
 	Config(ctx context.Context, repository, digest string) (v1.Config, error)
 }
 
-// A Reader asks registries for facts. It reads each digest's configuration once, because Docker Hub counts that as a pull.
+// A Reader reads [Facts] from registries. It reads each digest's configuration once, because Docker Hub counts that as a pull.
 type Reader struct{ configs, missed, silent *cache.Expiring }
 
-// NewReader returns a Reader that remembers nothing yet.
+// NewReader returns a Reader with an empty cache.
 func NewReader() *Reader {
 	return &Reader{configs: cache.NewExpiring(), missed: cache.NewExpiring(), silent: cache.NewExpiring()}
 }
 
-// Update adds what the registry says to the known facts. If the registry says nothing, they stay as they are.
+// Update merges the registry's data into the known facts. If the lookup fails, it returns them unchanged.
 func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Facts {
 	image, err := reference.ParseDockerRef(known.Image)
 	if err != nil {
@@ -58,12 +58,12 @@ func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Fac
 		return known
 	}
 	r.missed.Delete(host)
-	// A node may still have the tag's earlier image, so no volume is dropped.
+	// A node may still have the tag's earlier image, so known volumes are retained.
 	read.Image = known.Image
 	return read.With(known.Volumes)
 }
 
-// miss notes that a registry has not answered a question. Questions that were asked side by side count as one.
+// miss records that a request to a registry timed out. Concurrent requests count as one.
 func (r *Reader) miss(host string, asked time.Time) {
 	stored, _ := r.missed.Get(host)
 	if last, found := stored.(time.Time); found && last.Before(asked) {
@@ -74,7 +74,7 @@ func (r *Reader) miss(host string, asked time.Time) {
 
 func (r *Reader) read(ctx context.Context, registry Registry, image reference.Named, known Facts) (Facts, error) {
 	digest, err := digestOf(ctx, registry, image)
-	if err != nil || digest == known.Digest && known.knowsCommand() { // Releases before v0.5.0 did not note NoCommand.
+	if err != nil || digest == known.Digest && known.knowsCommand() { // Releases before v0.5.0 did not record NoCommand.
 		return known, err
 	}
 	key := image.Name() + "@" + digest

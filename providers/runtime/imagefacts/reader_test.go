@@ -9,7 +9,7 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// A slow registry takes these times for a digest and for a configuration.
+// slow is a fake registry with these delays for a digest and for a configuration.
 type slow struct{ digest, config time.Duration }
 
 func wait(ctx context.Context, d time.Duration) error {

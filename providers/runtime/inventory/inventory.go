@@ -1,4 +1,5 @@
-// Package inventory serves the numbers of tenants, components, lost volumes, updates and gated environments as metrics. It counts in the cache at each scrape.
+// Package inventory exports metrics that count tenants, components, lost volumes, updates and environments behind the gate. It computes
+// them from the cache at each scrape.
 package inventory
 
 import (
@@ -31,7 +32,7 @@ var (
 		"Environments that need a gate, on any cluster, by the reason of GateReady (Gated, Exposing, GateMissing, GateDown, SideDoor).", []string{"tenant", "reason"}, nil)
 )
 
-// Setup makes the leader count, so that sums across replicas are correct.
+// Setup registers the metrics on the leader only, so that sums across replicas are correct.
 func Setup(mgr manager.Manager) error {
 	return errors.Wrap(mgr.Add(manager.RunnableFunc(func(context.Context) error {
 		return errors.Wrap(metrics.Registry.Register(collector{mgr.GetClient()}), "cannot register the inventory's metrics")

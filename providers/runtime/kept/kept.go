@@ -1,5 +1,5 @@
-// Package kept follows the volumes that removed components leave behind: it marks them before a component is uninstalled, lists them,
-// and deletes them on request.
+// Package kept manages the volumes that are retained after a component is removed. It labels them before the component is uninstalled,
+// lists them, and deletes them on request.
 package kept
 
 import (
@@ -25,18 +25,18 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
-// A Component is one that is about to be uninstalled.
+// A Component describes a component that is about to be uninstalled.
 type Component struct {
-	// Deployer acts in the environment's namespace.
+	// Deployer is a client with the permissions of the environment's namespace.
 	Deployer        kubernetes.Interface
 	Identity        v1alpha1.Identity
 	Namespace, Name string
-	// Keep is whether it has asked to keep its volumes.
+	// Keep is true if the component is configured to retain its volumes.
 	Keep bool
 }
 
-// Mark labels the component's volume claims, so that those which outlive it are found. With Keep, it also frees them from the
-// StatefulSets that would take them along.
+// Mark labels the component's PersistentVolumeClaims, so that those which outlive it can be found. With Keep, it also detaches them from
+// the StatefulSets whose deletion would delete them.
 func (c Component) Mark(ctx context.Context) error {
 	sets, err := c.Deployer.AppsV1().StatefulSets(c.Namespace).List(ctx, selecting(c.Name))
 	if err != nil {
@@ -72,7 +72,8 @@ func selecting(component string) metav1.ListOptions {
 	return metav1.ListOptions{LabelSelector: labels.Set{names.LabelComponent: component}.String()}
 }
 
-// retain waits until the StatefulSet's controller has seen the new policy, or it could make the StatefulSet the volumes' owner again.
+// retain sets a StatefulSet's retention policy to Retain if needed. It waits until the StatefulSet controller has observed the new policy,
+// because the controller could otherwise restore the volumes' owner references.
 func (c Component) retain(ctx context.Context, set *appsv1.StatefulSet) error {
 	policy := set.Spec.PersistentVolumeClaimRetentionPolicy
 	if !c.Keep || policy == nil || policy.WhenDeleted != appsv1.DeletePersistentVolumeClaimRetentionPolicyType {
@@ -89,7 +90,8 @@ func (c Component) retain(ctx context.Context, set *appsv1.StatefulSet) error {
 	})
 }
 
-// marks include the environment's identity, which a StatefulSet does not pass on to its volume claims.
+// marks returns the patch for a PersistentVolumeClaim. Its labels include the environment's identity, which a StatefulSet does not
+// propagate to its claims.
 func (c Component) marks(ofSet bool) ([]byte, error) {
 	metadata := map[string]any{"labels": map[string]string{
 		names.LabelKept: "true", names.LabelComponent: c.Name,
@@ -101,8 +103,8 @@ func (c Component) marks(ofSet bool) ([]byte, error) {
 	return json.Marshal(map[string]any{"metadata": metadata})
 }
 
-// List returns the marked volumes of an environment whose component is not installed, by name. All of spec.volumes are among them,
-// since only the claim tells which were removed. It reads releases only if there are some.
+// List returns an environment's labeled volumes whose component is not installed, sorted by name. The result includes all of spec.volumes,
+// since only the Environment claim shows which of them were removed. List reads Releases only if there are labeled volumes.
 func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identity, namespace string) (all []steading.KeptVolume, _ error) {
 	claims, releases := &corev1.PersistentVolumeClaimList{}, &v1alpha1.ReleaseList{}
 	ours := client.MatchingLabels{names.LabelComposite: string(id.UID)}
@@ -126,8 +128,8 @@ func List(ctx context.Context, cluster, system client.Reader, id v1alpha1.Identi
 	return all, nil
 }
 
-// Purge deletes those of the kept volumes that have one of the UIDs. A component's Secrets go with its last volume, and before it, so
-// that a failure leaves something to ask for again.
+// Purge deletes the retained volumes that have one of the UIDs. A component's Secrets are deleted just before its last volume, so that
+// after a failure the volume still exists and the purge can be retried.
 func Purge(ctx context.Context, deployer kubernetes.Interface, namespace string, all []steading.KeptVolume, uids []string) error {
 	stays := func(v steading.KeptVolume) bool { return !slices.Contains(uids, string(v.UID)) }
 	for _, v := range slices.DeleteFunc(slices.Clone(all), stays) {

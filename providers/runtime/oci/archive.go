@@ -9,7 +9,7 @@ import (
 	"io"
 )
 
-// Limits of what is in a chart's archive.
+// Limits on the unpacked contents of a chart archive.
 const (
 	maxUnpacked = 32 << 20
 	maxEntries  = 4096

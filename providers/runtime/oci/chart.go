@@ -40,7 +40,7 @@ func (c Client) resolve(ctx context.Context, repository, version string) (string
 	if err != nil {
 		return "", err
 	}
-	// A tag has no "+", which Helm writes as "_".
+	// A tag cannot contain "+", so Helm replaces it with "_".
 	tag, err := name.NewTag(repo.Name()+":"+strings.ReplaceAll(version, "+", "_"), name.StrictValidation)
 	if err != nil {
 		return "", err
@@ -104,7 +104,7 @@ func (c Client) pull(ctx context.Context, repository, digest string) ([]byte, er
 	return archive, err
 }
 
-// chartLayer is the one layer of a chart's manifest that holds its archive.
+// chartLayer returns the layer of a chart's manifest that holds its archive.
 func chartLayer(m *manifest) (v1.Descriptor, error) {
 	if !m.mediaType.IsImage() {
 		return v1.Descriptor{}, errors.New("it is not a Helm chart but an index of images")
@@ -163,7 +163,7 @@ type ChartCache struct {
 	size     int
 }
 
-// maxCache bytes of archives are kept. A platform has a handful of charts.
+// maxCache is the cache's capacity in bytes. A platform has only a few charts.
 const maxCache = 64 << 20
 
 func (c *ChartCache) get(digest string) ([]byte, bool) {
@@ -200,7 +200,7 @@ func (c *ChartCache) put(digest string, archive []byte) {
 	}
 }
 
-// touch makes digest the last used.
+// touch marks digest as most recently used.
 func (c *ChartCache) touch(digest string) {
 	c.order = append(slices.DeleteFunc(c.order, func(d string) bool { return d == digest }), digest)
 }

@@ -138,7 +138,7 @@ func TestChartCacheForgetsTheLeastUsed(t *testing.T) {
 	}
 }
 
-// archiveOf a number of files of a size.
+// archiveOf returns an archive with the given number of files of the given size.
 func archiveOf(t *testing.T, files, size int) []byte {
 	t.Helper()
 	out := &bytes.Buffer{}

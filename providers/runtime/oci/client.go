@@ -30,13 +30,13 @@ const (
 
 // A Client reads registries. Its zero value reads public ones, over https only.
 type Client struct {
-	// Credentials by host. Nil: anonymous everywhere.
+	// Credentials holds the credentials by host. If it is nil, all access is anonymous.
 	Credentials Credentials
 	// Insecure lists the hosts, with port, that may use plain HTTP.
 	Insecure []string
 	// Charts caches pulled charts. May be nil.
 	Charts *ChartCache
-	// Transport to the registries. Nil: one that gives up on dead hosts after five seconds.
+	// Transport is used for all requests. If it is nil, a default is used that times out on unresponsive hosts after five seconds.
 	Transport http.RoundTripper
 	// Timeout of each operation. Zero means RequestTimeout.
 	Timeout time.Duration
@@ -69,7 +69,7 @@ func (c Client) repository(repository string) (name.Repository, error) {
 	return repo, nil
 }
 
-// A manifest as a registry served it, digest verified.
+// A manifest is a manifest from a registry, with a verified digest.
 type manifest struct {
 	mediaType types.MediaType
 	digest    v1.Hash
@@ -119,10 +119,10 @@ func (s *session) manifest(ctx context.Context, repo name.Repository, reference 
 // ErrAbsent means that the registry itself reported the manifest as missing.
 var ErrAbsent = errors.New("the registry has no such version; push it, or correct repository and version")
 
-// ErrHidden is the [ErrAbsent] of a registry that answers the same for a missing repository and a private one.
+// ErrHidden is the [ErrAbsent] of a registry that responds identically for a missing repository and a private one.
 var ErrHidden = fmt.Errorf("%w; if the repository is private, check the pull secret's entry for it", ErrAbsent)
 
-// notFound returns ErrAbsent only if a 404 came from the registry. A web page suggests a proxy in between.
+// notFound returns ErrAbsent only if a 404 came from the registry. A body in another format, such as HTML, suggests an intermediate proxy.
 func (s *session) notFound(res *http.Response) error {
 	body, err := io.ReadAll(io.LimitReader(res.Body, 64<<10))
 	if err != nil {

@@ -11,8 +11,8 @@ import (
 	v1 "github.com/google/go-containerregistry/pkg/v1"
 )
 
-// Config reads the configuration of an image that is named by its digest. Of an index it reads the first image for Linux: the
-// commands and volumes of its architectures are alike.
+// Config reads the configuration of the image with the given digest. For an index it reads the first Linux image, since commands and
+// volumes are the same across architectures.
 func (c Client) Config(ctx context.Context, repository, digest string) (v1.Config, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()

@@ -41,9 +41,9 @@ func reason(err error) string {
 	case errors.Is(err, context.DeadlineExceeded):
 		return "the registry does not answer in time"
 	case errors.As(err, &untrusted):
-		// This case comes before errPlainHTTP: private addresses fall back to plain HTTP, whose refusal would hide the cause.
+		// Check this before errPlainHTTP: requests to private IP addresses fall back to plain HTTP, whose rejection would hide the cause.
 		return fmt.Sprintf("the registry's certificate cannot be verified: %s; a private CA is given to %s by the value caBundle of the install chart", untrusted.Err, names.ProviderRuntime)
-	case errors.Is(err, errPlainHTTP) && (!errors.As(err, &network) || network.Op != "dial"): // A host that is down speaks neither.
+	case errors.Is(err, errPlainHTTP) && (!errors.As(err, &network) || network.Op != "dial"): // A failed dial means that the host is down.
 		return errPlainHTTP.Error()
 	case errors.Is(err, ErrAbsent):
 		return err.Error()

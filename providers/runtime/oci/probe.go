@@ -11,16 +11,16 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote/transport"
 )
 
-// An Answer to whether an image is published.
+// An Answer states whether an image is published.
 type Answer string
 
 // Answers.
 const (
-	// Present: the registry served its manifest.
+	// Present means that the registry served the image's manifest.
 	Present Answer = "Present"
-	// Missing: a credential that reads the control image gets a definite not-found.
+	// Missing means that the registry returned a definite "not found" for a credential that can read the control image.
 	Missing Answer = "Missing"
-	// Inconclusive: anything else.
+	// Inconclusive is the answer in all other cases.
 	Inconclusive Answer = "Inconclusive"
 )
 
@@ -31,8 +31,8 @@ type Finding struct {
 	Message string
 }
 
-// Probe checks whether image is published. Many registries answer "not found" for private images. Probe therefore returns Missing only
-// if the same pull secret can read the control image on the same host, and a credential was sent or none is required.
+// Probe checks whether image is published. Many registries answer "not found" for private images. Probe therefore returns Missing only if
+// the same pull secret can read control, a known image on the same host, and a credential was sent or none is required.
 func (c Client) Probe(ctx context.Context, control, image string) Finding {
 	f := c.probe(ctx, control, image)
 	requests.WithLabelValues(operationProbe, map[Answer]string{Present: "ok", Missing: "missing", Inconclusive: "error"}[f.Answer]).Inc()
@@ -68,7 +68,7 @@ func (c Client) probe(ctx context.Context, control, image string) Finding {
 	}
 }
 
-// ask reads an image's manifest. Proven is true if a credential was sent or none is required.
+// ask reads an image's manifest. The result proven is true if a credential was sent or none is required.
 func (c Client) ask(ctx context.Context, repo name.Repository, tag string) (proven bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()

@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestProbe is the table of the published-image probe, row by row.
+// TestProbe tests each combination of registry responses for the published-image probe.
 func TestProbe(t *testing.T) {
 	f := newRegistry(t)
 	f.pushImage(t, "steading/devops")
@@ -103,7 +103,7 @@ func untrustedRegistry(t *testing.T) *httptest.Server {
 	return s
 }
 
-// tokenNotFoundFor answers 404 when a token for a repository of this name is asked for.
+// tokenNotFoundFor returns a fault that responds with 404 to token requests for the repository.
 func tokenNotFoundFor(repository string) fault {
 	return func(w http.ResponseWriter, r *http.Request) bool {
 		if r.URL.Path == "/token" && strings.Contains(r.URL.RawQuery, repository) {

@@ -19,11 +19,11 @@ import (
 )
 
 const (
-	// uploadsAtOnce is how many layers of one image travel at the same time.
+	// uploadsAtOnce is the number of concurrent layer uploads for one image.
 	uploadsAtOnce = 3
-	// smallBlob is the size up to which a blob is read sooner than a further connection to its source opens.
+	// smallBlob is the size up to which reading a blob is faster than opening another connection to its source.
 	smallBlob = 1 << 20
-	// maxParts bounds the layers of an image, and the images of an index.
+	// maxParts limits the number of layers in an image, and of images in an index.
 	maxParts = 256
 )
 
@@ -36,7 +36,7 @@ type Upload struct {
 	MaxSize int64
 }
 
-// Push writes an image under a tag. It writes to no other repository, and fetches nothing that the image names.
+// Push writes an image under a tag. It writes to no other repository, and does not fetch any URL that the image references.
 func (c Client) Push(ctx context.Context, image string, u Upload) error {
 	repo, tag, err := c.tag(image)
 	if err != nil {
@@ -58,7 +58,7 @@ func (c Client) Push(ctx context.Context, image string, u Upload) error {
 	switch err := p.manifest(ctx, repo.Tag(tag), u.Digest); {
 	case denied(err):
 		return errors.New("the registry denies it: ask the operator to check the Tenant's spec.builds.pushSecretRef")
-	case statusOf(err) != 0: // The registry says why, as ECR does for a repository that nobody has created.
+	case statusOf(err) != 0: // The registry's error explains the cause, such as a repository that does not exist on ECR.
 		return err
 	case err != nil:
 		return explain(err)
@@ -71,13 +71,14 @@ type push struct {
 	Upload
 
 	pusher *remote.Pusher
-	// left is how many more bytes the blobs may have.
+	// left is the number of bytes that remain of MaxSize.
 	left int64
-	// reading lets small blobs take turns.
+	// reading serializes the reads of small blobs.
 	reading sync.Mutex
 }
 
-// manifest pushes what a manifest names, and then the manifest. Only the one that gets the tag may be an index.
+// manifest pushes the blobs and manifests that a manifest references, and then the manifest itself. Only the tagged manifest may be an
+// index.
 func (p *push) manifest(ctx context.Context, ref name.Reference, digest string) error {
 	m, err := p.read(digest)
 	if err != nil {
@@ -113,7 +114,7 @@ func (p *push) read(digest string) (*builtManifest, error) {
 	if got, _, _ := v1.SHA256(bytes.NewReader(m.raw)); got.String() != digest || json.Unmarshal(m.raw, m) != nil {
 		return nil, fmt.Errorf("%s is no image", digest)
 	}
-	// An image's list of manifests means nothing, and could lead on for ever.
+	// Ignore a list of manifests in an image manifest. It has no meaning there, and could cause endless recursion.
 	if m.Type.IsImage() {
 		m.Manifests = nil
 	}
@@ -141,7 +142,7 @@ func (p *push) blobs(ctx context.Context, repo name.Repository, all []v1.Descrip
 	return uploads.Wait()
 }
 
-// A builtManifest is that of an image or an index, as a [remote.Taggable].
+// A builtManifest is the manifest of an image or an index. It implements [remote.Taggable].
 type builtManifest struct {
 	Type      types.MediaType `json:"mediaType"`
 	Manifests []v1.Descriptor `json:"manifests"`

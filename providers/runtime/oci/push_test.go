@@ -19,7 +19,7 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/random"
 )
 
-// builtBlobs has what a builder would serve.
+// builtBlobs contains the blobs that a builder would serve.
 type builtBlobs map[string][]byte
 
 func (b builtBlobs) add(content []byte, _ error) string {
@@ -83,7 +83,7 @@ func TestAPushTakesOnlyAWholeImageOfABoundedSize(t *testing.T) {
 	}
 }
 
-// countedBlob tells when it is closed.
+// countedBlob reports when it is closed.
 type countedBlob struct {
 	io.Reader
 

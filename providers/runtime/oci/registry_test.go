@@ -30,13 +30,13 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// user and password that the registry of the tests knows.
+// user and password are the credentials that the test registry accepts.
 const user, password = "robot", "s3cret"
 
-// A fault answers a request in the registry's stead. It returns false to let the registry answer.
+// A fault handles a request instead of the registry. It returns false to let the registry handle it.
 type fault func(w http.ResponseWriter, r *http.Request) bool
 
-// A fakeRegistry is go-containerregistry's, behind authentication and faults.
+// A fakeRegistry is go-containerregistry's registry, with authentication and fault injection.
 type fakeRegistry struct {
 	host string
 
@@ -47,7 +47,7 @@ type fakeRegistry struct {
 	seen  []*http.Request
 }
 
-// private repositories are invisible to those without the credential.
+// newRegistry starts a fakeRegistry. Its private repositories are invisible without the credential.
 func newRegistry(t *testing.T) *fakeRegistry {
 	t.Helper()
 	f := &fakeRegistry{}
@@ -86,7 +86,7 @@ func (f *fakeRegistry) token(w http.ResponseWriter, r *http.Request) {
 	_, _ = fmt.Fprintf(w, `{"token":%q}`, token)
 }
 
-// authorized lets anonymous callers read what is called public, and answers 404 for all else.
+// authorized lets anonymous callers read the repositories named public, and responds with 404 for all others.
 func (f *fakeRegistry) authorized(w http.ResponseWriter, r *http.Request, auth string) bool {
 	got := r.Header.Get("Authorization")
 	switch auth {
@@ -133,7 +133,7 @@ func (f *fakeRegistry) requests() []*http.Request {
 	return append([]*http.Request(nil), f.seen...)
 }
 
-// client that may speak plain HTTP to the registry.
+// client returns a Client that may use plain HTTP with the registry.
 func (f *fakeRegistry) client() Client {
 	login := pullsecret.Login{Username: user, Password: password}
 	return Client{Insecure: []string{f.host}, Timeout: timeout.Call, Credentials: Credentials{f.host: login}}
@@ -180,7 +180,7 @@ func chartArchive(t *testing.T, version string) []byte {
 	return archive
 }
 
-// chartImage is an image of the form that helm push makes.
+// chartImage returns an image in the format that helm push creates.
 func chartImage(t *testing.T, layerType types.MediaType, archive []byte) v1.Image {
 	t.Helper()
 	img := mutate.MediaType(empty.Image, types.OCIManifestSchema1)
@@ -192,7 +192,7 @@ func chartImage(t *testing.T, layerType types.MediaType, archive []byte) v1.Imag
 	return img
 }
 
-// on breaks requests whose path contains part.
+// on returns a fault that handles the requests whose path contains part.
 func on(part string, answer func(w http.ResponseWriter, r *http.Request)) fault {
 	return func(w http.ResponseWriter, r *http.Request) bool {
 		if !strings.Contains(r.URL.Path, part) {

@@ -20,7 +20,7 @@ type session struct {
 	host       string
 	credential bool // a credential is sent
 	open       bool // the registry requires no authentication
-	tokens     bool // it has a token service
+	tokens     bool // the registry has a token service
 }
 
 // read calls ask with each of the repository's credentials until one is accepted.
@@ -47,7 +47,7 @@ func (c Client) read(ctx context.Context, repo name.Repository, limit int64, ask
 	return refusal
 }
 
-// session asks the registry how it authenticates.
+// session pings the registry for its authentication scheme, and returns a session.
 func (c Client) session(ctx context.Context, repo name.Repository, limit int64) (*session, error) {
 	host := repo.RegistryStr()
 	g := guard{inner: c.transport(), trusted: []string{host}, insecure: c.Insecure, limit: limit}
@@ -83,7 +83,7 @@ func (s *session) try(ctx context.Context, repo name.Repository, auth authn.Auth
 	return err
 }
 
-// logsIn reports whether the token service accepts a credential when no repository is asked for.
+// logsIn reports whether the token service accepts a credential in a request without a repository scope.
 func (s *session) logsIn(ctx context.Context, registry name.Registry, auth authn.Authenticator) bool {
 	_, err := transport.NewWithContext(ctx, registry, auth, s.guard, nil)
 	return err == nil

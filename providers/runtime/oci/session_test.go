@@ -59,7 +59,7 @@ func TestTokenServiceOnAnotherHost(t *testing.T) {
 	want := f.push(t, "team/db", "1.0.0", chartImage(t, chartLayerType, chartArchive(t, "1.0.0")))
 	tokens := httptest.NewServer(http.HandlerFunc(f.token))
 	defer tokens.Close()
-	// go-containerregistry refuses a token service that is named by a private address.
+	// go-containerregistry rejects a token service URL with a private IP address.
 	f.realm = strings.Replace(tokens.URL, "127.0.0.1", "localhost", 1)
 	f.set("bearer", nil)
 	c := Client{Insecure: []string{f.host, f.realm}, Credentials: f.client().Credentials}

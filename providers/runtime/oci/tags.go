@@ -55,7 +55,8 @@ func (s *session) tags(ctx context.Context, list string) (all []string, _ error)
 	return nil, fmt.Errorf("the repository has more than %d tags, or more than %d pages of them", maxTags, maxPages)
 }
 
-// pageOfTags returns the query of the next page, if there is one. The rest of that link is ignored, so it cannot lead elsewhere.
+// pageOfTags returns one page of tags, and the query string of the next page, if any. The rest of the next page's link is ignored, so that
+// it cannot point to another server.
 func (s *session) pageOfTags(ctx context.Context, address string) (tags []string, next string, _ error) {
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, address, nil)
 	if err != nil {
@@ -83,7 +84,7 @@ func (s *session) pageOfTags(ctx context.Context, address string) (tags []string
 	return page.Tags, link.RawQuery, nil
 }
 
-// OnLimit returns a client that calls limited with the header Retry-After of each answer 429 Too Many Requests.
+// OnLimit returns a client that calls limited with the Retry-After header of each 429 Too Many Requests response.
 func (c Client) OnLimit(limited func(retryAfter string)) Client {
 	c.Transport = limitWatch{inner: c.transport(), limited: limited}
 	return c

@@ -12,10 +12,10 @@ import (
 	"github.com/steading-dev/steading/internal/pullsecret"
 )
 
-// maxRedirects of one request. Registries redirect blobs to object storage, once.
+// maxRedirects limits the redirects of one request. Registries redirect blob requests to object storage once.
 const maxRedirects = 3
 
-// defaultTransport gives up on a dead host early.
+// defaultTransport has a short dial timeout for unresponsive hosts.
 var defaultTransport = func() http.RoundTripper {
 	t := &http.Transport{Proxy: http.ProxyFromEnvironment, ForceAttemptHTTP2: true, TLSHandshakeTimeout: 10 * time.Second, IdleConnTimeout: 90 * time.Second}
 	t.DialContext = (&net.Dialer{Timeout: 5 * time.Second, KeepAlive: 30 * time.Second}).DialContext
@@ -24,8 +24,8 @@ var defaultTransport = func() http.RoundTripper {
 	return t
 }()
 
-// A guard is the innermost transport. It refuses plain HTTP to unlisted hosts, strips credentials from requests to untrusted hosts,
-// and limits response sizes.
+// A guard is the innermost transport. It rejects plain HTTP to unlisted hosts, strips credentials from requests to untrusted hosts, and
+// limits response sizes.
 type guard struct {
 	inner    http.RoundTripper
 	trusted  []string // the registry and its token service
@@ -73,9 +73,9 @@ func listed(hosts []string, host string) bool {
 	return slices.ContainsFunc(hosts, func(h string) bool { return pullsecret.HostOf(h) == pullsecret.HostOf(host) })
 }
 
-// checkRedirect limits redirects and rejects those to another host's private IP address, so that a registry cannot aim the provider at
-// internal services. A name may resolve to a private address, as that of a private registry's object store does. The guard
-// requires TLS, so only a server with a trusted certificate for that name gets a request.
+// checkRedirect limits redirects and rejects those to another host's private IP address, so that a registry cannot direct the provider to
+// internal services. A hostname may still resolve to a private IP address, as that of a private registry's object store does. That is safe
+// because the guard transport requires TLS, so only a server with a trusted certificate for that hostname receives a request.
 func checkRedirect(req *http.Request, via []*http.Request) error {
 	if len(via) > maxRedirects {
 		return errors.New("the registry redirects too often")

@@ -51,7 +51,7 @@ func (c Collector) Collect(to chan<- prometheus.Metric) {
 	if err := c.Claims.List(ctx, claims, client.UnsafeDisableDeepCopy); err != nil {
 		return
 	}
-	counts := map[steading.EnvironmentPhase]float64{ // With zeros, so that no series disappears.
+	counts := map[steading.EnvironmentPhase]float64{ // Start with zeros, so that no series disappears.
 		steading.EnvironmentRegistered: 0, steading.EnvironmentPending: 0, steading.EnvironmentProvisioning: 0, steading.EnvironmentRunning: 0,
 		steading.EnvironmentFailed: 0, steading.EnvironmentExpired: 0, steading.EnvironmentDeleting: 0, steading.EnvironmentDeletionBlocked: 0,
 	}

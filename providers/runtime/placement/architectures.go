@@ -15,10 +15,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// maxArchitectures bounds the requests to a cluster, whose nodes may say anything.
+// maxArchitectures limits the number of requests to a cluster, whose node labels are untrusted.
 const maxArchitectures = 4
 
-// findArchitectures asks for one Linux node after another, each of an architecture that was not seen yet.
+// findArchitectures returns the architectures of a cluster's Linux nodes. Each request lists one node with an architecture that has not
+// been seen yet.
 func findArchitectures(ctx context.Context, cluster client.Reader) ([]string, error) {
 	var found []string
 	for range maxArchitectures {
@@ -32,7 +33,7 @@ func findArchitectures(ctx context.Context, cluster client.Reader) ([]string, er
 			return nil, errors.Wrap(err, "cannot select nodes")
 		}
 		nodes := &corev1.NodeList{}
-		// A Context's credential need not see nodes. That is an answer, and not worth asking again at once.
+		// A Context's credential may not have permission to list nodes. Treat that as a result, so that it is not retried immediately.
 		if err := cluster.List(ctx, nodes, client.MatchingLabelsSelector{Selector: selector}, client.Limit(1)); kerrors.IsForbidden(err) {
 			break
 		} else if err != nil {
@@ -57,7 +58,8 @@ func architecturesOn(clusters *clusterclient.Set) LookupFunc[string, []string] {
 	}
 }
 
-// contextArchitectures says what images have to be built for, without blocking. Only a tenant with a registry has a place for them.
+// contextArchitectures returns the architectures that images must be built for on each context, without blocking. It returns nil for a
+// tenant without a registry, which has nowhere to push images.
 func (p *reconciliation) contextArchitectures() []steading.ContextArchitectures {
 	settings := p.home.Spec.ForProvider.Settings
 	if settings.Registry == nil || p.architectures == nil {

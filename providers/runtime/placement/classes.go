@@ -19,10 +19,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// offerAge is how long a cluster counts as having what a class names. Nodes come and go.
+// offerAge is how long the result of checking a cluster's support for a class is valid. It is short because nodes are added and removed.
 const offerAge = time.Minute
 
-// An offerQuery asks a cluster for a class. The class is JSON, so that the query can be a key.
+// An offerQuery is a lookup of whether a cluster supports a class. The class is encoded as JSON, so that the query can be a map key.
 type offerQuery struct{ cluster, class string }
 
 func findOffer(clusters *clusterclient.Set) LookupFunc[offerQuery, v1alpha1.RuntimeClassEffects] {
@@ -39,7 +39,8 @@ func findOffer(clusters *clusterclient.Set) LookupFunc[offerQuery, v1alpha1.Runt
 	}
 }
 
-// offersFor asks contexts for the class that an applicant would get, without blocking. A context that has not answered yet is left out.
+// offersFor queries the contexts for their support of the applicant's next class, without blocking. Contexts whose lookup is pending are
+// omitted.
 func (p *reconciliation) offersFor(a admission.Applicant) map[string]admission.Offer {
 	next, _ := p.state.NextClass(a)
 	if next == nil {
@@ -71,7 +72,7 @@ func (p *reconciliation) offeredClasses() []steading.OfferedClass {
 	return all
 }
 
-// extendedUsage returns the usage of each extended resource that the tenant may have or has, or nil.
+// extendedUsage returns the usage of each extended resource that is in the tenant's quota or in use, or nil.
 func (p *reconciliation) extendedUsage() *[]steading.ExtendedUsage {
 	budget, used := ptr.Deref(p.state.Quota.ExtendedResources, nil), map[string]int64{}
 	for name := range budget {

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/floor"
 )
 
-// registries answer by repository: a chart, or why not.
+// registries is a fake that returns a chart or an error for each repository.
 type registries struct {
 	answers map[string]any
 	asked   []charts.Source

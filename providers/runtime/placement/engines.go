@@ -26,7 +26,7 @@ import (
 
 // engines watches EngineNodes and Workloads once provider-engine is installed, which may be later or never.
 type engines struct {
-	// cached is whether both can be read from the cache.
+	// cached is true once both kinds can be read from the cache.
 	cached atomic.Bool
 }
 
@@ -36,7 +36,7 @@ type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 func (e *engines) watch(mgr manager.Manager, log logging.Logger) source.Source {
 	return source.Func(func(ctx context.Context, q queue) error {
 		go func() {
-			// Until the definition exists, this asks only the cache.
+			// Until the CRD exists, this reads only from the cache.
 			_ = wait.PollUntilContextCancel(ctx, time.Second, true, func(ctx context.Context) (bool, error) {
 				err := e.start(ctx, mgr, q)
 				if client.IgnoreNotFound(err) != nil {
@@ -54,7 +54,7 @@ func (e *engines) start(ctx context.Context, mgr manager.Manager, q queue) error
 	if err := mgr.GetCache().Get(ctx, client.ObjectKey{Name: "workloads." + enginev1.Group}, definition); err != nil {
 		return err
 	}
-	// An informer that may not list would keep every controller of the provider from starting.
+	// Check the permissions first: an informer that may not list would prevent all of the provider's controllers from starting.
 	for _, l := range []client.ObjectList{&enginev1.EngineNodeList{}, &enginev1.WorkloadList{}} {
 		if err := mgr.GetAPIReader().List(ctx, l, client.Limit(1)); err != nil {
 			return err

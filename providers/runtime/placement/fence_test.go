@@ -32,18 +32,18 @@ func playStories(t *testing.T, from, to uint64) {
 	}
 }
 
-// story of two writers.
+// A story is a randomized scenario with two writers.
 type story struct {
 	*world
 	rand    *rand.Rand
 	writers [2]*Reconciler
-	depth   int // of the calls that are under way
+	depth   int // nesting depth of the calls in progress
 	claimed int
 	failing bool
 	granted int
 }
 
-// The tenant's budgets: four environments, each of them room for one size or two.
+// The tenant's quota allows four environments, each with one or two units of size.
 const (
 	maxEnvironments = 4
 	maxCPU          = 20
@@ -88,7 +88,7 @@ func (s *story) play() {
 }
 
 func (s *story) runWriter(writer int) {
-	_, _ = s.writers[writer].Reconcile(context.Background(), acme) // It may fail: calls do.
+	_, _ = s.writers[writer].Reconcile(context.Background(), acme) // Failures are injected, so ignore the error.
 	s.check()
 }
 
@@ -130,7 +130,7 @@ func (s *story) list() []v1alpha1.Placement {
 	return l.Items
 }
 
-// interrupt comes before every call of a writer. It fails the call, or lets the other writer, or people, act first.
+// interrupt runs before every API call of a writer. It fails the call, or lets the other writer or a user act first.
 func (s *story) interrupt(writer int) error {
 	s.check()
 	if s.depth > 0 {

@@ -43,7 +43,7 @@ func TestDecidesOnWhatTheServerHas(t *testing.T) {
 	}
 }
 
-// A recreated environment does not get the grant of its namesake.
+// A recreated environment does not inherit the grant of its predecessor with the same name.
 func TestAGrantIsNotInherited(t *testing.T) {
 	before := &v1alpha1.Ledger{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme"},

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
-// An ImageFunc chooses the image that a Release with these parameters would run. It may read pull Secrets and ask a registry.
+// An ImageFunc chooses the image that a Release with these parameters would run. It may read pull Secrets and query a registry.
 type ImageFunc func(context.Context, client.Reader, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
 
 // An imageQuery holds the settings that select a runtime's image. It is usable as a map key.
@@ -25,7 +25,7 @@ type imageQuery struct {
 	operations                                          bool
 }
 
-// lookup answers queries with the function.
+// lookup adapts the ImageFunc to a LookupFunc.
 func (choose ImageFunc) lookup(secrets client.Reader) LookupFunc[imageQuery, *steading.ChosenImage] {
 	return func(ctx context.Context, _ string, q imageQuery) (*steading.ChosenImage, error) {
 		p := v1alpha1.ReleaseParameters{
@@ -49,7 +49,8 @@ func secretRef(name string) *steading.LocalSecretReference {
 	return &steading.LocalSecretReference{Name: name}
 }
 
-// image returns what the applicant would run on a machine, or why that is not known. Both are empty while a registry is asked.
+// image returns the image that the applicant would run on a machine, or the reason why it cannot be determined. Both are empty while the
+// lookup is in progress.
 func (p *reconciliation) image(a admission.Applicant) (_ *steading.ChosenImage, problem string) {
 	claimed := cmp.Or(a.Request.Workspace, &v1alpha1.WorkspaceRequest{}).Image
 	// A resize must not switch between the tenant's image and the canonical one.

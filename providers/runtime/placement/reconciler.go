@@ -113,7 +113,7 @@ func (r *Reconciler) finish(ctx context.Context, p *reconciliation) (reconcile.R
 	return reconcile.Result{RequeueAfter: after}, nil
 }
 
-// lost reports whether a write lost against another writer.
+// lost reports whether a write failed because of a concurrent writer.
 func lost(err error) bool { return kerrors.IsConflict(err) || kerrors.IsAlreadyExists(err) }
 
 // reconciliation holds the state of one reconcile of a tenant.
@@ -126,16 +126,16 @@ type reconciliation struct {
 	clusters   []v1alpha1.Cluster
 	nodes      []enginev1.EngineNode
 	workloads  map[types.UID]*enginev1.Workload // by composite
-	config     *v1alpha1.ProviderConfigSpec     // nil: there is none yet
-	// chartImages are those that the runtime chart runs beside the runtime's own.
+	config     *v1alpha1.ProviderConfigSpec     // nil if there is none yet
+	// chartImages are the images that the runtime chart runs in addition to the runtime image.
 	chartImages []string
-	// Both are keyed by index into placements: gone marks those whose environment is gone, and standing lists what the other deleted
-	// ones wait for.
+	// gone and standing are keyed by index into placements. gone marks the Placements whose environment no longer exists. standing lists
+	// the resources that the other deleted Placements wait for.
 	gone      map[int]bool
 	standing  map[int]kit.Standing
 	state     admission.State
 	decisions []admission.Decision
-	// next is when a schedule changes something. Zero: never.
+	// next is the time of the next scheduled change, or zero.
 	next time.Time
 }
 

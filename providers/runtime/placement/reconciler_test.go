@@ -307,7 +307,7 @@ func TestAPlacementGoesLast(t *testing.T) {
 	log := usage.Log{Client: w.kube, Reader: w.kube}
 	provisioned := usage.Entry{
 		Identity: w.placement("dev").Spec.ForProvider.Identity, Transition: v1alpha1.TransitionProvisioned, Revision: 1, Time: epoch,
-		Version: "1.4.1", Context: "platform", Caps: small(), // The version that was granted since never served.
+		Version: "1.4.1", Context: "platform", Caps: small(), // The version that was granted later was never ready.
 	}
 	if err := log.Record(context.Background(), provisioned); err != nil {
 		t.Fatal(err)
@@ -340,7 +340,7 @@ func TestAPlacementGoesLast(t *testing.T) {
 	}
 }
 
-// TestAPausedPlacementIsLeftAlone: it is neither decided on nor written, deleted or not, and what it holds counts.
+// A paused Placement is neither evaluated nor written, even if it is deleted, and its grant still counts.
 func TestAPausedPlacementIsLeftAlone(t *testing.T) {
 	w := newWorld(t, homeOf(quotaOf(1)), placementOf("dev"))
 	w.reconcile()

@@ -28,7 +28,7 @@ func (p *reconciliation) releases(ctx context.Context) (map[types.UID][]*v1alpha
 	return all, errors.Wrapf(err, "cannot list the releases of tenant %s", p.tenant)
 }
 
-// observe copies the Releases' status into the applicant and evaluates its schedule. Gated may be nil.
+// observe copies the Releases' status into the applicant and evaluates its schedule. The parameter gated may be nil.
 func (p *reconciliation) observe(a *admission.Applicant, pl *v1alpha1.Placement, releases []*v1alpha1.Release, gated *v1alpha1.Edge) {
 	t := admission.Timetable{
 		Request: a.Request, Policy: p.state.PolicyFor(a.Request), Before: pl.Status.AtProvider.Schedule,
@@ -64,13 +64,13 @@ func down(r *v1alpha1.Release) bool {
 	return r.Spec.ForProvider.Power == steading.PowerStopped && current(r)
 }
 
-// resting reports whether a Release is asked to stop, and nothing of it serves.
+// resting reports whether a Release's spec is stopped, and it is either not deployed or deployed as stopped.
 func resting(r *v1alpha1.Release) bool {
 	d := r.Status.AtProvider.Deployed
 	return r.Spec.ForProvider.Power == steading.PowerStopped && (d == nil || d.Power == steading.PowerStopped)
 }
 
-// idle reports whether a Release runs, and nobody has used it for long enough.
+// idle reports whether a Release is running and has been unused for its idle period.
 func idle(r *v1alpha1.Release) bool {
 	w := r.Status.AtProvider.Workspace
 	return w != nil && w.Idle && r.Spec.ForProvider.Power == steading.PowerRunning

@@ -22,10 +22,10 @@ import (
 // reportEvery limits how often usage is written to a Home. Each write also updates the composite and the claim.
 const reportEvery = 5 * time.Second
 
-// recent is how many usage events a tenant sees.
+// recent is the number of usage events in a tenant's status.
 const recent = 20
 
-// reports remembers when each tenant was last reported on.
+// reports records when each tenant's usage was last reported.
 type reports struct {
 	clock clock.PassiveClock
 	mu    sync.Mutex
@@ -91,13 +91,13 @@ func (p *reconciliation) report(ctx context.Context) (time.Duration, error) {
 	return 0, errors.Wrapf(client.IgnoreNotFound(err), "cannot report to the home of tenant %s", p.tenant)
 }
 
-// A usagePatch is a usage in a merge patch, where only a null removes the extended resources.
+// A usagePatch is a Usage for a merge patch. It writes an explicit null for ExtendedResources, since only that removes the field.
 type usagePatch struct {
 	*steading.Usage
 	ExtendedResources *[]steading.ExtendedUsage `json:"extendedResources"`
 }
 
-// reported is the part of a Home's status that admission writes.
+// reported returns the part of a Home's status that admission writes.
 func reported(h *v1alpha1.Home) v1alpha1.HomeObservation {
 	o := h.Status.AtProvider
 	return v1alpha1.HomeObservation{
@@ -147,7 +147,7 @@ func counted(c *steading.EnvironmentCounts, a admission.Applicant, d admission.D
 	case d.Granted == nil && d.Refusal != nil:
 		c.Refused++
 	case d.Granted == nil:
-		// It only asks for a plan, or is undecided.
+		// The request is a dry run, or is undecided.
 	case a.Stopped():
 		c.Total++
 		c.Stopped++

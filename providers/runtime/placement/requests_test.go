@@ -18,7 +18,7 @@ func sizeOf(cpu, memory, storage string) *steading.Resources {
 	return steading.MustResources(cpu, memory, storage)
 }
 
-// small fits the floor of the tests, which is 4 CPU, 16Gi, 2Gi, and 12 CPU, 32Gi, 52Gi with docker.
+// small returns the minimum size in these tests: 4 CPU, 16Gi, 2Gi. With docker, the minimum is 12 CPU, 32Gi, 52Gi.
 func small() *steading.Resources { return sizeOf("4", "16Gi", "2Gi") }
 
 func testFloor(docker bool) steading.Resources {

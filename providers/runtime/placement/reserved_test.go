@@ -39,7 +39,7 @@ func (w *world) refused(env string) bool {
 	return w.placement(env).Status.AtProvider.Refusal != nil
 }
 
-// TestWhatWasReservedIsReleasedByWhatItsClusterCounts goes through the life of a size that is lowered.
+// This test follows a reservation from the lowering of a size to its release.
 func TestWhatWasReservedIsReleasedByWhatItsClusterCounts(t *testing.T) {
 	w := newWorld(t, homeOf(func(s *steading.TenantSpec) {
 		s.Quota.Total, s.Quota.PerEnvironment = sizeOf("160", "1Ti", "72Gi"), sizeOf("16", "36Gi", "72Gi")
@@ -107,7 +107,7 @@ func TestReleaseIsNotReadFromTheCache(t *testing.T) {
 	}
 }
 
-// splitReader lists boundaries elsewhere.
+// splitReader lists Boundaries from a different reader.
 type splitReader struct {
 	client.Client
 	boundaries client.Client

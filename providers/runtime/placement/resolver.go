@@ -11,7 +11,7 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// answers knows the answers to questions for registries and clusters.
+// answers provides the results of background lookups in registries and clusters.
 type answers[Q comparable, A any] interface {
 	// Resolve never blocks. It returns errAsking during the first lookup, and enqueues the tenant when the result arrives.
 	Resolve(tenant string, question Q) (A, error)
@@ -20,7 +20,7 @@ type answers[Q comparable, A any] interface {
 // errAsking means that a lookup is in progress.
 var errAsking = errors.New("the registry is being asked")
 
-// A LookupFunc answers a question for a tenant. The tenant is empty for a background refresh.
+// A LookupFunc performs a lookup on behalf of a tenant. The tenant is empty for a background refresh.
 type LookupFunc[Q comparable, A any] func(ctx context.Context, tenant string, question Q) (A, error)
 
 const (
@@ -40,9 +40,10 @@ const (
 // manager.Runnable.
 type resolver[Q comparable, A any] struct {
 	ask LookupFunc[Q, A]
-	// keep says how long an unused answer is kept.
+	// keep returns how long an unused result is cached.
 	keep func(Q) time.Duration
-	// expiry is the age at which a result is no longer used. Zero: it is used while it is refreshed, and if that fails.
+	// expiry is the age at which a result is no longer used. If it is zero, an old result is used during a refresh and after a failed
+	// refresh.
 	expiry  time.Duration
 	enqueue func(tenant string)
 	clock   clock.WithTicker
@@ -50,7 +51,7 @@ type resolver[Q comparable, A any] struct {
 
 	mu      sync.Mutex
 	answers map[Q]*answer[A]
-	// asking counts each tenant's running lookups; put holds its deferred ones.
+	// asking counts each tenant's running lookups; put holds its deferred lookups.
 	asking map[string]int
 	put    map[string][]Q
 }
@@ -64,7 +65,7 @@ type answer[A any] struct {
 	waiting []string
 }
 
-// newResolver returns a resolver that looks answers up with ask and then calls enqueue for the waiting tenants.
+// newResolver returns a resolver that performs lookups with ask and then calls enqueue for the waiting tenants.
 func newResolver[Q comparable, A any](
 	ask LookupFunc[Q, A], keep func(Q) time.Duration, enqueue func(tenant string), c clock.WithTicker,
 ) *resolver[Q, A] {
@@ -179,7 +180,7 @@ func (r *resolver[Q, A]) end(tenant string) {
 	delete(r.put, tenant)
 }
 
-// idle evicts an answer if it is unused, and reports whether it did.
+// idle evicts a result if it is unused, and reports whether it did.
 func (r *resolver[Q, A]) idle(question Q) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -190,13 +191,13 @@ func (r *resolver[Q, A]) idle(question Q) bool {
 	return true
 }
 
-// unwanted reports whether an answer has been unused for too long or is already evicted.
+// unwanted reports whether a result has been unused for too long or is already evicted.
 func (r *resolver[Q, A]) unwanted(question Q) bool {
 	a, ok := r.answers[question]
 	return !ok || r.clock.Since(a.asked) > r.keep(question)
 }
 
-// sweep evicts the unused answers.
+// sweep evicts the unused results.
 func (r *resolver[Q, A]) sweep() {
 	for question, a := range r.answers {
 		if a.err == nil && r.unwanted(question) {

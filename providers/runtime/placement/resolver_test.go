@@ -70,7 +70,7 @@ func resolving(t *testing.T) (*resolver[charts.Source, charts.Resolved], *regist
 
 var runtimeChart = charts.Source{ChartSource: v1alpha1.ChartSource{Repository: "registry.example/charts/runtime", Version: "1.0.0"}}
 
-// eventually waits for what happens in the background, stepping the clock as it waits.
+// eventually waits for a condition, advancing the fake clock while it waits.
 func eventually(t *testing.T, clock *clocktesting.FakeClock, step time.Duration, what string, ok func() bool) {
 	t.Helper()
 	for range 500 {

@@ -22,9 +22,10 @@ import (
 const name = "placement"
 
 const (
-	// keepRuntimeChart is how long an unused answer about the runtime chart is kept. It exceeds the poll interval.
+	// keepRuntimeChart is how long an unused lookup result for the runtime chart is cached. It exceeds the poll interval.
 	keepRuntimeChart = 3 * time.Hour
-	// keepBriefly is the same for components and images. Only admission needs them, and each set of values adds an entry.
+	// keepBriefly is how long an unused lookup result for a component or image is cached. Only admission needs these results, and each set
+	// of values adds an entry.
 	keepBriefly = 15 * time.Minute
 )
 

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
-// readState gathers what the decision depends on.
+// readState collects the input for admission.
 func (p *reconciliation) readState(ctx context.Context) error {
 	p.state = admission.State{Tenant: p.tenant, Floor: p.floor}
 	p.settings()
@@ -231,7 +231,7 @@ func recovered(pl *v1alpha1.Placement, g v1alpha1.Grant) *admission.Allocation {
 	return &admission.Allocation{Grant: g, Request: requestOf(g)}
 }
 
-// requestOf is the request that asks for exactly what was granted.
+// requestOf returns the request that corresponds exactly to a grant.
 func requestOf(g v1alpha1.Grant) v1alpha1.Request {
 	return v1alpha1.Request{
 		Type: steading.TypeRuntime, Version: g.Version, Context: g.Context, Size: g.Caps, Docker: g.Docker, Class: g.Class.GetName(),

@@ -111,7 +111,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	kit.MarkReady(pl)
 }
 
-// markLeaving says what a deleted Placement waits for.
+// markLeaving reports in a deleted Placement's conditions which resources it waits for.
 func markLeaving(pl *v1alpha1.Placement, s kit.Standing) {
 	message := "waiting for the deletion of " + s.String()
 	if len(s) == 1 && strings.HasPrefix(s[0], v1alpha1.BoundaryKind+" ") {

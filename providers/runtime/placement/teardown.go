@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// finalizer keeps a Placement until its environment is gone. It is the one that Crossplane's managed resources have.
+// finalizer retains a Placement until its environment is gone. It is Crossplane's standard finalizer for managed resources.
 const finalizer = managed.FinalizerName
 
 // addFinalizers runs before any grant, so that a Placement with a grant cannot disappear unnoticed.

@@ -27,7 +27,7 @@ func (p *reconciliation) gatedEdges(ctx context.Context) (map[types.UID]*v1alpha
 	return all, errors.Wrapf(err, "cannot list the edges of tenant %s", p.tenant)
 }
 
-// visited selects an Edge whose gate has reported a request, or that wakes on other terms.
+// visited selects an Edge whose gate has reported a request, or whose gate settings have changed.
 func visited() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Edge) bool {
 		return !equality.Semantic.DeepEqual(before.Status.AtProvider.LastVisit, now.Status.AtProvider.LastVisit) ||

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// reconciled reports whether a Workload exists, and its status is about its present spec.
+// reconciled reports whether a Workload exists and its status reflects its current generation.
 func reconciled(w *enginev1.Workload) bool {
 	return w != nil && w.GetCondition(xpv2.TypeReady).ObservedGeneration == w.Generation
 }
@@ -29,7 +29,7 @@ func halted(w *enginev1.Workload) bool {
 	return serves(w) && w.Spec.ForProvider.Power() == steading.PowerStopped
 }
 
-// limitedTo reports whether a Workload asks for these caps, and its machine reports no higher limits.
+// limitedTo reports whether a Workload's spec has these caps, and its machine reports no higher limits.
 func limitedTo(w *enginev1.Workload, caps steading.Resources) bool {
 	if !reconciled(w) || !w.Spec.ForProvider.Environment.Caps.Equal(caps) || w.Status.AtProvider.StaleSince != nil {
 		return false
@@ -38,7 +38,7 @@ func limitedTo(w *enginev1.Workload, caps steading.Resources) bool {
 	return has == nil || has.CPU.MilliValue() <= caps.CPU.MilliValue() && has.Memory.Value() <= caps.Memory.Value()
 }
 
-// releaseOnMachines frees what is still reserved after a size was lowered, once the container has the lower limits.
+// releaseOnMachines releases the reservation that remains after a size was lowered, once the container has the lower limits.
 func (p *reconciliation) releaseOnMachines(ctx context.Context, granted map[types.UID]*admission.Allocation) error {
 	for i := range p.placements {
 		h, composite := granted[p.placements[i].UID], p.placements[i].Spec.ForProvider.Identity.UID
@@ -57,7 +57,7 @@ func (p *reconciliation) releaseOnMachines(ctx context.Context, granted map[type
 	return nil
 }
 
-// recordServed records a ready Workload's usage events, and then notes the deployment in the Placement's status.
+// recordServed records a ready Workload's usage events, and then stores the deployment in the Placement's status.
 func (p *reconciliation) recordServed(ctx context.Context, pl *v1alpha1.Placement) error {
 	id, o := pl.Spec.ForProvider.Identity, &pl.Status.AtProvider
 	w := p.workloads[id.UID]

@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
-// world is an API server with tenant acme in it, and a reconciler of placements.
+// world is a test fixture: a fake API server with tenant acme, and a Placement reconciler.
 type world struct {
 	t      *testing.T
 	kube   client.WithWatch
@@ -35,7 +35,7 @@ type world struct {
 	r      *Reconciler
 }
 
-// fakeCharts knows the chart, or says why not.
+// fakeCharts resolves every chart, or returns err.
 type fakeCharts struct{ err error }
 
 func (f *fakeCharts) Resolve(string, charts.Source) (charts.Resolved, error) {
@@ -71,7 +71,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	return w
 }
 
-// writer is one more reconciler of the same API server, which it sees through c.
+// writer returns another reconciler for the same API server, which it accesses through c.
 func (w *world) writer(c client.Client) *Reconciler {
 	r := newReconciler(c, c, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}})
 	r.charts, r.images = w.charts, fakeImages{}
@@ -112,7 +112,7 @@ func (w *world) delete(o client.Object) *world {
 	return w
 }
 
-// ask for something else, as a new generation.
+// ask changes an environment's request, as a new generation.
 func (w *world) ask(env string, edit ...func(*v1alpha1.Request)) {
 	w.t.Helper()
 	p := w.placement(env)
@@ -125,7 +125,7 @@ func (w *world) ask(env string, edit ...func(*v1alpha1.Request)) {
 	}
 }
 
-// pause a Placement, or have it go on.
+// pause pauses or resumes a Placement.
 func (w *world) pause(env string, paused bool) {
 	w.t.Helper()
 	p := w.placement(env)

@@ -1,9 +1,10 @@
-// Package quickstart decides whether a pod may start without its init containers, each of which costs a second or more.
+// Package quickstart decides whether a pod may start without its init containers, each of which takes a second or more. A start with them
+// is a full start, and one without them is a quick start.
 //
-// A full start looks at the image, fills the volumes, clones, and leaves the agent on the home's volume. [Observe] makes a [Record] of
-// that, which the Deployment keeps while it is stopped. While the image's digest, the volumes and the work of the init containers stay
-// the same, a later pod has nothing to do again: [Shorten] takes the init containers out, pins the image to that digest, and puts the
-// agent in front of the command to wait for other services.
+// A full start inspects the image, populates the volumes, clones the repository, and copies the agent to the home volume. [Observe] creates
+// a [Record] of that work, which is stored on the Deployment while it is stopped. As long as the image's digest, the volumes and the work
+// of the init containers stay the same, a later pod need not repeat it. [Shorten] then removes the init containers, pins the image to that
+// digest, and wraps the command in the agent, which waits for other services.
 //
-// Whoever cannot vouch for the volumes calls [Undo]: a restore, a rollback, and a deployment after a quick start has failed.
+// Code that cannot guarantee the state of the volumes calls [Undo]: a restore, a rollback, and a deployment after a failed quick start.
 package quickstart

@@ -11,10 +11,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// AnnotationObstacle of a Deployment says why its pods always start in full.
+// AnnotationObstacle on a Deployment gives the reason why its pods always need a full start.
 const AnnotationObstacle = "steading.dev/full-start"
 
-// Obstacle says why the next start of a Deployment will be a full one even if nothing changes, or returns "". It needs no pod's spec.
+// Obstacle returns the reason why the next start of a Deployment will be a full start even if nothing changes, or "". It does not read the
+// pods' specs.
 func Obstacle(d *appsv1.Deployment, own []corev1.Pod) string {
 	if why := d.Annotations[AnnotationObstacle]; why != "" || len(own) != 1 {
 		return why
@@ -35,7 +36,8 @@ func Obstacle(d *appsv1.Deployment, own []corev1.Pod) string {
 	return ""
 }
 
-// ran is false if the container runtime has another image under the same tag.
+// ran reports whether a container ran the image with the known digest. It is false if the container runtime has a different image under the
+// same tag.
 func ran(c corev1.ContainerStatus, image imagefacts.Facts) bool {
 	return image.Digest != "" && strings.HasSuffix(c.ImageID, "@"+image.Digest)
 }

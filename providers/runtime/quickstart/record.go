@@ -16,37 +16,37 @@ import (
 )
 
 const (
-	// AnnotationPreparation of a pod identifies what its init containers do in a full start.
+	// AnnotationPreparation on a pod identifies the work that its init containers do in a full start.
 	AnnotationPreparation = names.AnnotationPreparation
-	// AnnotationTemplate of a Deployment identifies its pod template as a full start has it.
+	// AnnotationTemplate on a Deployment identifies its pod template for a full start.
 	AnnotationTemplate = "steading.dev/template"
 	// annotationRecord of a Deployment holds its [Record].
 	annotationRecord = "steading.dev/prepared"
 )
 
-// A Record says what a full start has done.
+// A Record describes the result of a full start.
 type Record struct {
 	// Preparation is the pod's [AnnotationPreparation].
 	Preparation string `json:"preparation"`
-	// Image that ran, with its digest.
+	// Image is the image that ran, with its digest.
 	Image imagefacts.Facts `json:"image"`
 	// Claims are the volume claims that were prepared.
 	Claims map[string]types.UID `json:"claims"`
-	// Report sums up those of the init containers.
+	// Report combines the reports of the init containers.
 	Report volumes.Report `json:"report"`
 }
 
-// Annotate keeps the record in a Deployment's annotations.
+// Annotate stores the record in a Deployment's annotations.
 func (r Record) Annotate(annotations map[string]string) {
 	raw, _ := json.Marshal(r) //nolint:errchkjson // It holds only text.
 	annotations[annotationRecord] = string(raw)
 }
 
-// A State is what the cluster shows of one container.
+// A State is the observed quick-start state of one container.
 type State struct {
 	// Record is nil if the next start has to be a full one.
 	Record *Record
-	// Running is the [AnnotationTemplate] of a Deployment that is not stopped, and Quick whether its pods start quickly.
+	// Running is the [AnnotationTemplate] of a Deployment that is not stopped. Quick is true if its pods use a quick start.
 	Running string
 	Quick   bool
 }
@@ -73,8 +73,8 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 	return s
 }
 
-// Allows reports whether the pod of this template and preparation may start quickly. Digest is what the image's tag means today. A pod
-// that runs stays as it is.
+// Allows reports whether the pod with this template and preparation may use a quick start. The parameter digest is the digest that the
+// image's tag currently resolves to. A running pod keeps its current start mode.
 func (s State) Allows(template, preparation, digest string, claims map[string]types.UID) bool {
 	switch {
 	case s.Record == nil || s.Record.Preparation != preparation:
@@ -90,7 +90,8 @@ func (s State) Allows(template, preparation, digest string, claims map[string]ty
 	return s.Record.Image.Digest == digest
 }
 
-// recordOf returns nil unless the pod has been prepared whole, from the image that the registry has described.
+// recordOf returns the Record of a pod's full start. It returns nil unless the preparation was complete and used the image that the
+// registry reported.
 func recordOf(pod corev1.Pod, image imagefacts.Facts, claims map[string]types.UID) *Record {
 	r := &Record{Preparation: pod.Annotations[AnnotationPreparation], Image: image, Claims: map[string]types.UID{}}
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {

@@ -18,28 +18,29 @@ import (
 // annotationLeftOut of a Deployment holds its [leftOut].
 const annotationLeftOut = "steading.dev/left-out"
 
-// maxLeftOut keeps the annotations far below their limit of 256 KiB.
+// maxLeftOut is the maximum size of annotationLeftOut. It is far below the limit of 256 KiB for all annotations.
 const maxLeftOut = 64 << 10
 
-// leftOut is what [Undo] puts back.
+// leftOut contains the parts of the pod that [Shorten] removes and [Undo] restores.
 type leftOut struct {
 	InitContainers []corev1.Container `json:"initContainers"`
-	// Main is the first container. Its resources are not put back, since the environment's class adds to them.
+	// Main is the first container. Its resources are not restored, since the environment's class adds to them.
 	Main corev1.Container `json:"main"`
 }
 
-// A Short says how a pod starts quickly.
+// A Short contains the settings for a quick start.
 type Short struct {
 	Record Record
-	// HomeVolume is the pod's volume that has the agent.
+	// HomeVolume is the pod's volume that contains the agent.
 	HomeVolume string
-	// Command takes the place of the container's command and arguments.
+	// Command replaces the container's command and arguments.
 	Command []string
-	// StartupProbe is for a container that has no other probe to show when its wait is over.
+	// StartupProbe signals the end of the wait for other services. It is used if the container has no startup probe.
 	StartupProbe *corev1.Probe
 }
 
-// Shorten makes a Deployment's pods start quickly. It leaves pods as they are if their init containers are too large to be put back.
+// Shorten configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
+// [Undo].
 func Shorten(d *appsv1.Deployment, s Short) {
 	pod := &d.Spec.Template.Spec
 	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // They are of the Kubernetes API.
@@ -51,7 +52,7 @@ func Shorten(d *appsv1.Deployment, s Short) {
 	d.Spec.Template.Annotations[podstate.AnnotationReport] = string(report)
 	s.Record.Annotate(d.Annotations)
 
-	// A command that runs once is an init container itself.
+	// The command of a one-off service is itself an init container.
 	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1.Container) bool { return c.Name != names.ServiceContainer })
 	main := &pod.Containers[0]
 	if len(pod.InitContainers) > 0 {
@@ -71,10 +72,10 @@ func Shorten(d *appsv1.Deployment, s Short) {
 	}
 }
 
-// IsShortened reports whether a Deployment's pods start quickly.
+// IsShortened reports whether a Deployment's pods are configured for a quick start.
 func IsShortened(d metav1.Object) bool { return d.GetAnnotations()[annotationLeftOut] != "" }
 
-// Undo makes the Deployment's next start a full one, and reports whether that has changed it. A pod that runs is then replaced.
+// Undo configures the Deployment for a full start, and reports whether it changed the Deployment. A running pod is then replaced.
 func Undo(d *appsv1.Deployment) (changed bool) {
 	_, changed = d.Annotations[annotationRecord]
 	delete(d.Annotations, annotationRecord)

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// Apply starts the verdict's operation in the background. Only supersede and move, which just update objects, run synchronously.
+// Apply starts the planned operation in the background. Only supersede and move, which just update objects, run synchronously.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	p, want := *e.parameters.DeepCopy(), e.want
 	switch e.verdict.act {

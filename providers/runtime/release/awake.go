@@ -16,7 +16,7 @@ import (
 
 var signsOfUse = [...]steading.SignOfUse{steading.SignSessions, steading.SignConnections, steading.SignCPU, steading.SignJobs}
 
-// sightings are when each of signsOfUse was last seen.
+// sightings holds the time at which each of signsOfUse was last seen.
 type sightings [len(signsOfUse)]time.Time
 
 func (s *sightings) note(use activity.Use, now time.Time) {
@@ -27,7 +27,8 @@ func (s *sightings) note(use activity.Use, now time.Time) {
 	}
 }
 
-// within returns the signs of the last period. A sign stays for as long as it keeps the runtime awake, so the status seldom changes.
+// within returns the signs of use that were seen in the last period. A sign is listed for as long as it keeps the runtime running, so the
+// status seldom changes.
 func (s *sightings) within(period time.Duration, now time.Time) []steading.SignOfUse {
 	var signs []steading.SignOfUse
 	for i, at := range s {
@@ -38,7 +39,7 @@ func (s *sightings) within(period time.Duration, now time.Time) []steading.SignO
 	return signs
 }
 
-// checkOf returns what a ready check does in the container.
+// checkOf describes the activity that a readiness check causes in the container.
 func checkOf(ready *steading.ReadyCheck) activity.Check {
 	if ready == nil {
 		return activity.Check{}
@@ -53,8 +54,8 @@ func runtimeCheck(w *v1alpha1.Workspace) *steading.ReadyCheck {
 	return w.Runtime.Ready
 }
 
-// foreignSidecar explains that a container which something else has added, such as a mesh's proxy, makes use unknown. It is empty
-// without one. It reads the status, because cached pods have no spec.
+// foreignSidecar returns a message that activity cannot be measured because of an injected container, such as a service mesh's proxy, or ""
+// if there is none. It reads the status, because cached pods have no spec.
 func foreignSidecar(pod *corev1.Pod) string {
 	for _, c := range slices.Concat(pod.Status.ContainerStatuses, pod.Status.InitContainerStatuses) {
 		if !slices.Contains([]string{names.RuntimeContainer, names.ServiceContainer, names.LinkContainer}, c.Name) && c.State.Running != nil {

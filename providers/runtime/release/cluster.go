@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// A cluster is the release's cluster, as far as a client.Reader does not reach it.
+// A cluster provides the operations on the release's cluster that a client.Reader does not.
 type cluster interface {
 	history(ctx context.Context, p v1alpha1.ReleaseParameters) (helm.History, error)
 	helm(ctx context.Context, p v1alpha1.ReleaseParameters) (*helm.Client, error)

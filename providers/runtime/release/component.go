@@ -82,7 +82,8 @@ func (e *external) deployComponent(ctx context.Context, p v1alpha1.ReleaseParame
 	}))
 }
 
-// SecretRenderer lets Tasks tell the entries that a chart has generated from those that come from its values.
+// SecretRenderer returns a function with which Tasks distinguish the Secret entries that a chart generated from those that come from its
+// values.
 func SecretRenderer(r *render.Renderer) task.SecretRenderer {
 	return func(ctx context.Context, c *clusterclient.Cluster, p v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error) {
 		h, err := helm.Connect(ctx, c, r, p)

@@ -57,7 +57,7 @@ func TestAComponentsImagesAreNotedBeforeItIsReady(t *testing.T) {
 	w.want(fixture.Component("1"))
 	w.runs(&corev1.PodStatus{Phase: corev1.PodPending})
 	w.settle()
-	// The chart names no image, so the list is there and empty.
+	// The chart uses no image, so the list is empty but not nil.
 	if st := w.mg.Status.AtProvider; st.State == v1alpha1.ReleaseDeployed || st.Repositories == nil {
 		t.Errorf("got %+v, want repositories of a release that is not ready", st)
 	}
@@ -142,7 +142,7 @@ func TestRedact(t *testing.T) {
 	if s.redact(nil) != nil {
 		t.Error("no error is one")
 	}
-	// Package render cuts off what is longer, and may do so in the middle of a value.
+	// Package render truncates longer errors, possibly in the middle of a value.
 	if err := s.redact(errors.New(strings.Repeat("hunter", longestError))); strings.Contains(err.Error(), "hunter") {
 		t.Error("half a value is said at the end of a long error")
 	}

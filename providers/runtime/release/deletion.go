@@ -21,12 +21,13 @@ import (
 // uninstallAttempts is the number of failures after which a release is left to its namespace's deletion, if that is pending.
 const uninstallAttempts = 3
 
-// spared keeps the release installed for the environment's last backup.
+// spared reports whether the release must stay installed for the environment's final backup.
 func (c *connector) spared(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	return kit.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
 }
 
-// observeDeletion tracks the uninstall. It returns Missing once Helm has no record of ours, or the namespace is gone or terminating.
+// observeDeletion tracks the uninstall. It returns Missing once Helm has no record that belongs to this environment, or the namespace is
+// gone or terminating.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns *corev1.Namespace, err error) (kit.State, error) {
 	if err != nil {
 		return e.unreachable(ctx, mg, err)
@@ -122,7 +123,7 @@ func (e *external) leftToNamespace(ctx context.Context, mg *v1alpha1.Release, op
 	return true, e.forget(ctx, mg)
 }
 
-// namespaceIsDue reports whether the namespace is going to be deleted next, which takes all of the release with it.
+// namespaceIsDue reports whether the namespace is about to be deleted, which also deletes all objects of the release.
 func (e *external) namespaceIsDue(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	b := &v1alpha1.Boundary{}
 	id := mg.Spec.ForProvider.Identity
@@ -167,7 +168,7 @@ func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err er
 	return kit.Unknown, err
 }
 
-// Delete begins to uninstall the release. It does not wait for it.
+// Delete starts to uninstall the release in the background.
 func (e *external) Delete(_ context.Context, mg *v1alpha1.Release) error {
 	if !e.verdict.uninstall {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/oci"
 )
 
-// Reasons for an image.
+// These are the reasons for the choice of an image.
 const (
 	imageRequested    = "Requested"
 	imageConfirmed    = "Confirmed"
@@ -23,12 +23,12 @@ const (
 	imageSubstituted  = "SubstitutedForPlatformTenant"
 )
 
-// A prober finds out whether an image is published.
+// A prober checks whether an image is published.
 type prober interface {
 	Probe(ctx context.Context, control, image string) oci.Finding
 }
 
-// ImageOf returns the image that a runtime gets. It reads pull Secrets with secrets, and may ask a registry.
+// ImageOf returns the image for a runtime. It reads pull Secrets through secrets, and may query a registry.
 func ImageOf(ctx context.Context, secrets client.Reader, config v1alpha1.ProviderConfigSpec, p v1alpha1.ReleaseParameters) (*steading.ChosenImage, error) {
 	if i := claimedImage(p); i != nil {
 		return i, nil

@@ -22,10 +22,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// A silent port is asked about soon after the start, and then ever more seldom. Ports that listen are not asked about again.
+// soonestInspection and latestInspection bound the interval for checking a port that is not listening. The interval grows after the start.
+// Listening ports are not checked again.
 const soonestInspection, latestInspection = 2 * time.Second, time.Minute
 
-// An inspection is the agent's last answer from one run of the runtime's container.
+// An inspection is the agent's last response during one run of the runtime's container.
 type inspection struct {
 	container   string
 	first, last time.Time
@@ -33,10 +34,11 @@ type inspection struct {
 	agent.Inspection
 }
 
-// inspections are kept in memory, by Release.
+// inspections holds each Release's inspection in memory.
 type inspections struct{ sync.Map }
 
-// inspectRuntime adds to the observation which files are not kept and which ports are silent. It returns when to look again, or zero.
+// inspectRuntime adds to the observation which files are not persisted and which ports are not listening. It returns the delay until the
+// next inspection, or zero.
 func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *rollout.Progress, seen *v1alpha1.WorkspaceObservation) time.Duration {
 	report, reported := imagefacts.ReportOf(r.Pod)
 	runtime := mg.Spec.ForProvider.Workspace.Runtime
@@ -72,7 +74,7 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 	return again
 }
 
-// inspection asks the agent if that is due, and returns its last answer and the time until the next question.
+// inspection queries the agent if an inspection is due. It returns the last response and the delay until the next query.
 func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []ready.Port) (inspection, time.Duration) {
 	stored, _ := e.inspections.Load(keyOf(mg))
 	i, _ := stored.(inspection)

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/failedlog"
 )
 
-// keepLog keeps the log of the version that is about to be rolled back. The rollback goes on without it.
+// keepLog saves the log of the version that is about to be rolled back. A failure does not prevent the rollback.
 func (e *external) keepLog(ctx context.Context, p v1alpha1.ReleaseParameters, want string) {
 	if e.history.Last().Failed == want {
 		return // This repeats a rollback, and the pod is gone.

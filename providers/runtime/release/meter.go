@@ -17,28 +17,29 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// longestGap is how far apart two samples may be. Nothing is known of a longer gap, so it counts as use.
+// longestGap is the maximum interval between two comparable samples. Activity in a longer gap is unknown, so the gap counts as activity.
 const longestGap = 5 * time.Minute
 
-// longestJob is how long a job that only writes counts as use after everybody has left. A forgotten server may write its log for ever.
+// longestJob is how long a job that only writes output counts as activity after the last user has left. Without this limit, a forgotten
+// server could write its log forever.
 const longestJob = 8 * time.Hour
 
-// A meter has the last sample of a pod, and how long the pod had been unused by then.
+// A meter holds the last sample of a pod, and how long the pod had been unused at that time.
 type meter struct {
 	pod    types.UID
 	at     time.Time
 	sample activity.Sample
-	// samples take its place with services, and pod then joins the UIDs of all.
+	// samples replaces sample for an environment with services. The field pod is then the concatenation of all pod UIDs.
 	samples map[types.UID]activity.Sample
 	unused  time.Duration
 	// unattended is how long there has been no session and no connection.
 	unattended time.Duration
 	seen       sightings
-	// problem says why there is no sample.
+	// problem is the reason why there is no sample.
 	problem string
 }
 
-// meters are kept in memory, so that measuring writes nothing. A new process counts from zero.
+// meters holds each Release's meter in memory, so that measuring causes no writes. After a provider restart, counting starts from zero.
 type meters struct{ byRelease sync.Map }
 
 func (m *meters) forget(release types.NamespacedName) { m.byRelease.Delete(release) }
@@ -73,10 +74,10 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, r *rollout
 	return m
 }
 
-// notSampled is fixed, because the error varies between attempts and would churn the status.
+// notSampled is a fixed message, because the underlying error varies between attempts and would churn the status.
 const notSampled = "use cannot be measured, since the provider cannot run a command in the runtime; see whether kubectl exec can"
 
-// unmeasurable says why a pod's use cannot be known, or returns "".
+// unmeasurable returns the reason why a pod's activity cannot be measured, or "".
 func unmeasurable(mg *v1alpha1.Release, pod *corev1.Pod) string {
 	if mg.Spec.ForProvider.Docker {
 		return "work in the docker sidecar cannot be seen"
@@ -89,7 +90,7 @@ func (m *meter) follows(before meter) bool {
 	return before.pod == m.pod && before.problem == "" && m.problem == "" && m.at.Sub(before.at) <= longestGap
 }
 
-// count adds the use since the meter before.
+// count accounts for the activity since the previous meter.
 func (m *meter) count(before meter, use activity.Use) {
 	if !use.Sessions && !use.Connections {
 		m.unattended = before.unattended + m.at.Sub(before.at)

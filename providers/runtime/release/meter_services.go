@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// A sampled pod is one of an environment with services.
+// A sampled is a pod to sample in an environment with services.
 type sampled struct {
 	pod       *corev1.Pod
 	container string
@@ -22,7 +22,7 @@ type sampled struct {
 	check     activity.Check
 }
 
-// sampledOf returns the pods whose use counts: all but those that have run once, and the one that only keeps the clone.
+// sampledOf returns the pods whose activity counts: all except one-off services and the pod that only maintains the clone.
 func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
 	var addresses []string
 	for _, pod := range running {

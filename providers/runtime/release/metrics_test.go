@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// measured is how often an environment was measured to be ready, and how long those took together, in seconds.
+// measured returns the sample count and the sum, in seconds, of the time-to-ready histogram.
 func measured(t *testing.T) (times uint64, seconds float64) {
 	t.Helper()
 	m := &dto.Metric{}
@@ -20,7 +20,7 @@ func measured(t *testing.T) (times uint64, seconds float64) {
 	return m.GetHistogram().GetSampleCount(), m.GetHistogram().GetSampleSum()
 }
 
-// TestReadyIsMeasuredOnce: from the claim to the first version that serves, and not for what comes after.
+// The time is measured from the claim's creation to the first ready version, and not for later versions.
 func TestReadyIsMeasuredOnce(t *testing.T) {
 	w := newWorld(t)
 	claim := &steading.Environment{}

@@ -24,7 +24,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 	}
 	all := []string{e.droppedNulls(ctx, p), e.movedInRegistry(ctx, mg)}
 	all = append(all, leftOutNotes(s.history.Last().LeftOut)...)
-	if p.Component != nil { // The runtime's chart is ours, and loses nothing that its owner has asked for.
+	if p.Component != nil { // Steading's own runtime chart loses nothing that the owner requested.
 		for _, door := range s.history.Last().Closed {
 			all = append(all, closedNotes[door])
 		}
@@ -56,7 +56,8 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 	return kit.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
 }
 
-// repeatedNote warns of a service with once whose image runs its own command, so that no agent keeps it from running again.
+// repeatedNote returns a warning for a one-off service that runs its image's command directly, so that the agent cannot prevent it from
+// running again.
 func repeatedNote(pod corev1.Pod) string {
 	service := pod.Labels[names.LabelService]
 	bare := func(c corev1.Container) bool { return c.Name == names.ServiceContainer && len(c.Command) == 0 }
@@ -67,13 +68,13 @@ func repeatedNote(pod corev1.Pod) string {
 		"set its command (entrypoint in a compose file), or ask the operator for a pull Secret", service)
 }
 
-// closedNotes say what a chart has lost behind a login.
+// closedNotes explain which parts of a chart were removed because sign-in is required.
 var closedNotes = map[string]string{
 	helm.DoorRoutes: "the chart's Ingresses and routes are left out, since they would lead past the login: name its Service in spec.expose.services",
 	helm.DoorRules:  "rules of the chart's network policies are left out, since only the gate and the environment's own pods may pass the login",
 }
 
-// leftOutNotes explains why objects of these kinds were not made.
+// leftOutNotes explains why objects of these kinds were not created.
 func leftOutNotes(kinds []string) (notes []string) {
 	if i := slices.Index(kinds, "RoleBinding"); i >= 0 {
 		kinds, notes = slices.Concat(kinds[:i], kinds[i+1:]), []string{"a RoleBinding was left out, since the chart does not make its Role"}

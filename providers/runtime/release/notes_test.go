@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// wantNote expects a ready Release that says this, or nothing.
+// wantNote checks that the Release is ready with this message, which may be empty.
 func (w *world) wantNote(want string) {
 	w.t.Helper()
 	w.settle()

@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// droppedNulls names the nulls that were applied and that a component's values lack. A client-side kubectl apply drops them.
+// droppedNulls returns a warning about null values that were in the applied manifest but are missing from a component's values. A
+// client-side kubectl apply drops them.
 func (e *external) droppedNulls(ctx context.Context, p v1alpha1.ReleaseParameters) string {
 	claim := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	if p.Component == nil || e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) != nil {
@@ -56,7 +57,7 @@ func dropped(path string, applied, stored any) (paths []string) {
 	return paths
 }
 
-// appliedWithNull is the manifest that kubectl last applied, if it has a null.
+// appliedWithNull returns the manifest that kubectl last applied, if it contains a null.
 func appliedWithNull(claim client.Object) string {
 	if applied := claim.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; strings.Contains(applied, ":null") {
 		return applied

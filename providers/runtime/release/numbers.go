@@ -58,15 +58,15 @@ func mayBeRounded(p v1alpha1.ReleaseParameters) bool {
 
 func decoded(values *apiextensionsv1.JSON) (v any) {
 	if values != nil {
-		_ = json.Unmarshal(values.Raw, &v) // The API server takes only JSON.
+		_ = json.Unmarshal(values.Raw, &v) // The API server accepts only valid JSON.
 	}
 	return v
 }
 
-// A restoration notes whether a large number was changed, and whether one was not found.
+// A restoration records whether a large number was changed, and whether one was not found in the claim.
 type restoration struct{ changed, unknown bool }
 
-// restore replaces each large number by the one that is written in the same place, if both round to the same.
+// restore replaces each large number in value with the number at the same path in written, if both round to the same float64.
 func (r *restoration) restore(value, written any) any {
 	switch v := value.(type) {
 	case map[string]any:

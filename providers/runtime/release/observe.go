@@ -31,7 +31,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
 		return e.observeDeletion(ctx, mg, ns, err)
 	}
-	silence := silenceOf(mg) // Before the end of a pause is noted.
+	silence := silenceOf(mg) // Compute this before paused clears the status.
 	if paused, err := e.paused(ctx, mg); paused || err != nil {
 		return kit.Current, err
 	}
@@ -54,7 +54,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		e.circumstances = e.circumstancesOf(keyOf(mg), s)
 	}
 	if s.operation != nil && s.operation.request != e.want && s.status.Deployed == nil {
-		// A corrected claim does not wait for the hook of a first install. A migration of real data is left to finish.
+		// Interrupt the hook of a first install if the claim was corrected. A migration of real data is allowed to finish.
 		e.operations.interrupt(keyOf(mg))
 	}
 	if err := e.publish(ctx, mg, s, v); err != nil {
@@ -63,7 +63,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 	return kit.CurrentIf(v.act == nothing && len(e.unlabelled) == 0), nil
 }
 
-// decide completes the observation, and returns its verdict.
+// decide completes the observation, and returns the resulting decision.
 func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observation) (verdict, error) {
 	cached := e.volumesLookIntact(ctx, s)
 	if !cached {
@@ -76,7 +76,7 @@ func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observat
 		return verdict{}, err
 	}
 	v := s.judge()
-	if cached && (v.act != nothing || e.gathering.Changes()) { // No pod is replaced on the word of a cache.
+	if cached && (v.act != nothing || e.gathering.Changes()) { // Never replace a pod based on cached data.
 		if err := e.observeVolumes(ctx, s); err != nil {
 			return verdict{}, err
 		}
@@ -93,7 +93,7 @@ func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observat
 	return v, nil
 }
 
-// publish puts the verdict into the status, as far as it is news, and sets the time of the next reconcile.
+// publish writes the decision to the status, unless status updates are suppressed, and schedules the next reconcile.
 func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
 	if left := s.silentFor(v); left > 0 {
 		e.StaySilent()
@@ -103,7 +103,7 @@ func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observat
 	if v.again > 0 {
 		e.RequeueAfter(v.again)
 	}
-	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // The first record shares its write with the rollout's end.
+	if s.status.Volumes != nil || v.reason != steading.ReasonRollingOut { // The first record is written when the rollout ends, to save a write.
 		mg.Status.AtProvider.Volumes = s.volumes
 	}
 	if err := e.reportRepositories(ctx, mg, s); err != nil || v.quiet {
@@ -129,7 +129,7 @@ func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespac
 	return ns, errors.Wrapf(err, "cannot read namespace %s", name)
 }
 
-// inspect gathers the inputs of a verdict.
+// inspect collects the inputs of a decision.
 func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence time.Duration) (observation, error) {
 	p, err := exact(ctx, e.system, mg.Spec.ForProvider)
 	if err != nil {
@@ -174,8 +174,8 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence ti
 	return s, err
 }
 
-// usable reports whether the namespace can be deployed into. A first install also waits for the Boundary, because an uncounted quota
-// rejects everything that it limits. A new class waits until the namespace has it.
+// usable reports whether the namespace is ready for a deployment. A first install also waits for the Boundary, because a quota without a
+// status rejects everything that it limits. A class change waits until the namespace is marked with the new class.
 func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
 	id := mg.Spec.ForProvider.Identity
 	if mg.Status.AtProvider.Deployed == nil {
@@ -190,12 +190,12 @@ func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 		return false, err
 	}
 	e.site.Level = pods.Level(ns, id.UID)
-	// When a login is lifted, admission refuses open ports until the Boundary has changed the label.
+	// After sign-in is turned off, the admission policy rejects open ports until the Boundary has changed the label.
 	closed := ns.Labels[names.LabelBehindLogin] == "true" && !mg.Spec.ForProvider.BehindLogin
 	return ns.DeletionTimestamp == nil && kit.Stamped(ns, id) && !closed && class.Marked(ns, mg.Spec.ForProvider.Class), nil
 }
 
-// ours returns a [kit.NotOursError] for a Helm release that has our name and not our identity.
+// ours returns a [kit.NotOursError] for a Helm release that has the expected name but another identity.
 func (e *external) ours(ctx context.Context, p v1alpha1.ReleaseParameters, last helm.Record) error {
 	found := &metav1.PartialObjectMetadata{
 		TypeMeta:   metav1.TypeMeta{Kind: "Helm release"},
@@ -249,7 +249,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 	return &r, err
 }
 
-// explain adds what only events tell of a rollout that is not done.
+// explain adds information from events to an unfinished rollout's progress.
 func (e *external) explain(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads, r rollout.Progress, since time.Time) (rollout.Progress, error) {
 	events := func(of types.UID) ([]corev1.Event, error) { return e.cluster.events(ctx, p, of) }
 	r, err := w.Explain(r, since, events)

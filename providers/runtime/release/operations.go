@@ -21,8 +21,8 @@ const (
 	uninstalling = "uninstall"
 )
 
-// A failed operation is retried with exponential backoff. A refused chart is retried rarely, because only a different lookup result
-// could change the outcome.
+// A failed operation is retried with exponential backoff. A rejected chart is retried rarely, because only a different lookup result could
+// change the outcome.
 const (
 	firstRetry   = 5 * time.Second
 	longestRetry = 5 * time.Minute
@@ -50,7 +50,7 @@ type operation struct {
 	attempts int // consecutive, for this request
 	began    time.Time
 	ended    time.Time
-	// asked is a deployment's request without the versions of a workspace's settings, which cost requests to read.
+	// asked is the deployment's request digest without the versions of a workspace's settings, which take API requests to read.
 	asked string
 	// image is the chosen image, or nil.
 	image *steading.ChosenImage
@@ -64,14 +64,14 @@ func newOperations(c clock.Clock, enqueue func(types.NamespacedName)) *operation
 	return &operations{clock: c, enqueue: enqueue, ctx: ctx, end: end, last: map[types.NamespacedName]*operation{}}
 }
 
-// Start ends the operations when the manager ends.
+// Start waits until the manager stops, and then cancels the operations.
 func (o *operations) Start(ctx context.Context) error {
 	<-ctx.Done()
 	o.end()
 	return nil
 }
 
-// of returns a copy of the last operation of a release, nil if this process knows none.
+// of returns a copy of a release's last operation, or nil if this process has run none.
 func (o *operations) of(release types.NamespacedName) *operation {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -114,7 +114,7 @@ func (o *operations) begin(release types.NamespacedName, kind, request string, r
 	}()
 }
 
-// noteAsked completes the deployment that has just begun.
+// noteAsked sets the field asked of the deployment that has just started.
 func (o *operations) noteAsked(release types.NamespacedName, asked string) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -176,7 +176,7 @@ func (op *operation) failed(kind, request string) bool {
 	return op != nil && !op.running && op.err != nil && op.kind == kind && op.request == request
 }
 
-// refused reports whether it failed because the chart may not be deployed.
+// refused reports whether the operation failed because the chart was rejected.
 func (op *operation) refused() bool { return errors.As(op.err, new(*helm.RefusedError)) }
 
 // retry returns the time until the next attempt, which is zero or negative once it is due.

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/trust"
 )
 
-// podValues returns the values from which the chart makes the pods.
+// podValues returns the values from which the chart creates the pods.
 func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, image string, archive []byte) (map[string]any, error) {
 	features, err := charts.Features(archive)
 	if err != nil {
@@ -45,7 +45,7 @@ func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, 
 	return earlier.Values(in, features, own)
 }
 
-// prepareSite provides what the site's pods mount.
+// prepareSite returns the site settings, and creates the CA bundle that the pods mount, if one is configured.
 func (e *external) prepareSite(ctx context.Context, p v1alpha1.ReleaseParameters) (stack.Site, error) {
 	site := e.site
 	site.RuntimeVariables = slices.Collect(maps.Keys(e.settings.variables))
@@ -94,8 +94,8 @@ func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, i
 	return in, nil
 }
 
-// facts gathers what is known of the containers' images, side by side. A stop asks the registry only about images that a restore may
-// start and that are new.
+// facts collects the facts about the containers' images concurrently. For a stop, it queries the registry only about new images that a
+// restore may start.
 func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads) map[string]imagefacts.Facts {
 	containers := slices.DeleteFunc(p.Workspace.Containers(), func(c steading.Container) bool { return c.Image == "" })
 	found := make([]imagefacts.Facts, len(containers))

@@ -28,9 +28,9 @@ type external struct {
 	rollbackAfter time.Duration
 	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration
-	// agentImage comes from the provider config too. Empty leaves the choice to the chart.
+	// agentImage also comes from the provider config. If it is empty, the chart's default applies.
 	agentImage string
-	// site has more of the provider config, and what the namespace shows of its cluster.
+	// site holds further settings from the provider config, and the cluster's properties as read from the namespace.
 	site stack.Site
 	// system reads the control plane, uncached.
 	system client.Reader
@@ -52,14 +52,14 @@ type external struct {
 	parameters    v1alpha1.ReleaseParameters
 	circumstances helm.Circumstances
 	gathering     gather.Plan
-	// asked is want without the versions of a workspace's settings.
+	// asked is the request digest without the versions of a workspace's settings.
 	asked string
-	// settings of a workspace, and the sizes that its volume claims have.
+	// settings are a workspace's settings, and volumes are the current sizes of its PersistentVolumeClaims.
 	settings settings
 	volumes  map[string]*resource.Quantity
-	// claims has their UIDs.
+	// claims maps the PersistentVolumeClaims to their UIDs.
 	claims map[string]types.UID
-	// unlabelled are the volume claims that no watch sees yet.
+	// unlabelled are the PersistentVolumeClaims that are not watched yet, because they have no labels.
 	unlabelled []corev1.PersistentVolumeClaim
 }
 

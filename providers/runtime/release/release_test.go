@@ -46,7 +46,7 @@ func TestLife(t *testing.T) {
 	w.want(fixture.Parameters("2"))
 	w.runs(nil)
 	w.settle()
-	// Once more, as a process would that died before it could write the status.
+	// Repeat the step, as after a crash before the status was written.
 	w.mg.Status.AtProvider.Deployed.Power, w.mg.Status.AtProvider.Deployed.Revision = steading.PowerStopped, 3
 	w.restart()
 	w.settle()
@@ -127,7 +127,7 @@ func TestOneRevisionIsDeployed(t *testing.T) {
 	}
 }
 
-// TestWaitsForItsBoundary: the namespace alone is not enough, until its quota is counted.
+// An existing namespace is not enough. Its quota must also have a status.
 func TestWaitsForItsBoundary(t *testing.T) {
 	b := readyBoundary()
 	b.Status.Conditions = nil
@@ -335,7 +335,7 @@ func TestDeletion(t *testing.T) {
 	}
 }
 
-// Just after a provider starts, an unregistered cluster is no error, even during deletion.
+// Just after the provider starts, an unregistered cluster is not an error, even during deletion.
 func TestAStartSaysNothing(t *testing.T) {
 	c := &connector{o: Options{ClusterSet: clusterclient.New()}}
 	for _, at := range []*metav1.Time{nil, {Time: now}} {
@@ -351,7 +351,7 @@ func TestAStartSaysNothing(t *testing.T) {
 	}
 }
 
-// A refused address must be reported as such, not as an outage.
+// An IP address that the policy rejects must be reported as such, not as an outage.
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
@@ -365,7 +365,7 @@ func TestARefusedAddressIsSaid(t *testing.T) {
 	}
 }
 
-// TestDeletionWaitsForTheEdge: no name is to point at a service that is gone.
+// No hostname may point to a deleted Service.
 func TestDeletionWaitsForTheEdge(t *testing.T) {
 	e := &v1alpha1.Edge{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Labels: map[string]string{names.LabelComposite: string(id.UID)}}}
 	w := newWorld(t, e)

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
-// report writes the verdict to the Release's status.
+// report writes the decision to the Release's status.
 func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
 	st := &mg.Status.AtProvider
 	if last := s.history.Last(); last != nil {
@@ -139,7 +139,8 @@ func (e *external) reportImage(ctx context.Context, mg *v1alpha1.Release, s obse
 	return nil
 }
 
-// reportRepositories notes which images a component's chart names, as soon as Helm has a record of them. It reads each revision once.
+// reportRepositories records the image repositories of a component's chart in the status, as soon as Helm has a record. It reads each
+// revision once.
 func (e *external) reportRepositories(ctx context.Context, mg *v1alpha1.Release, s observation) error {
 	p, st, last := mg.Spec.ForProvider, &mg.Status.AtProvider, s.history.Last()
 	if p.Component == nil || last == nil || s.foreign != nil || st.Repositories != nil && st.Revision == last.Revision {

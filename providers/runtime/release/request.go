@@ -84,7 +84,7 @@ func digestOf(request any) string {
 		raw = []byte(err.Error())
 	}
 	sum := sha256.Sum256(raw)
-	// It is kept as a label of Helm's record, which takes at most 63 characters.
+	// The digest is stored in a label of Helm's record, which is limited to 63 characters.
 	return hex.EncodeToString(sum[:16])
 }
 
@@ -119,8 +119,8 @@ func values(p v1alpha1.ReleaseParameters, image string) (map[string]any, error) 
 	return chartutil.CoalesceTables(given, derived), nil
 }
 
-// contentOf returns a request's digest without the power state, the login, the class and the default memory, which are not the
-// chart's business. Hooks run once per content.
+// contentOf returns a request's digest without the power state, the sign-in setting, the class and the default memory, which are not inputs
+// of the chart. Hooks run once per content digest.
 func contentOf(p v1alpha1.ReleaseParameters, from []string) string {
 	p = *p.DeepCopy()
 	p.Power, p.BehindLogin, p.Class = "", false, nil

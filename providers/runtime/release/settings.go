@@ -25,19 +25,19 @@ import (
 // twice.
 const maxSettings = 256 << 10
 
-// settings are what a workspace takes from Secrets and ConfigMaps of its tenant.
+// settings are the data that a workspace takes from its tenant's Secrets and ConfigMaps.
 type settings struct {
 	variables, credential map[string][]byte
-	// containers has what each container takes into its own Secret.
+	// containers holds the data for each container's own Secret.
 	containers map[string]stack.Settings
 	version    settingsVersion
-	// largest is named if they are too large together.
+	// largest is reported in the error if the total size exceeds the limit.
 	largest largest
-	// problem says why they cannot be deployed.
+	// problem is the reason why the settings cannot be deployed.
 	problem error
 }
 
-// largest is the largest of some Secrets and ConfigMaps.
+// largest tracks the largest of several Secrets and ConfigMaps.
 type largest struct {
 	kind, name string
 	bytes      int
@@ -63,7 +63,8 @@ func (v settingsVersion) variables() string {
 	return variables
 }
 
-// withRuntime adds the runtime's files and single keys to the part whose change waits until nobody uses the runtime.
+// withRuntime adds the digest of the runtime's files and individual keys to the variables part, whose change is deferred until the runtime
+// is unused.
 func (v settingsVersion) withRuntime(digest string) settingsVersion {
 	variables, rest, _ := strings.Cut(string(v), ".")
 	return settingsVersion(digestOf([]string{variables, digest})[:24] + "." + rest)
@@ -73,7 +74,7 @@ func (v settingsVersion) withServices(digest string) settingsVersion {
 	return v + "." + settingsVersion(digest)
 }
 
-// services is the part of the version whose change restarts services, which does not wait.
+// services returns the part of the version whose change restarts services immediately.
 func (v settingsVersion) services() string {
 	if parts := strings.Split(string(v), "."); len(parts) > 2 {
 		return parts[2]
@@ -116,7 +117,7 @@ func (r tenantValues) settings(ctx context.Context, mg *v1alpha1.Release) (setti
 		return settings{}, err
 	}
 	s, err := r.readSettings(ctx, p.Claim.Namespace, cmp.Or(p.Workspace.Repository, &steading.Repository{}).URL, variables, credential)
-	if p.Power == steading.PowerStopped && errors.As(err, new(*valuesError)) { // A missing Secret prevents no stop.
+	if p.Power == steading.PowerStopped && errors.As(err, new(*valuesError)) { // A missing Secret must not prevent a stop.
 		s, err = r.readSettings(ctx, p.Claim.Namespace, "", nil, nil)
 	}
 	if err == nil {
@@ -154,7 +155,7 @@ func (r tenantValues) readSettings(ctx context.Context, namespace, url string, v
 	return settings{variables: variables, credential: credential, largest: most, version: settingsVersion(first + "." + second)}, nil
 }
 
-// gitCredential keeps the keys of a Secret that a repository's URL needs.
+// gitCredential returns only those keys of a Secret that a repository's URL needs.
 func gitCredential(url, secret string, data map[string][]byte) (map[string][]byte, error) {
 	keys := []string{"username", "password", "ca.crt"}
 	if strings.HasPrefix(url, "https://") || strings.HasPrefix(url, "http://") {
@@ -162,7 +163,7 @@ func gitCredential(url, secret string, data map[string][]byte) (map[string][]byt
 			return nil, unusable("Secret %s has neither the key password nor ca.crt: add one, or remove spec.repository.secretRef", secret)
 		}
 	} else {
-		// The others are the names that Flux, Argo CD and ssh-keygen give a key.
+		// The alternative names are those that Flux, Argo CD and ssh-keygen use for a key.
 		names := []string{"ssh-privatekey", "identity", "sshPrivateKey", "id_ed25519", "id_ecdsa", "id_rsa"}
 		i := slices.IndexFunc(names, func(name string) bool { return len(data[name]) > 0 })
 		if i < 0 {
@@ -174,8 +175,8 @@ func gitCredential(url, secret string, data map[string][]byte) (map[string][]byt
 	return data, nil
 }
 
-// merged returns the objects' merged data, later keys winning, and its digest. The digest is salted with the objects' UIDs, so that
-// people who see it cannot use it to guess a password.
+// merged returns the objects' merged data, in which later keys take precedence, and its digest. The digest is salted with the objects'
+// UIDs, so that users who see it cannot use it to guess a password.
 func (r tenantValues) merged(ctx context.Context, namespace, field string, objects []steading.ValuesFrom, most *largest) (map[string][]byte, string, error) {
 	all := map[string][]byte{}
 	var salt []types.UID
@@ -201,7 +202,7 @@ func bytesIn(data map[string][]byte) (n int) {
 	return n
 }
 
-// redact takes the settings' values out of an error.
+// redact removes the settings' values from an error.
 func (s *settings) redact(err error) error {
 	secret := redactor{}
 	all := []map[string][]byte{s.variables, s.credential}

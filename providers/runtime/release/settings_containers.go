@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// withOwnSecret returns the containers with what goes into their own Secrets. The runtime's envFrom has another.
+// withOwnSecret returns the containers with only the references that go into their own Secrets. The runtime's envFrom is omitted, because
+// it has a separate Secret.
 func withOwnSecret(p v1alpha1.ReleaseParameters) []steading.Container {
 	all := p.Workspace.Containers()
 	for i, c := range all {
@@ -37,8 +38,8 @@ func containerReferences(p v1alpha1.ReleaseParameters) (all []steading.ValuesFro
 	return all
 }
 
-// addContainers reads the containers' settings. It does so while they are stopped too, since a backup starts their databases then. But no
-// problem with the settings prevents a stop.
+// addContainers reads the containers' settings. It also does so for a stopped environment, since a backup may start its databases. However,
+// a problem with the settings never prevents a stop.
 func (r tenantValues) addContainers(ctx context.Context, p v1alpha1.ReleaseParameters, s *settings) error {
 	references := containerReferences(p)
 	if len(references) == 0 {

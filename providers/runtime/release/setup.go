@@ -43,11 +43,11 @@ type Options struct {
 	ClusterSet *clusterclient.Set
 	// Charts caches pulled charts. It may be shared with admission.
 	Charts *oci.ChartCache
-	// Render renders charts. May be shared likewise. Nil: a renderer with the default limits.
+	// Render renders charts. It may be shared with admission. If it is nil, a renderer with the default limits is used.
 	Render *render.Renderer
-	// Images reads the images that claims name from their registries. Nil: only pods tell of their images.
+	// Images reads facts about claims' images from their registries. If it is nil, the facts come only from pods.
 	Images *imagefacts.Reader
-	// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back. 0: [RollbackAfter].
+	// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back. Zero means the constant [RollbackAfter].
 	RollbackAfter time.Duration
 }
 
@@ -197,7 +197,7 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 	return e, c.configure(ctx, e, mg)
 }
 
-// configure gives a reconcile the settings of the Release's provider config.
+// configure copies the settings of the Release's provider config into a reconcile.
 func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Release) error {
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
 	if err != nil {

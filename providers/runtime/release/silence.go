@@ -15,12 +15,12 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// quietChange is how long a change or a new stack may take before its progress is written. Until then the function tells from the
-// Release's generation that a deployment is under way, and people watch the pods.
+// quietChange is how long a change or a new stack may take before its progress is written to the status. Until then the composition
+// function infers from the Release's generation that a deployment is in progress, and users watch the pods.
 const quietChange = 15 * time.Second
 
-// silenceOf returns how long the ordinary progress of a deployment stays out of this Release's status. It is zero if the status has to
-// change at once: to take Ready back, to end a failure, or because admission acts on it.
+// silenceOf returns how long status updates for a deployment's normal progress are suppressed. It returns zero if the status has to change
+// immediately: to clear Ready, to clear a failure, or because admission depends on it.
 func silenceOf(mg *v1alpha1.Release) time.Duration {
 	p, st := mg.Spec.ForProvider, mg.Status.AtProvider
 	seen, stack := cmp.Or(st.Workspace, &v1alpha1.WorkspaceObservation{}), p.Workspace.GetStack()
@@ -30,7 +30,7 @@ func silenceOf(mg *v1alpha1.Release) time.Duration {
 		return 0
 	case p.Component != nil && st.Repositories == nil: // Only a full reconcile reads them.
 		return 0
-	case steading.SyncedVolume(stack.Volumes) != nil && seen.Services == nil: // The plugin sends no files before it sees a service.
+	case steading.SyncedVolume(stack.Volumes) != nil && seen.Services == nil: // The plugin sends no files until the status lists a service.
 		return 0
 	case installing && len(stack.Services) == 0:
 		return quietNew
@@ -41,10 +41,11 @@ func silenceOf(mg *v1alpha1.Release) time.Duration {
 	}
 }
 
-// starting returns how long the Release needs no reconcile that asks the API server, or 0. Each step of each pod enqueues the Release.
+// starting returns how long the Release can skip reconciles that query the API server, or 0. This matters because every status change of
+// every pod enqueues the Release.
 //
-// The cache is believed only while it shows ordinary progress. It may still show the previous revision, so a rollout's end and each
-// failure are confirmed by a full reconcile.
+// The cache is trusted only while it shows normal progress. It may still show the previous revision, so a full reconcile confirms the end
+// of a rollout and each failure.
 func (e *external) starting(ctx context.Context, s observation) time.Duration {
 	op := s.operation
 	if op == nil || op.kind != deploying || op.err != nil || op.asked != s.want() {
@@ -52,7 +53,7 @@ func (e *external) starting(ctx context.Context, s observation) time.Duration {
 	}
 	left := op.began.Add(s.silence).Sub(s.now)
 	switch {
-	case left <= 0, op.running && s.parameters.Component != nil: // A component's hooks have their own progress.
+	case left <= 0, op.running && s.parameters.Component != nil: // A component's hooks report their own progress.
 		return 0
 	case op.running:
 		return left
@@ -68,12 +69,12 @@ func (e *external) starting(ctx context.Context, s observation) time.Duration {
 	return min(left, cmp.Or(r.Recheck, left))
 }
 
-// silentFor returns how long the status stays as it is after a full reconcile with this verdict, or 0.
+// silentFor returns how long status updates are suppressed after a full reconcile with this decision, or 0.
 func (s observation) silentFor(v verdict) time.Duration {
 	switch {
 	case v.reason != steading.ReasonRollingOut, s.parameters.Component != nil, s.volumes.GetLoss() != "":
 		return 0
-	case s.status.Deployed == nil && !v.quiet: // A first install that had to wait has been silent for long enough.
+	case s.status.Deployed == nil && !v.quiet: // A delayed first install has used up its quiet period.
 		return 0
 	case v.act == deploy:
 		return s.silence

@@ -32,7 +32,7 @@ func TestStartingPodsCostNoRequests(t *testing.T) {
 	}
 }
 
-// changed returns a world that has deployed a change of a workspace. The pod of that change has yet to start.
+// changed returns a fixture that has deployed a change of a workspace, whose new pod has not started yet.
 func changed(t *testing.T) *world {
 	t.Helper()
 	w := servingWorkspace(t)
@@ -46,7 +46,7 @@ func changed(t *testing.T) *world {
 	return w
 }
 
-// wantSilence runs a reconcile, and expects whether it drops its status.
+// wantSilence runs a reconcile, and checks whether its status update is suppressed.
 func (w *world) wantSilence(silent bool) {
 	w.t.Helper()
 	w.e.Requeue = kit.Requeue{}

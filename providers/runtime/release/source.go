@@ -19,11 +19,11 @@ import (
 
 // A source pulls charts and resolves images.
 type source interface {
-	// chart returns a function that pulls the archive of the chart asked for.
+	// chart returns a function that pulls the requested chart's archive.
 	chart(ctx context.Context, p v1alpha1.ReleaseParameters) func() ([]byte, error)
-	// image chooses the image for the version asked for.
+	// image chooses the image for the requested version.
 	image(ctx context.Context, p v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
-	// facts adds what the registry says of the claim's image to the known facts.
+	// facts merges the registry's data about the claim's image into the known facts.
 	facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts
 	// published returns the digest of an image's tag, or "" if unknown. Unless fresh is true, the result may be minutes old.
 	published(ctx context.Context, p v1alpha1.ReleaseParameters, image string, fresh bool) string
@@ -64,7 +64,7 @@ func (r registries) image(ctx context.Context, p v1alpha1.ReleaseParameters) (*s
 	return chooseImage(ctx, c, r.config, p), nil
 }
 
-// client prefers the tenant's credential for a host, because the kubelet pulls with that one.
+// client returns a registry client. It prefers the tenant's credential for a host, because the kubelet pulls with that credential.
 func (r registries) client(ctx context.Context, p v1alpha1.ReleaseParameters) (oci.Client, error) {
 	platform, err := r.credentials(ctx, r.config.PullSecretRef)
 	tenant := oci.Credentials{}
@@ -94,7 +94,7 @@ func (r registries) credentials(ctx context.Context, ref *steading.LocalSecretRe
 	return c, nil
 }
 
-// facts asks with the tenant's credential alone, as the kubelet does.
+// facts queries the registry with only the tenant's credential, as the kubelet does.
 func (r registries) facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts {
 	if r.images == nil {
 		return known

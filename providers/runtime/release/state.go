@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// An observation holds all inputs of a verdict.
+// An observation holds all inputs of a decision.
 type observation struct {
 	parameters v1alpha1.ReleaseParameters
 	// from lists the versions of the referenced Secrets and ConfigMaps.
@@ -19,13 +19,13 @@ type observation struct {
 	status v1alpha1.ReleaseObservation
 	// made is when the Release became installable.
 	made time.Time
-	// usable is whether there is a namespace to deploy into.
+	// usable is true if the namespace is ready for a deployment.
 	usable bool
-	// silence is how long the progress of a deployment stays out of the status.
+	// silence is how long status updates for a deployment's progress are suppressed.
 	silence time.Duration
-	// starting is how long no verdict is needed, since new pods are starting.
+	// starting is how long the decision can be skipped, because new pods are starting.
 	starting time.Duration
-	// inspectAfter is when the agent is next asked about silent ports, or zero.
+	// inspectAfter is the delay until the agent is next queried about ports that are not listening, or zero.
 	inspectAfter time.Duration
 	// foreign is set if somebody else owns the Helm release.
 	foreign error
@@ -34,9 +34,9 @@ type observation struct {
 	operation *operation
 	// rollout is nil unless Helm's last revision is deployed.
 	rollout *rollout.Progress
-	// volumes is the record of the volumes as they are now.
+	// volumes is the up-to-date record of the volumes.
 	volumes *v1alpha1.VolumeRecord
-	// unclaimed is whether a lost volume lacks the empty successor that a deployment would make.
+	// unclaimed is true if a lost volume has not yet been replaced by the empty volume that a deployment would create.
 	unclaimed bool
 	// rollbackAfter is how long a rollout may fail before it is rolled back.
 	rollbackAfter time.Duration
@@ -46,7 +46,7 @@ type observation struct {
 // want is the digest of the request.
 func (s observation) want() string { return digest(s.parameters, s.from...) }
 
-// A state is the situation that a release is in. [observation.verdictFor] leads from it to an action.
+// A state classifies a release's situation. [observation.verdictFor] maps it to an action.
 type state int
 
 const (
@@ -64,15 +64,15 @@ const (
 	stateAbsent
 	// stateRolledBack: the request failed, and the last revision undoes it.
 	stateRolledBack
-	// stateInterrupted: a process ended in the middle of an operation.
+	// stateInterrupted: the provider exited in the middle of an operation.
 	stateInterrupted
-	// stateOutOfDate: the last revision was made for another request.
+	// stateOutOfDate: the last revision was created for another request.
 	stateOutOfDate
 	// stateUpgradeFailed: Helm failed to apply the request, and an earlier revision worked.
 	stateUpgradeFailed
 	// stateInstallFailed: Helm failed to apply the request in an earlier process, and there is no revision to roll back to.
 	stateInstallFailed
-	// stateApplied: Helm has applied the request, and the workloads decide the rest.
+	// stateApplied: Helm has applied the request, and the result depends on the workloads.
 	stateApplied
 )
 
@@ -107,8 +107,8 @@ func (s observation) state() state {
 	}
 }
 
-// needsRollback reports whether a failed deployment should be undone: Helm has recorded its end, so that it may have changed objects;
-// the network was not to blame; and an earlier revision worked.
+// needsRollback reports whether a failed deployment should be rolled back. Three conditions must hold: Helm has recorded its end, so it may
+// have changed objects; the failure was not transient; and an earlier revision worked.
 func (s observation) needsRollback() bool {
 	last := s.history.Last()
 	recorded := last != nil && last.Request == s.want() && !last.Pending()

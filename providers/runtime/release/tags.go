@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// maxDigests that a Release remembers.
+	// maxDigests limits the number of digests in a Release's status.
 	maxDigests = 32
 	// tagAge is how long a tag lookup is cached, even a failed one.
 	tagAge = 10 * time.Minute

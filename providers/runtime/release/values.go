@@ -42,7 +42,7 @@ type valuesSource interface {
 	unfollow(ctx context.Context, mg *v1alpha1.Release) error
 }
 
-// A valuesError says why values cannot be used. It never quotes them.
+// A valuesError explains why values cannot be used. It never quotes them.
 type valuesError struct{ msg string }
 
 func (e *valuesError) Error() string { return e.msg }
@@ -52,7 +52,7 @@ func unusable(format string, args ...any) error {
 	return &helm.RefusedError{Err: &valuesError{fmt.Sprintf(format, args...)}}
 }
 
-// tenantValues are in Secrets and ConfigMaps of the claim's namespace.
+// tenantValues implements valuesSource with the Secrets and ConfigMaps in the claim's namespace.
 type tenantValues struct {
 	reader  client.Reader // uncached
 	rights  tenantrefs.Rights
@@ -128,13 +128,13 @@ func keyOfValues(from steading.ValuesFrom) string { return cmp.Or(from.Key, defa
 
 // Parsing values can take up to 300 times their size in memory, so they are limited.
 const (
-	// maxValues is how many bytes the values of a component may have together.
+	// maxValues is the maximum total size of a component's values, in bytes.
 	maxValues = 1 << 20
 	// maxInline is the largest document parsed in this process. A child process parses larger ones.
 	maxInline = 16 << 10
 )
 
-// read merges the objects' values in order, a later one over an earlier one.
+// read merges the objects' values in order. Later values take precedence.
 func (r tenantValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]any, redactor, error) {
 	merged := map[string]any{}
 	var s redactor

@@ -29,7 +29,7 @@ const (
 	move
 )
 
-// A verdict is a release's state and the next action.
+// A verdict is the result of a reconcile: the release's state and the next action.
 type verdict struct {
 	act       act
 	uninstall bool
@@ -41,30 +41,30 @@ type verdict struct {
 	message string
 	// failed is the digest of a request that was rolled back and is not retried.
 	failed string
-	// cause says why that request failed.
+	// cause is the reason why that request failed.
 	cause steading.Rollback
 	// served is true if the last revision has rolled out.
 	served bool
 	// again is the requeue delay. Zero means the poll interval.
 	again time.Duration
-	// quiet keeps a short-lived verdict out of the status.
+	// quiet suppresses the status update for a short-lived state.
 	quiet bool
 }
 
-// Progress stays out of a Release's status for these times, because each change costs about twenty requests on its way to the claim.
-// Failures are reported at once.
+// Progress updates to a Release's status are suppressed for these durations, because propagating each change to the claim takes about
+// twenty API requests. Failures are reported immediately.
 const (
-	// quietNew is for a new Release, whose claim says meanwhile that it is being installed.
+	// quietNew applies to a new Release, whose claim meanwhile reports that it is being installed.
 	quietNew = time.Minute
-	// quiet is for a rollout.
+	// quiet applies to a rollout.
 	quiet = 4 * time.Second
 )
 
-// judge computes the verdict. It is a pure function of the observation.
+// judge computes the decision. It is a pure function of the observation.
 func (s observation) judge() verdict {
 	v := s.forVolumes(s.verdictFor(s.state()))
 	if v.cause.Reason == "" && v.failed == s.status.FailedRequest {
-		v.cause = s.status.Rollback // Only the verdict that begins a rollback sees the failure.
+		v.cause = s.status.Rollback // Only the decision that starts a rollback has the cause.
 	}
 	if v.served && v.act == nothing && len(s.history.Stale()) > 0 {
 		v.act = supersede
@@ -76,7 +76,7 @@ func (s observation) judge() verdict {
 	return v
 }
 
-// verdictFor leads from a state to its action and to what the status says.
+// verdictFor maps a state to its action and status.
 func (s observation) verdictFor(st state) verdict {
 	switch st {
 	case stateBusy:
@@ -146,7 +146,7 @@ func (s observation) deployAgain() verdict {
 	return v.after(s.operation.retry(s.now))
 }
 
-// after postpones the verdict's action if wait is positive.
+// after postpones the decision's action if wait is positive.
 func (v verdict) after(wait time.Duration) verdict {
 	if wait > 0 {
 		v.act, v.again = nothing, wait
@@ -182,7 +182,7 @@ func (s observation) rollbackTarget() *helm.Record {
 	if good := s.history.Good(before); good != nil && good.Class == class.Digest(s.parameters.Class) {
 		return good
 	}
-	return nil // The cluster would refuse the pods of another class.
+	return nil // The cluster would reject the pods of another class.
 }
 
 // askedAgain reports whether a rolled-back request was repeated after a different one. It gets another attempt, because the cause may
@@ -193,7 +193,7 @@ func (s observation) askedAgain(last helm.Record) bool {
 
 func (s observation) rollbackNow(to helm.Record, reason xpv2.ConditionReason, why string) verdict {
 	cause := steading.Rollback{Reason: string(reason), Message: why}
-	if s.operation.failed(rollingBack, s.want()) { // The original failure says more than what the failed rollback has left.
+	if s.operation.failed(rollingBack, s.want()) { // The original failure is more informative than the state after the failed rollback.
 		cause = cmp.Or(s.reportedCause(), cause)
 	}
 	return s.rollbackAgain(verdict{
@@ -212,7 +212,7 @@ func (s observation) rollbackAgain(v verdict) verdict {
 	return v.after(s.operation.retry(s.now))
 }
 
-// reportedCause returns the failure of this request that the status has. It is empty if there is none.
+// reportedCause returns this request's failure from the status, or the zero value.
 func (s observation) reportedCause() steading.Rollback {
 	if s.status.FailedRequest != s.want() {
 		return steading.Rollback{}
@@ -240,22 +240,22 @@ func (s observation) rollbackMessage(restored *v1alpha1.Deployed, why string) st
 	return fmt.Sprintf("version %s failed and was rolled back to %s: %s. Change %s to try again", versionOf(s.parameters), to, why, change)
 }
 
-// rolledBack returns the verdict for a request that failed and was rolled back.
+// rolledBack returns the decision for a request that failed and was rolled back.
 func (s observation) rolledBack(last helm.Record) verdict {
 	want := s.want()
 	v := verdict{state: v1alpha1.ReleaseRolledBack, reason: steading.ReasonRolledBack, failed: want}
 	switch cause, restored := s.reportedCause(), rolledBackTo(s.status, last); {
 	case cause.Reason != "":
 		v.message = s.rollbackMessage(restored, cause.Reason+": "+cause.Message)
-	case s.status.FailedRequest == want && s.status.Message != "" && s.operation == nil: // Releases up to v0.3.0 have left only the message.
+	case s.status.FailedRequest == want && s.status.Message != "" && s.operation == nil: // Releases up to v0.3.0 stored only the message.
 		v.message = s.status.Message
 	default:
 		v.message = s.rollbackMessage(restored, "see the events")
 	}
 	undone := last.Status == helmrelease.StatusFailed || last.Pending()
 	if undone || (s.rollout != nil && s.rollout.Missing) {
-		// The rollback's own record outlasts the one that it restored. Prefer the original if the rollback is unfinished, because
-		// gather may have added objects.
+		// The rollback's own record outlives the record that it restored. Prefer the original if the rollback is unfinished, because
+		// merging the failed attempts' manifests may have added objects to the rollback's record.
 		v.act, v.to = rollback, last.Revision
 		if good := s.rollbackTarget(); undone && good != nil && good.Request == last.Request {
 			v.to = good.Revision
@@ -275,7 +275,7 @@ func (s observation) since(last helm.Record) time.Time {
 	return last.Created
 }
 
-// rollingOut returns the verdict after Helm has applied the request, based on the workloads.
+// rollingOut returns the decision after Helm has applied the request, based on the workloads.
 func (s observation) rollingOut(last helm.Record) verdict {
 	r := *s.rollout
 	if r.Renew {

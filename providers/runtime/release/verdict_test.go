@@ -35,7 +35,7 @@ func TestJudge(t *testing.T) {
 	upgraded := helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusDeployed, two)}
 	fresh := helm.History{rec(1, helmrelease.StatusSuperseded, one), {Revision: 2, Status: helmrelease.StatusDeployed, Request: two, Created: now.Add(-10 * time.Second)}}
 	undone := helm.History{rec(1, helmrelease.StatusSuperseded, one), rec(2, helmrelease.StatusSuperseded, two), {Revision: 3, Status: helmrelease.StatusDeployed, Request: one, Failed: two}}
-	// What ran is stopped and started.
+	// The running version is stopped and started again.
 	ran, stopped := serves, &v1alpha1.Deployed{Version: "2", Power: steading.PowerStopped, Revision: 2}
 	restarted := func(request string) helm.History {
 		r := rec(1, helmrelease.StatusSuperseded, request)
@@ -257,7 +257,7 @@ func TestDigest(t *testing.T) {
 	}
 }
 
-// TestDigestIsForEver: another digest for the same request would redeploy every environment there is.
+// A different digest for the same request would redeploy every existing environment.
 func TestDigestIsForEver(t *testing.T) {
 	if diff := cmp.Diff("2a23ef500c1bfa2e43b762f89a2682c8", one); diff != "" {
 		t.Error(diff)

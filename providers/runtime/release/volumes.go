@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
-// volumesLookIntact reports whether the cache shows the runtime's volume claims just as they are recorded, and then notes that. Only the
-// API server is believed when it comes to any difference, since a cache may lack a claim that exists.
+// volumesLookIntact reports whether the cached PersistentVolumeClaims of the runtime match the record, and if so stores them in the
+// observation. Any difference must be confirmed with the API server, since the cache may be missing a claim that exists.
 func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 	p, record := s.parameters, s.status.Volumes
 	cached := &corev1.PersistentVolumeClaimList{}
@@ -40,8 +40,8 @@ func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 	return true
 }
 
-// observeVolumes compares the Release's volume claims with its record. That comes before each deployment, which would make a missing
-// claim again and start a pod on it.
+// observeVolumes compares the Release's PersistentVolumeClaims with its record. It runs before each deployment, which would otherwise
+// recreate a missing claim and start a pod on the empty volume.
 func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 	s.volumes = s.status.Volumes
 	e.unlabelled = nil
@@ -53,7 +53,7 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 		e.noteSizes(claims)
 	}
 	if st := s.state(); st == stateBusy || st == stateForeign {
-		return nil // Helm may be removing a volume on purpose, and only its finished record tells.
+		return nil // Helm may be removing a volume on purpose, which only its finished record shows.
 	}
 	for _, c := range claims {
 		if s.usable && c.Labels[names.LabelEnvironment] == "" && c.Status.Phase == corev1.ClaimBound {
@@ -79,7 +79,7 @@ func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.Persis
 			return nil, errors.Wrapf(err, "cannot list the StatefulSets in namespace %s", p.Namespace)
 		}
 	}
-	// The cache lags, and lacks the claims of a StatefulSet until they are labelled.
+	// The cache lags, and does not contain a StatefulSet's claims until they are labeled.
 	from := e.cache
 	hasTemplates := func(set appsv1.StatefulSet) bool { return len(set.Spec.VolumeClaimTemplates) > 0 }
 	if record != nil || p.Workspace != nil || slices.ContainsFunc(sets.Items, hasTemplates) {
@@ -94,7 +94,7 @@ func (e *external) claimsOf(ctx context.Context, s observation) ([]corev1.Persis
 	}), nil
 }
 
-// isOf reports whether a volume claim was deployed with a Release. Docker's volume is left out: no backup could bring it back.
+// isOf reports whether a PersistentVolumeClaim was deployed with a Release. Docker's volume is excluded, because no backup can restore it.
 func isOf(p v1alpha1.ReleaseParameters, c corev1.PersistentVolumeClaim) bool {
 	if p.Component != nil {
 		return c.Labels[names.LabelComponent] == p.Component.Name
@@ -102,7 +102,8 @@ func isOf(p v1alpha1.ReleaseParameters, c corev1.PersistentVolumeClaim) bool {
 	return c.Name == names.HomeClaim(p.Identity.Tenant) || c.Labels[names.LabelVolume] != "" && c.Labels[names.LabelComponent] == ""
 }
 
-// judgeLoss judges again with what Helm's last revision declares. A volume that it lacks was removed by a change or a rollback.
+// judgeLoss reevaluates the volumes against those that Helm's last revision declares. An undeclared volume is not lost: a change or a
+// rollback removed it.
 func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev1.PersistentVolumeClaim) error {
 	last := s.history.Last()
 	h, err := e.cluster.helm(ctx, s.parameters)
@@ -119,7 +120,7 @@ func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev
 			seen.Unwanted = append(seen.Unwanted, v.Name)
 		}
 	}
-	if last.Power == steading.PowerStopped { // The start that follows is then a deployment, which makes the missing claims.
+	if last.Power == steading.PowerStopped { // The next start is then a deployment, which creates the missing claims.
 		seen.AcceptLoss = s.parameters.AcceptLoss
 	}
 	s.volumes = volumes.Judge(s.status.Volumes, seen)
@@ -129,8 +130,8 @@ func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev
 	return nil
 }
 
-// forVolumes changes a verdict while a volume is not intact. Any deployment but a stop would end the pod that still holds the files
-// of a deleted volume, or start a pod on an empty one.
+// forVolumes overrides a decision while a volume is lost or being deleted. Any deployment other than a stop would terminate the pod that
+// still holds the files of a deleted volume, or start a pod on an empty volume.
 func (s observation) forVolumes(v verdict) verdict {
 	stopped := s.parameters.Power == steading.PowerStopped
 	switch {
@@ -152,7 +153,7 @@ func (s observation) forVolumes(v verdict) verdict {
 	return held
 }
 
-// labelClaims gives the claims of StatefulSets the labels that all else of the Release has. Only labelled claims are watched.
+// labelClaims adds the Release's identity labels to the claims of its StatefulSets, because only labeled claims are watched.
 func (e *external) labelClaims(ctx context.Context, p v1alpha1.ReleaseParameters) error {
 	if len(e.unlabelled) == 0 {
 		return nil

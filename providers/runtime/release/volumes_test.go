@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// After kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
+// See kubernetes-sigs/gcp-compute-persistent-disk-csi-driver#2038.
 func TestAVolumeThatCannotBeMadeIsNamed(t *testing.T) {
 	w := newWorld(t, &corev1.PersistentVolumeClaim{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "acme-devops-home", Labels: map[string]string{names.LabelEnvironment: "dev"}},
@@ -58,7 +58,7 @@ func servingOnAHome(t *testing.T) *world {
 	return w
 }
 
-// lose deletes a volume claim, and lets it go as the end of its last pod would.
+// lose deletes a volume claim, and completes the deletion as the termination of its last pod would.
 func (w *world) lose(c *corev1.PersistentVolumeClaim) {
 	w.t.Helper()
 	must(w.t, w.Delete(w.t.Context(), c))
@@ -74,7 +74,7 @@ func (w *world) wantVolume(uid types.UID, fate v1alpha1.VolumeFate, revision int
 	}
 }
 
-// stopOnALostHome stops the release. Helm applies nothing here, so this makes the empty successor in its place.
+// stopOnALostHome stops the release. Helm applies nothing in these tests, so this function creates the empty replacement volume.
 func (w *world) stopOnALostHome() {
 	w.t.Helper()
 	must(w.t, w.Create(w.t.Context(), boundHome("second")))
@@ -83,7 +83,7 @@ func (w *world) stopOnALostHome() {
 	w.settle()
 }
 
-// After devfile/devworkspace-operator#1258.
+// See devfile/devworkspace-operator#1258.
 func TestNothingStartsOnAnEmptyVolumeUntilTheLossIsAccepted(t *testing.T) {
 	w := servingOnAHome(t)
 	must(t, w.Delete(t.Context(), boundHome("first")))
@@ -113,7 +113,7 @@ func TestNothingStartsOnAnEmptyVolumeUntilTheLossIsAccepted(t *testing.T) {
 	w.wantVolume("second", "", 3)
 }
 
-// After crossplane-contrib/provider-helm#309.
+// See crossplane-contrib/provider-helm#309.
 func TestTheRecordOutlivesTheNamespace(t *testing.T) {
 	w := servingOnAHome(t)
 	w.lose(boundHome("first"))

@@ -37,7 +37,7 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	s.from = e.settings.version.from()
 	seen := &v1alpha1.WorkspaceObservation{Home: e.volumes[names.HomeClaim(p.Identity.Tenant)], Services: servicesSeen(*s), FullStarts: fullStartsSeen(*s)}
 	if before := s.status.Workspace; before != nil && p.Workspace.Image() != "" {
-		seen.NotKept = before.NotKept // It holds until the next pod tells.
+		seen.NotKept = before.NotKept // Valid until the next pod reports.
 	}
 	mg.Status.AtProvider.Workspace = seen
 	if s.rollout == nil || s.rollout.Pod == nil && len(s.rollout.Running) == 0 {
@@ -66,7 +66,8 @@ func (e *external) observeWorkspace(ctx context.Context, mg *v1alpha1.Release, s
 	if restarts && m.unused < restartAfter {
 		seen.VariablesWait, s.from = true, settingsVersion(s.history.Last().Settings).from()
 	}
-	// A runtime that is about to be replaced is not idle: somebody has just changed it. Nor is one whose stop would destroy a volume.
+	// A runtime that is about to be replaced is not idle, because a user has just changed it. Neither is a runtime whose stop would destroy
+	// a volume.
 	last := s.history.Last()
 	seen.Idle = idleAfter > 0 && m.unused >= idleAfter && (last.Request == s.want() || last.Failed == s.want()) && len(s.volumes.Deleting()) == 0
 	if m.problem != "" {
@@ -92,7 +93,8 @@ func notCheckedOut(pod *corev1.Pod) string {
 	return ""
 }
 
-// forWorkspace prepares an operation on a workspace: its record gets the version of the settings, and its volumes keep their sizes.
+// forWorkspace prepares an operation on a workspace. It adds the version of the settings to the record's labels, and preserves the volumes'
+// sizes.
 func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, labels map[string]string, v settingsVersion) {
 	if p.Workspace != nil {
 		h.KeepSizes(e.volumes)
@@ -100,7 +102,7 @@ func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, la
 	}
 }
 
-// orderStop makes a stop end the containers that depend on others first.
+// orderStop configures a stop to terminate dependent containers first.
 func (e *external) orderStop(ctx context.Context, h *helm.Client, p v1alpha1.ReleaseParameters) {
 	if !stoporder.Matters(p) {
 		return
@@ -114,7 +116,8 @@ func (e *external) orderStop(ctx context.Context, h *helm.Client, p v1alpha1.Rel
 	})
 }
 
-// servicesSeen returns the services' status. While Helm is at work it stays as it was, for those that the claim still has.
+// servicesSeen returns the services' status. While a Helm operation runs, it returns the previous status, unless the claim no longer has
+// services.
 func servicesSeen(s observation) *[]steading.ServiceStatus {
 	switch before := s.status.Workspace; {
 	case len(s.parameters.Workspace.GetStack().Services) == 0:
@@ -128,7 +131,8 @@ func servicesSeen(s observation) *[]steading.ServiceStatus {
 	}
 }
 
-// fullStartsSeen changes only when a rollout ends with pods that run, so that it costs the claim no state of its own.
+// fullStartsSeen returns the containers that need a full start. The result changes only when a rollout ends with running pods, so that it
+// causes no additional status update of the claim.
 func fullStartsSeen(s observation) *[]steading.FullStart {
 	switch before := s.status.Workspace; {
 	case s.rollout != nil && s.rollout.Done && s.parameters.Power != steading.PowerStopped:
@@ -141,7 +145,7 @@ func fullStartsSeen(s observation) *[]steading.FullStart {
 	return nil
 }
 
-// noteSizes notes the sizes and UIDs of a workspace's volume claims.
+// noteSizes records the sizes and UIDs of a workspace's volume claims.
 func (e *external) noteSizes(claims []corev1.PersistentVolumeClaim) {
 	e.volumes, e.claims = map[string]*resource.Quantity{}, map[string]types.UID{}
 	for _, c := range claims {

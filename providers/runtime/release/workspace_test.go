@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// TestReleasedDigestsStay: these are what commit 5527fdf computed. Others would redeploy every environment.
+// These are the digests that commit 5527fdf computed. Different digests would redeploy every environment.
 func TestReleasedDigestsStay(t *testing.T) {
 	for want, got := range map[string]string{
 		"2a23ef500c1bfa2e43b762f89a2682c8": digest(fixture.Parameters("1"), settings{}.version.from()...),
@@ -39,7 +39,7 @@ func servingWorkspace(t *testing.T) *world {
 	return w
 }
 
-// lasts lets time pass, and expects a revision, whether variables wait, and whether the runtime is idle.
+// lasts advances the clock, and checks the revision, whether changed variables are deferred, and whether the runtime is idle.
 func (w *world) lasts(d time.Duration, revision int64, waits, idle bool) {
 	w.t.Helper()
 	for range d / (10 * time.Second) {

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
-// workspaceValues are the runtime chart's values for what a workspace has beside its pods, none without one.
+// workspaceValues returns the runtime chart's values for a workspace, apart from its pods. It returns nil without a workspace.
 func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 	if w == nil {
 		return nil
@@ -40,13 +40,13 @@ func workspaceValues(w *v1alpha1.Workspace, s settings) map[string]any {
 	}
 }
 
-// claimedImage is the image that the claim names, with a tag or digest. Nil: it names none.
+// claimedImage returns the image that the claim specifies, with a tag or digest, or nil.
 func claimedImage(p v1alpha1.ReleaseParameters) *steading.ChosenImage {
 	ref := p.Workspace.Image()
 	if ref == "" {
 		return nil
 	}
-	// reference.Parse rejects some names that a claim accepts, such as very long ones. The last element of each matches.
+	// Check only the last path element, because reference.Parse rejects some names that a claim accepts, such as very long ones.
 	if last := path.Base(ref); reference.NameRegexp.FindString(last) == last {
 		ref += ":latest"
 	}

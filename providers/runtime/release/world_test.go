@@ -54,26 +54,26 @@ type world struct {
 
 	image    steading.ChosenImage
 	imageErr error
-	asked    int // for an image
+	asked    int // number of image lookups
 	chartErr error
 	template string
 	schema   []byte
-	// said are the events of any object, and published is the digest of any tag.
+	// said holds the events returned for any object, and published is the digest returned for any tag.
 	said      []corev1.Event
 	published string
 	// made is the creation time of Helm's records.
 	made time.Time
-	// unread is why Helm's records cannot be read.
+	// unread is the error returned when Helm's records are read.
 	unread error
 
-	// What a component's values come from.
+	// from and values are the versions and contents of a component's value sources.
 	from       []string
 	values     map[string]any
 	redactor   redactor
 	valuesErr  error
 	unfollowed int
 
-	// What a workspace takes from Secrets, and what its agent sees.
+	// settings are a workspace's settings from Secrets, and sample is the agent's activity sample.
 	settings  settings
 	sample    activity.Sample
 	sampleErr error
@@ -227,7 +227,7 @@ func (f fakeValues) unfollow(context.Context, *v1alpha1.Release) error {
 	return nil
 }
 
-// pass is one reconcile, without waiting for what it began.
+// pass runs one reconcile, without waiting for the operation that it starts.
 func (w *world) pass() {
 	w.t.Helper()
 	ctx := context.Background()
@@ -264,7 +264,7 @@ func (w *world) settle() {
 	w.t.Fatalf("it does not come to rest: %+v", w.mg.Status.AtProvider)
 }
 
-// runs makes the workload of the release as the cluster would, with this status of its pod; nil is one that is ready.
+// runs creates the release's workload as the cluster would, with the given pod status. Nil means a ready pod.
 func (w *world) runs(pod *corev1.PodStatus) {
 	w.t.Helper()
 	l, a := helm.IdentityLabels(id), map[string]string{rollout.ReleaseNameAnnotation: "acme-devops"}

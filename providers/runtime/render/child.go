@@ -21,10 +21,11 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// argument makes the binary act as the render child.
+// argument is the command-line argument that makes the binary act as the renderer's child process.
 const argument = "render-chart"
 
-// maxMessage limits a refusal, in bytes. It far exceeds what is shown, so that a truncated secret is never displayed.
+// maxMessage limits the size of a rejection message, in bytes. It far exceeds what is shown to users, so that a truncated secret is never
+// displayed.
 const maxMessage = 64 << 10
 
 // An answer is a message from the child: a lookup request, or the final result.
@@ -50,7 +51,8 @@ type reply struct {
 	Error       string
 }
 
-// ServeIfAsked renders and exits if the process was started as the render child. Call it first in any binary that uses a Renderer.
+// ServeIfAsked renders a chart and exits if the process was started as the renderer's child process. Call it first in any binary that uses
+// a Renderer.
 func ServeIfAsked() {
 	if len(os.Args) != 2 || os.Args[1] != argument {
 		return
@@ -173,7 +175,7 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 	return r, r.take(&r.Hooks, objs, on, l)
 }
 
-// oldestKubernetes stands in for a cluster that is not chosen yet. With Helm's default, 1.20, charts leave out newer workloads.
+// oldestKubernetes is the version to assume if no cluster is chosen yet. With Helm's default, 1.20, charts omit newer workloads.
 var oldestKubernetes = chartutil.KubeVersion{Version: "v1.32.0", Major: "1", Minor: "32"}
 
 // files renders the chart's templates, by file name.
@@ -197,7 +199,7 @@ func (j Job) files(c *chart.Chart, values map[string]any, a *asker) (map[string]
 	}
 	files, err := e.Render(c, v)
 	if err != nil && j.Loose {
-		// A template may have tripped over a missing value. The chart's own check names that value.
+		// A template may have failed because of a missing value. Render strictly, so that the chart's own check names that value.
 		files, err = engine.Render(c, v)
 	}
 	if err != nil {

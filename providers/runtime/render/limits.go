@@ -8,23 +8,23 @@ import (
 	_ "time/tzdata" // Templates know time zones, and the process opens no files.
 )
 
-// Limits of rendering one chart. The zero value of a field is the default.
+// Limits are the limits for rendering one chart. The zero value of a field selects its default.
 type Limits struct {
-	// Memory in bytes that the process may have. Default: 192 MiB.
+	// Memory is the child process's memory limit, in bytes. Default: 192 MiB.
 	Memory int64
-	// CPU time that it may use, in whole seconds. Default: 10 s.
+	// CPU is the limit on CPU time, in whole seconds. Default: 10 s.
 	CPU time.Duration
-	// Wall time, including lookups. Default: 1 min.
+	// Wall is the limit on wall-clock time, including lookups. Default: 1 min.
 	Wall time.Duration
 	// Output is how many bytes of YAML the chart may render. Default: 4 MiB.
 	Output int
-	// Objects that it may render. Default: 2,000.
+	// Objects is the maximum number of rendered objects. Default: 2,000.
 	Objects int
-	// Lookups that it may make. Each asks the API server twice. Default: 100.
+	// Lookups is the maximum number of lookups. Each sends two requests to the API server. Default: 100.
 	Lookups int
-	// Together is how many charts are rendered at a time. Default: 3.
+	// Together is the maximum number of concurrent renders. Default: 3.
 	Together int
-	// OfTenant is the same limit for a single tenant. Default: 2.
+	// OfTenant is the maximum number of concurrent renders for one tenant. Default: 2.
 	OfTenant int
 }
 
@@ -48,9 +48,9 @@ func orDefault[T ~int | ~int64](v *T, or T) {
 
 // These limits are not configurable.
 const (
-	// maxDepth of a rendered object. Built-in kinds need less than half of it.
+	// maxDepth is the maximum nesting depth of a rendered object. Built-in kinds need less than half of it.
 	maxDepth = 64
-	// maxStack of a goroutine.
+	// maxStack is the maximum stack size of a goroutine.
 	maxStack = 64 << 20
 )
 
@@ -60,12 +60,12 @@ func (l Limits) enforce() error {
 	debug.SetMemoryLimit(l.Memory * 3 / 4)
 	// Make the OOM killer choose the child over the provider.
 	_ = os.WriteFile("/proc/self/oom_score_adj", []byte("1000"), 0)
-	// The first timer makes Go open its poller, which it could not do later.
+	// The first timer makes the Go runtime open its poller, which would fail once RLIMIT_NOFILE is zero.
 	time.Sleep(time.Nanosecond)
 	for resource, most := range map[int]uint64{
 		syscall.RLIMIT_DATA:   uint64(l.Memory),            //nolint:gosec // It is positive.
 		syscall.RLIMIT_CPU:    uint64(l.CPU / time.Second), //nolint:gosec // It is positive.
-		syscall.RLIMIT_NOFILE: 0,                           // No file or socket besides the pipes that it has.
+		syscall.RLIMIT_NOFILE: 0,                           // No files or sockets except the open pipes.
 		syscall.RLIMIT_FSIZE:  0,
 		syscall.RLIMIT_CORE:   0,
 	} {

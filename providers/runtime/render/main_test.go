@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestMain lets the test binary act as the render child.
+// TestMain lets the test binary act as the renderer's child process.
 func TestMain(m *testing.M) {
 	ServeIfAsked()
 	os.Exit(m.Run())

@@ -38,7 +38,7 @@ type Job struct {
 	Capabilities *chartutil.Capabilities
 	// Loose skips schema validation and tolerates missing required values. It disables lookups.
 	Loose bool
-	// Document is YAML to read, instead of a chart to render.
+	// Document is a YAML document to convert. If it is set, no chart is rendered.
 	Document []byte
 	// LooksUp enables the template function lookup. Render sets it.
 	LooksUp bool
@@ -53,7 +53,7 @@ type Rendered struct {
 	CRD string `json:"crd,omitempty"`
 	// PartlyChecked is true if a schema of the values refers to other documents. Those parts were not checked.
 	PartlyChecked bool `json:"partlyChecked,omitempty"`
-	// Hooks that may run. Tests and hooks of rollbacks never do.
+	// Hooks are the hooks that may run. Test and rollback hooks are omitted.
 	Hooks []json.RawMessage `json:"hooks,omitempty"`
 	// Objects in the order in which they are installed.
 	Objects []json.RawMessage `json:"objects,omitempty"`
@@ -64,7 +64,7 @@ func (r *Rendered) Unstructured() ([]*unstructured.Unstructured, error) {
 	return decodeAll(r.Objects)
 }
 
-// UnstructuredHooks is the same for hooks.
+// UnstructuredHooks returns copies of the hooks, which the caller may modify.
 func (r *Rendered) UnstructuredHooks() ([]*unstructured.Unstructured, error) {
 	return decodeAll(r.Hooks)
 }
@@ -124,9 +124,9 @@ func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *res
 	return a.Rendered, nil
 }
 
-// Bounds of a document's values.
+// These limits apply to the values in one document.
 const (
-	// maxValues as JSON, in bytes.
+	// maxValues is the maximum size as JSON, in bytes.
 	maxValues = 1 << 20
 	// maxEntries limits keys and values. A decoded entry takes a hundred times its size in the document.
 	maxEntries = 20000

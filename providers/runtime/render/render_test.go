@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// archive of a chart with one template.
+// archive returns the archive of a chart with one template.
 func archive(t testing.TB, template string, change ...func(*chart.Chart)) []byte {
 	t.Helper()
 	c := &chart.Chart{
@@ -147,7 +147,7 @@ func TestHostileCharts(t *testing.T) {
 	}
 }
 
-// allocated bytes of this process since it began.
+// allocated returns the total bytes that this process has allocated.
 func allocated() uint64 {
 	var m runtime.MemStats
 	runtime.ReadMemStats(&m)
@@ -242,7 +242,7 @@ func TestStopsWhenItIsNotWanted(t *testing.T) {
 	}
 }
 
-// TestSlotsAreShared: a tenant waits for its own charts, others do not wait for it.
+// A tenant waits only for its own charts, and does not delay other tenants.
 func TestSlotsAreShared(t *testing.T) {
 	s := newSlots(3, 2)
 	ctx, cancel := context.WithCancel(t.Context())
@@ -262,7 +262,7 @@ func TestSlotsAreShared(t *testing.T) {
 		waiting = len(s.waiting)
 		s.mu.Unlock()
 	}
-	good := take("acme") // At once, though evil came first.
+	good := take("acme") // Served immediately, although evil came first.
 	first()
 	if err := <-waits; err != nil {
 		t.Fatal(err)

@@ -11,8 +11,8 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 )
 
-// confineSchemas makes the schemas of a chart and its subcharts self-contained. Helm would fetch each URL and read each file that
-// they refer to. It reports whether a schema lost anything.
+// confineSchemas makes the schemas of a chart and its subcharts self-contained. Helm would otherwise fetch each URL and read each file that
+// they reference. It reports whether anything was removed from a schema.
 func confineSchemas(c *chart.Chart) (loosened bool) {
 	schema := confined(c.Schema)
 	loosened, c.Schema = !bytes.Equal(schema, c.Schema), schema
@@ -22,8 +22,8 @@ func confineSchemas(c *chart.Chart) (loosened bool) {
 	return loosened
 }
 
-// confined returns the part of a schema that can be checked without other documents, nil if there is none. Many public charts refer
-// to the schemas of Kubernetes, so such a schema is not refused. A broken one is left for Helm to report.
+// confined returns the part of a schema that can be checked without other documents, or nil if there is none. Schemas with external
+// references are not rejected, because many public charts reference the Kubernetes schemas. An invalid schema is left for Helm to report.
 func confined(schema []byte) []byte {
 	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(schema))
 	if err != nil || !errors.As(compile(doc), new(*jsonschema.LoadURLError)) {
@@ -74,7 +74,7 @@ func loosenKeyword(keyword string, value any) bool {
 	case "$schema":
 		return compile(map[string]any{keyword: text}) == nil
 	case "not", "if", "oneOf", "maxContains", "unevaluatedProperties", "unevaluatedItems":
-		// A removed reference matches everything, which would make these refuse good values.
+		// A removed reference matches everything, which would make these keywords reject valid values.
 		return false
 	case "properties", "patternProperties", "definitions", "$defs", "dependencies", "dependentSchemas":
 		named, _ := value.(map[string]any)

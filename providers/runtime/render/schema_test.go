@@ -18,7 +18,7 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 )
 
-// schemas are checked against the values {"a": "b"}. ELSEWHERE is a document that refuses those.
+// schemas are checked against the values {"a": "b"}. ELSEWHERE is an external document that rejects those values.
 var schemas = map[string]struct{ schema, refusal string }{
 	"Whole":          {schema: `{"$ref": "ELSEWHERE"}`},
 	"Part":           {schema: `{"properties": {"a": {"$ref": "ELSEWHERE#/definitions/x"}}}`},
@@ -90,7 +90,7 @@ func FuzzConfinedSchemasAreSelfContained(f *testing.F) {
 	})
 }
 
-// TestProcessOpensNothing covers whatever else a later Helm may want to load.
+// TestProcessOpensNothing covers any other file or URL that a later version of Helm may try to load.
 func TestProcessOpensNothing(t *testing.T) {
 	const inside = "RENDER_TEST_INSIDE"
 	if os.Getenv(inside) == "" {
@@ -109,5 +109,5 @@ func TestProcessOpensNothing(t *testing.T) {
 	if !errors.Is(socketErr, syscall.EMFILE) || !errors.Is(fileErr, syscall.EMFILE) {
 		t.Fatalf("a socket: %v; a file: %v; want both refused", socketErr, fileErr)
 	}
-	syscall.Exit(0) // A report of coverage could not be written.
+	syscall.Exit(0) // Exit directly: a coverage report could not be written.
 }

@@ -11,11 +11,11 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// exponentFrom is the size from which templates print a float64 with an exponent: 1e+06.
+// exponentFrom is the magnitude from which templates print a float64 with an exponent: 1e+06.
 const exponentFrom = 1_000_000
 
-// DecodeValues reads a JSON table of values so that templates print whole numbers as they are written. Large ones are int64, as
-// with helm --set. All other numbers are float64, as with helm --values, which charts test for and compare with.
+// DecodeValues decodes a JSON object of values so that templates print integers as they were written. Large integers become int64, as with
+// helm --set. All other numbers become float64, as with helm --values, because charts test for and compare with that type.
 func DecodeValues(raw []byte) (map[string]any, error) {
 	values := map[string]any{}
 	if err := json.Unmarshal(raw, &values); err != nil {
@@ -43,7 +43,7 @@ func smallToFloat(value any) any {
 	return value
 }
 
-// ValuesAsJSON converts a YAML file of values. Its documents are merged, a later one over an earlier one.
+// ValuesAsJSON converts a YAML values file to JSON. If the file has several documents, they are merged, and later ones take precedence.
 func ValuesAsJSON(file []byte) ([]byte, error) {
 	var documents []any
 	for d := goyaml.NewDecoder(bytes.NewReader(file)); ; {

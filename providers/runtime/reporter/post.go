@@ -15,10 +15,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/cabundle"
 )
 
-// timeout is how long the receiver has to answer. It is shorter than firstRetry.
+// timeout is how long the receiver has to respond. It is shorter than firstRetry.
 const timeout = 30 * time.Second
 
-// post returns the status of the answer, if there was one, and an error unless it is 2xx. It reads nothing else of the answer.
+// post sends a report. It returns the HTTP status, if there was a response, and an error unless the status is 2xx. It ignores the response
+// body.
 func post(ctx context.Context, to v1alpha1.ReportSettings, sent *v1alpha1.SentReport) (int, error) {
 	trust := &tls.Config{MinVersion: tls.VersionTLS12}
 	if to.CABundle != "" {

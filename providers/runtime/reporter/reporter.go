@@ -1,5 +1,5 @@
-// Package reporter posts the platform's daily report, if the operator has turned it on. The config's status has the schedule, so a
-// restart sends no second report.
+// Package reporter posts the platform's daily report, if the operator has enabled it. The schedule is stored in the ClusterProviderConfig's
+// status, so a restart does not send a second report.
 package reporter
 
 import (
@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
-// Times until the next attempt.
+// These are the delays until the next attempt.
 const (
 	daily      = 24 * time.Hour
 	firstRetry = time.Minute
@@ -46,7 +46,8 @@ type Reconciler struct {
 	Clock    clock.PassiveClock
 }
 
-// Reconcile records a report before it posts it. With an outdated config that write fails, so nothing is sent twice or unrecorded.
+// Reconcile records a report in the status before it posts it. That write fails if the cached config is stale, so no report is sent twice
+// or without being recorded.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	config := &v1alpha1.ClusterProviderConfig{}
 	if err := r.Client.Get(ctx, req.NamespacedName, config); err != nil || req.Name != names.DefaultProviderConfig || config.Spec.Report == nil {
@@ -63,7 +64,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 			status.Attempt.Failures += last.Attempt.Failures
 		}
 	}
-	// The attempt counts as failed until it is accepted, in case the process ends meanwhile.
+	// The attempt counts as failed until it is accepted, in case the process exits in the meantime.
 	status.Attempt.NextAt = metav1.NewTime(now.Add(retryAfter(status.Attempt.Failures)))
 	sent, unsendable := r.compose(ctx, config, now)
 	if unsendable != nil {
@@ -82,7 +83,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	} else {
 		status.Attempt.Outcome, status.Attempt.Failures, status.Attempt.NextAt = v1alpha1.ReportAccepted, 0, metav1.NewTime(now.Add(daily))
 	}
-	// The write brings the next reconcile, which waits until NextAt.
+	// The write triggers the next reconcile, which waits until NextAt.
 	return reconcile.Result{}, errors.Wrap(r.record(ctx, &status), "cannot record what became of the report")
 }
 
@@ -115,7 +116,7 @@ func (r *Reconciler) compose(ctx context.Context, config *v1alpha1.ClusterProvid
 	}, nil
 }
 
-// record writes the outcome also if the config has changed during the request.
+// record writes the outcome, even if the config has changed during the request.
 func (r *Reconciler) record(ctx context.Context, status *v1alpha1.ReportStatus) error {
 	return retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		configs := &v1alpha1.ClusterProviderConfigList{}

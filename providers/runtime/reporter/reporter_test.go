@@ -44,7 +44,8 @@ type world struct {
 	received chan request
 }
 
-// newWorld has a receiver that answers with the codes in turn. Every name that a tenant or a person chose has the word private.
+// newWorld returns a fixture whose receiver responds with the given status codes in order. Every name chosen by a tenant or a user contains
+// the word "private".
 func newWorld(t *testing.T, codes ...int) *world {
 	t.Helper()
 	w := &world{clock: clocktesting.NewFakeClock(time.Date(2026, 3, 4, 5, 6, 7, 0, time.UTC)), received: make(chan request, 100)}
@@ -79,7 +80,7 @@ func newWorld(t *testing.T, codes ...int) *world {
 	return w
 }
 
-// reconcile sets spec.report, and reconciles as a process that has just started.
+// reconcile sets spec.report, and reconciles as a newly started process.
 func (w *world) reconcile(t *testing.T, to *v1alpha1.ReportSettings) *v1alpha1.ReportStatus {
 	t.Helper()
 	config, key := &v1alpha1.ClusterProviderConfig{}, client.ObjectKey{Name: names.DefaultProviderConfig}

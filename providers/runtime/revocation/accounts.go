@@ -35,7 +35,7 @@ func listAccounts(ctx context.Context, from client.Reader, now time.Time) (accou
 	return all, nil
 }
 
-// in returns the sorted IDs of the Accounts that may enter an environment, and the time until the first of them expires, or zero.
+// in returns the sorted IDs of the Accounts that have access to an environment, and the time until the first of them expires, or zero.
 func (all accounts) in(r v1alpha1.Roster, now time.Time) (ids []string, expiry time.Duration) {
 	for id, a := range all {
 		if mayEnter(r, a) {

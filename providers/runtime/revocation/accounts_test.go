@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/account"
 )
 
-// otherTenant is the roster of an environment that Ada cannot enter.
+// otherTenant returns the roster of an environment that Ada cannot access.
 func otherTenant() v1alpha1.Roster {
 	return v1alpha1.Roster{Owners: v1alpha1.Principals{Groups: []string{"login:others"}}}
 }

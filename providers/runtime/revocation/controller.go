@@ -1,11 +1,13 @@
 // Package revocation revokes tokens and closes open connections when a user loses access. It has three controllers.
 //
 // The first acts on an environment when a user is removed from it, or the user's Account is deleted, replaced or reset. Kubernetes
-// checks a stream only when it begins, and tells a container nothing about the caller. So all connections are closed, and users who
-// still have access connect again. The Boundary's status records who had access, and the remaining steps of a revocation.
+// authorizes a stream only when it begins, and does not pass the caller's identity to the container. All connections are therefore closed,
+// and users who still have access reconnect. The Boundary's status records who had access (the roster), and the remaining steps of a
+// revocation.
 //
-// The second closes the connections of a single session that has ended, which the plugin has marked with the session's ID. The
-// session stays in the Account's status until then. So both controllers also finish their work after a restart of the provider.
+// The second closes the connections of a single session that has ended. The plugin marks each connection with its session's ID. The session
+// stays in the Account's status until its connections are closed. Both controllers can therefore finish their work after a restart of the
+// provider.
 //
 // The third sends each cluster's gate the list of valid sessions and Accounts.
 package revocation
@@ -32,8 +34,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// settle precedes each step, so that whoever has left cannot get in again after it. RoleBindings take a moment to change, and an API
-// server trusts a token for ten seconds after it has checked it.
+// settle is the delay before each step, so that a removed user cannot reconnect after the step. RoleBinding changes take a moment to apply,
+// and an API server caches a successful token check for ten seconds.
 const settle = 12 * time.Second
 
 // Setup adds the controllers.
@@ -77,7 +79,7 @@ type reconciler struct {
 	revokeTokens, hangUp step
 }
 
-// Reconcile records a changed roster, and takes the step that is due.
+// Reconcile records a changed roster, and runs the step that is due.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	b := &v1alpha1.Boundary{}
 	if err := r.client.Get(ctx, req.NamespacedName, b); err != nil || meta.WasDeleted(b) || b.Status.Roster == nil {
@@ -113,7 +115,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: max(b.Status.Revocation.Due.Sub(r.clock.Now()), time.Millisecond)}, nil
 }
 
-// advance takes a step if one is due, and notes the next.
+// advance runs a step if one is due, and schedules the next.
 func (r *reconciler) advance(ctx context.Context, b *v1alpha1.Boundary) error {
 	switch pending := b.Status.Revocation; {
 	case pending == nil || pending.Due.After(r.clock.Now()):
@@ -135,7 +137,7 @@ func (r *reconciler) schedule(next v1alpha1.RevocationStep) *v1alpha1.Revocation
 	return &v1alpha1.Revocation{Next: next, Due: metav1.NewTime(r.clock.Now().Add(settle))}
 }
 
-// readRoster asks the API server only in a tenant that has members.
+// readRoster returns the environment's current roster. It queries the API server only if the tenant has members.
 func (r *reconciler) readRoster(ctx context.Context, p v1alpha1.BoundaryParameters) (v1alpha1.Roster, error) {
 	home, claim := &v1alpha1.Home{}, &steading.Environment{}
 	err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(p.Identity.Tenant)}, home)

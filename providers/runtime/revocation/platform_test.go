@@ -45,8 +45,8 @@ const (
 	ada, ben     = "login:ada", "login:ben"
 )
 
-// A platform runs two replicas of the login service, the gate, and provider-runtime's controllers on a fake API server, in the fake
-// time of package synctest. It simulates Kubernetes (garbage collection, and RBAC by the Tenant) and the agent.
+// A platform runs two replicas of the login service, the gate, and provider-runtime's controllers on a fake API server, in the fake time of
+// package synctest. It simulates Kubernetes (garbage collection, and the RBAC that results from the Tenant) and the agent.
 type platform struct {
 	*testing.T
 	api      client.Client
@@ -54,9 +54,9 @@ type platform struct {
 	requests int
 	gates    map[string]*proxy.Gate
 
-	// changed is set by each write. It stands for the watches of all controllers.
+	// changed is set by each write. It simulates the watches of all controllers.
 	changed bool
-	// due is when each controller has asked to run again. It is nil while the provider is down.
+	// due holds each controller's requeue time. It is nil while the provider is down.
 	due map[string]time.Time
 	// sessions is replaced when the provider starts.
 	sessions *sessionCloser
@@ -210,7 +210,7 @@ func (p *platform) startProvider() {
 
 func (p *platform) stopProvider() { p.due = nil }
 
-// pass lets time go by. Caches and controllers see each change within a second.
+// pass advances the time. Caches and controllers see each change within a second.
 func (p *platform) pass(d time.Duration) {
 	for range int(d / time.Second) {
 		<-time.After(time.Second)
@@ -239,7 +239,7 @@ func (p *platform) syncCaches() {
 	}
 }
 
-// runProvider creates new reconcilers each time, so only the delays of sessions can depend on the memory of a process.
+// runProvider runs the controllers. It creates new reconcilers each time, so that only the session delays can depend on in-memory state.
 func (p *platform) runProvider(changed bool) {
 	now, ran := clock.RealClock{}, false
 	run := func(controller string, r reconcile.Reconciler, req reconcile.Request) {
@@ -283,7 +283,7 @@ func (p *platform) hangUp(_ context.Context, _ v1alpha1.BoundaryParameters, sess
 	return nil
 }
 
-// updateGates stands for the Edge controller and the gate's watches. The environment is stopped, so an admitted request gets 503.
+// updateGates simulates the Edge controller and the gate's watches. The environment is stopped, so an authorized request gets 503.
 func (p *platform) updateGates() {
 	key, err := signingkey.Public(p.Context(), p.api, p.api, names.TicketKey)
 	p.check(err)
@@ -309,7 +309,7 @@ func (p *platform) handlerOf(host string) http.Handler {
 	return p.gates[host]
 }
 
-// reusableLinks lets a test try a link from open more than once.
+// reusableLinks lets a test use a link from the open command more than once.
 type reusableLinks struct{ proxy.Cluster }
 
 func (reusableLinks) Spend(context.Context, string, string, int64) (bool, error) { return true, nil }

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
-// A replica connects one process of the login service to the platform. Its cache is behind until time passes.
+// A replica connects one process of the login service to the platform. Its cache is stale until the time advances.
 type replica struct {
 	p       *platform
 	handler http.Handler

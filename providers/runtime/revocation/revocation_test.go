@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// parse reads OWNERS/MEMBERS/WORKERS, where the names of groups end in s.
+// parse reads a roster in the form OWNERS/MEMBERS/WORKERS. Names that end in "s" are groups.
 func parse(text string) v1alpha1.Roster {
 	var parts [3]route.Subjects
 	for i, part := range strings.Split(text, "/") {
@@ -57,7 +57,7 @@ func TestOnlyALossEndsConnections(t *testing.T) {
 	}
 }
 
-// Each reconcile is that of a provider that has just started.
+// Each reconcile simulates a newly started provider.
 func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev"}}
 	b.Spec.ForProvider = v1alpha1.BoundaryParameters{
@@ -76,7 +76,7 @@ func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	clock := clocktesting.NewFakeClock(time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC))
 	var taken string
 	var trouble error
-	var uncached client.Reader // A tenant without members may cost no request.
+	var uncached client.Reader // A tenant without members must cause no API request.
 	noting := func(name string) step {
 		return func(context.Context, v1alpha1.BoundaryParameters) error {
 			taken += name
@@ -101,7 +101,7 @@ func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	}
 	after(0, "", 0)
 	b.Spec.ForProvider.Owners = nil
-	update(b) // This is a conflict if the first roster was written again.
+	update(b) // This conflicts if the first roster was written again.
 	after(0, "", settle)
 	trouble = errors.New("the cluster is down")
 	after(settle, "tokens", 0)

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// FirstRoster has only the owners, which is all that most environments ever have. The Boundary's controller records it together with
-// its first status, so that a new environment costs no further write.
+// FirstRoster returns the initial roster, which contains only the owners. Most environments never have more. The Boundary controller
+// records it together with its first status, so that a new environment needs no additional write.
 func FirstRoster(p v1alpha1.BoundaryParameters) *v1alpha1.Roster {
 	return new(rosterOf(p.Owners, nil, steading.People{}))
 }
@@ -30,7 +30,8 @@ func rosterOf(owners, members []steading.Subject, people steading.People) v1alph
 	return r
 }
 
-// lost reports whether somebody may have lost access between two rosters. The platform does not know who is in a group.
+// lost reports whether a user may have lost access between two rosters. The check is conservative, because group membership is unknown to
+// the platform.
 func lost(last, next v1alpha1.Roster) bool {
 	return !isEmpty(without(last.Owners, next.Owners)) ||
 		mayOverlap(without(last.Members, next.Members), last.Workers) ||

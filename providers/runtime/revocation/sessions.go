@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// environmentsAtOnce is in how many environments the connections of one session are closed at the same time.
+// environmentsAtOnce is the number of environments in which one session's connections are closed concurrently.
 const environmentsAtOnce = 8
 
 // sessionRetry is the delay before a failed attempt to close a session's connections is repeated.
@@ -50,10 +50,10 @@ type sessionCloser struct {
 	uncached client.Reader
 	clock    clock.PassiveClock
 	hangUp   func(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error
-	// closed has a key for each finished closing of a session that is not removed yet. An unreachable cluster thus causes no
-	// repeated commands on the others.
+	// closed contains a key for each environment in which a session's connections have been closed, until the session is removed. An
+	// unreachable cluster therefore does not cause repeated commands on the other clusters.
 	closed sync.Map
-	// deadlines has the last result of [sessionCloser.schedule] for each Account. After a restart, the delays start again.
+	// deadlines holds the last result of [sessionCloser.schedule] for each Account. After a restart, the delays start again.
 	deadlines sync.Map
 }
 
@@ -126,7 +126,7 @@ func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]
 	return deadlines
 }
 
-// disconnect closes a session's connections in every environment that it may have entered. Only terminals have connections.
+// disconnect closes a session's connections in every environment that it may have accessed. Only terminal sessions have connections.
 func (r *sessionCloser) disconnect(ctx context.Context, a *v1alpha1.Account, s v1alpha1.AccountSession) error {
 	if s.Type != v1alpha1.SessionTerminal {
 		return nil

@@ -27,13 +27,13 @@ const (
 	reasonIncomplete event.Reason = "RevocationIncomplete"
 )
 
-// clusters takes the steps of a revocation.
+// clusters performs the steps of a revocation on the environments' clusters.
 type clusters struct {
 	set    *clusterclient.Set
 	claims *kit.ClaimReporter
 }
 
-// of returns the environment's cluster, if its namespace there is ours.
+// of returns the environment's cluster, and an error unless the namespace there belongs to the environment.
 func (cs clusters) of(ctx context.Context, p v1alpha1.BoundaryParameters) (*clusterclient.Cluster, error) {
 	c, err := cs.set.Get(ctx, clusterclient.NameOf(p.Identity.Tenant, p.Context))
 	if err != nil {
@@ -46,21 +46,22 @@ func (cs clusters) of(ctx context.Context, p v1alpha1.BoundaryParameters) (*clus
 	return c, kit.Ours(namespace, p.Identity, "")
 }
 
-// revokeTokens deletes the account that they belong to. The next request for a token creates it again.
+// revokeTokens deletes the ServiceAccount that the environment's tokens belong to. The next token request recreates it.
 func (cs clusters) revokeTokens(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	c, err := cs.of(ctx, p)
 	if err != nil {
 		return err
 	}
 	err = c.Client.Delete(ctx, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.Visitor}})
-	if kerrors.IsForbidden(err) { // The credential of a Context need not have this right.
+	if kerrors.IsForbidden(err) { // A Context's credential may not have this permission.
 		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and their token may last ten more minutes; restart the environment after that: %w", err))
 		return nil
 	}
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot revoke the environment's tokens")
 }
 
-// hangUp tries each container once. The agent of an earlier release would refuse each time, and every try cuts the others' connections.
+// hangUp closes all connections to the environment. It tries each container only once, because the agent of an earlier release would always
+// reject the command, and every retry closes the connections to the other containers again.
 func (cs clusters) hangUp(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp)
 	if err != nil {
@@ -74,7 +75,7 @@ func (cs clusters) hangUp(ctx context.Context, p v1alpha1.BoundaryParameters) er
 	return nil
 }
 
-// hangUpSession closes the connections of one session. The agent of a runtime chart before 0.6.0 refuses the command. Closing all
+// hangUpSession closes the connections of one session. The agent of a runtime chart before 0.6.0 rejects the command. Closing all
 // connections instead would interrupt other users at every sign-out, so that case only causes a warning.
 func (cs clusters) hangUpSession(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp, agent.SessionArgument(session))

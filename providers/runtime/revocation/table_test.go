@@ -23,7 +23,8 @@ import (
 	table "github.com/steading-dev/steading/test/revocation"
 )
 
-// lossAfter is when access is lost. By then no pass is new enough for the gate to accept it without its list.
+// lossAfter is when access is lost. By then no gate token is new enough for the gate to accept it without checking its list of valid
+// sessions.
 const lossAfter = 40 * time.Second
 
 // A scenario is one run of a column of the table.
@@ -31,7 +32,7 @@ type scenario struct {
 	loss table.Loss
 	// upgraded starts with an Account, keys and credentials from v0.5.0, and makes Ada an owner. Otherwise she is a member.
 	upgraded bool
-	// ci gives Ada a CI invitation, which signs in no browser.
+	// ci gives Ada a CI invitation, which cannot be used in a browser.
 	ci bool
 	// restart stops provider-runtime just before the loss, and starts it 20 seconds later.
 	restart bool
@@ -51,7 +52,7 @@ func TestEveryCredentialAgainstEveryLossOfAccess(t *testing.T) {
 		for variant := range 8 {
 			s := scenario{loss: loss, upgraded: variant&1 != 0, ci: variant&2 != 0, restart: variant&4 != 0}
 			if loss == table.InvitationExpiry && !s.ci {
-				continue // An accepted invitation of a person does not expire.
+				continue // A user's accepted invitation does not expire.
 			}
 			t.Run(fmt.Sprintf("%+v", s), func(t *testing.T) { synctest.Test(t, s.run) })
 		}
@@ -211,7 +212,7 @@ func (h *holder) otherTerminal(s scenario, code string) *terminal {
 	return h.terminalFrom(h.browserFrom(h.laptop))
 }
 
-// lose makes the changes that the plugin's commands make. The tests of package invite check that they do.
+// lose makes the same changes as the plugin's commands. The tests of package invite check those commands.
 func (s scenario) lose(h *holder, other *terminal) {
 	if slices.Contains([]table.Loss{table.Removal, table.Revoke}, s.loss) {
 		h.setRoles([]string{ben}, nil)

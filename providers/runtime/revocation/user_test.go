@@ -48,8 +48,8 @@ func (p *platform) editStatus(change func(*v1alpha1.AccountStatus)) {
 	p.check(p.api.Status().Update(p.Context(), a))
 }
 
-// A browser sends requests to the login service and the gates. It has its cookies by host and name, and ignores their deletion, as
-// somebody with a copy would.
+// A browser sends requests to the login service and the gates. It stores cookies by host and name, and ignores their deletion, like someone
+// who has copied them.
 type browser struct {
 	*platform
 	cookies map[string]map[string]string
@@ -136,7 +136,7 @@ func (t *terminal) ticket(service, session string) string {
 	return t.decrypt(status.Token.Ciphertext, key)
 }
 
-// connect opens a connection. Its request has no recipient, so it stops just before the cluster would be asked for a token.
+// connect opens a connection. Its request has no recipient, so it stops just before a token would be requested from the cluster.
 func (t *terminal) connect(session string) *connection {
 	t.Helper()
 	if refusal := t.request(v1alpha1.AccessRequestSpec{Type: v1alpha1.AccessToken, Session: session}).Refusal; !strings.Contains(refusal, "recipient") {

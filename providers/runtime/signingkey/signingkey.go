@@ -1,4 +1,5 @@
-// Package signingkey keeps the keys that sign tickets and reports, and the key that encrypts sessions. Gates and receivers get only public keys.
+// Package signingkey manages the keys that sign tickets and reports, and the key that encrypts sessions. Gates and report receivers get
+// only public keys.
 package signingkey
 
 import (
@@ -17,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Private returns the key in a Secret of steading-system, and makes it on first use. The reader must not be a cache.
+// Private returns the key from a Secret in steading-system, and creates it on first use. The reader must be uncached.
 func Private(ctx context.Context, from client.Reader, to client.Writer, secret string) (ed25519.PrivateKey, error) {
 	s, err := ensure(ctx, from, to, secret, random)
 	if err != nil {
@@ -79,7 +80,7 @@ func ensure(ctx context.Context, from client.Reader, to client.Writer, secret st
 	return s, nil
 }
 
-// Public returns the half of the key that verifies.
+// Public returns the public key that corresponds to [Private].
 func Public(ctx context.Context, from client.Reader, to client.Writer, secret string) (ed25519.PublicKey, error) {
 	key, err := Private(ctx, from, to, secret)
 	if err != nil {

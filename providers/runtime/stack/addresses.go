@@ -9,14 +9,15 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// addressSource gives a container the environment's addresses when it starts. Every pod has it, so a new address restarts none.
+// addressSource returns the envFrom source that provides the environment's URL variables when a container starts. Every pod has it, so a
+// new URL restarts no pod.
 func (p *pod) addressSource() []corev1.EnvFromSource {
 	source := &corev1.ConfigMapEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: names.Addresses(p.env.Tenant)}, Optional: new(true)}
 	return []corev1.EnvFromSource{{ConfigMapRef: source}}
 }
 
-// resolveAddresses replaces the references to addresses in the container's variables, commands and files. A container that has one
-// thus restarts when that address changes. A reference to an address that does not exist stays as it is written.
+// resolveAddresses replaces the references to the environment's URL variables in the container's variables, commands and files. A container
+// with such a reference therefore restarts when the URL changes. A reference to an undefined variable is left unchanged.
 func (p *pod) resolveAddresses() {
 	used := map[string]string{}
 	resolve := func(text string) string {

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	// buildUser is the one user for which BuildKit's image has a range of further IDs.
+	// buildUser is the only user that has a range of subordinate IDs in BuildKit's image.
 	buildUser = 1000
 	// pullVolume holds the credential for base images, at pullFolder.
 	pullVolume, pullFolder = "pull", "/.steading/pull"
@@ -22,8 +22,9 @@ const (
 
 func (b builder) buildsImages() bool { return b.Workspace != nil && b.Workspace.Builder != nil }
 
-// completeBuilder makes the runtime's pod a builder's. Its container has no root and no added capability. It has to do without seccomp
-// and AppArmor, whose default profiles forbid user namespaces and mounts, and it may gain privileges, as newuidmap does.
+// completeBuilder turns the runtime's pod into a builder pod. Its container does not run as root and has no added capabilities. It must run
+// without seccomp and AppArmor, whose default profiles forbid user namespaces and mounts, and it allows privilege escalation, which
+// newuidmap needs.
 func (p *pod) completeBuilder() {
 	w := p.env.Workspace
 	cache := corev1.VolumeMount{Name: homeVolume, MountPath: buildagent.Mount}
@@ -39,7 +40,7 @@ func (p *pod) completeBuilder() {
 			AppArmorProfile: &corev1.AppArmorProfile{Type: corev1.AppArmorProfileTypeUnconfined},
 		},
 	}
-	// A build may well take all of its memory, so the node has to have it. A step can also write outside the volume.
+	// A build may use all of its memory, so request the whole limit. A build step can also write outside the volume.
 	main.Resources.Requests[corev1.ResourceMemory] = w.Share.Memory
 	main.Resources.Requests[corev1.ResourceEphemeralStorage] = resource.MustParse("64Mi")
 	main.Resources.Limits[corev1.ResourceEphemeralStorage] = resource.MustParse("1Gi")
@@ -54,7 +55,8 @@ func (p *pod) completeBuilder() {
 	p.spec.Containers = []corev1.Container{main}
 }
 
-// handOverCache gives the volume to BuildKit's user. An fsGroup would give all cached layers to that group.
+// handOverCache returns an init container that makes BuildKit's user the owner of the volume. An fsGroup would change the group of all
+// cached layers.
 func (p *pod) handOverCache() corev1.Container {
 	return corev1.Container{
 		Name: "prepare-cache", Image: p.env.Image, Command: []string{"chown", fmt.Sprintf("%d:%[1]d", buildUser), "/cache"}, Resources: p.resources,

@@ -9,9 +9,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Chart is what the pods take from the chart's own values.
+// Chart holds the chart's default values that are needed to build the pods.
 type Chart struct {
-	// Name is the chart's, and Agent is the agent's image.
+	// Name is the chart's name, and Agent is the agent's image.
 	Name    string `json:"-"`
 	Agent   string `json:"-"`
 	Runtime struct {
@@ -31,7 +31,7 @@ type Chart struct {
 	} `json:"docker"`
 }
 
-// ChartOf reads a chart's own values, which are JSON. An empty agentImage leaves the agent's repository to them.
+// ChartOf reads a chart's default values, given as JSON. If agentImage is empty, the agent's repository comes from those values.
 func ChartOf(name, version string, values []byte, agentImage string) (Chart, error) {
 	var defaults struct {
 		Chart

@@ -27,7 +27,7 @@ func (p *pod) main(name, image string) corev1.Container {
 	for _, extended := range slices.Sorted(maps.Keys(p.ExtendedResources)) {
 		c.Resources.Limits[corev1.ResourceName(extended)] = *resource.NewQuantity(p.ExtendedResources[extended], resource.DecimalSI)
 	}
-	// If the image's command is unknown, the container runs it as it is, and so a service with once runs at each start.
+	// If the image's command is unknown, the agent cannot wrap it, so a one-off service then runs at each start.
 	if front, line := p.front(), p.commandLine(p.facts); len(front) > 0 && len(line) > 0 {
 		c.Command, c.Args = slices.Concat(front, line), nil
 	}
@@ -40,7 +40,7 @@ func (p *pod) main(name, image string) corev1.Container {
 
 func (p *pod) stopSeconds() string { return strconv.Itoa(int(p.StopSeconds())) }
 
-// front is what the agent does before the command. Each part becomes the next.
+// front returns the agent subcommands that precede the container's command. Each one execs the next.
 func (p *pod) front() []string {
 	front := slices.Concat(p.hold(), p.unset(), p.as())
 	if len(p.Setup) > 0 {
@@ -62,7 +62,7 @@ func (p *pod) front() []string {
 	}
 }
 
-// heldSince is when somebody has asked that the command wait for a one-off command, or "".
+// heldSince returns when a user requested that the container's command wait for a one-off command, or "".
 func (p *pod) heldSince() string { return p.env.Restarts.Held[p.Name] }
 
 func (p *pod) hold() []string {
@@ -81,19 +81,19 @@ func (p *pod) unset() []string {
 
 func (p *pod) init() imagefacts.Init { return InitOf(p.Container, p.facts) }
 
-// InitOf returns the first process of a container.
+// InitOf returns the init process of a container.
 func InitOf(c steading.Container, facts imagefacts.Facts) imagefacts.Init {
 	switch init := facts.InitFor(c.Service); {
 	case c.Once, finishes(c, facts):
 		return imagefacts.NoInit
-	case init == imagefacts.Pause && len(c.Setup) > 0 && len(facts.CommandOf(c.Service)) > 0: // The steps have to be the first process.
+	case init == imagefacts.Pause && len(c.Setup) > 0 && len(facts.CommandOf(c.Service)) > 0: // The setup steps must run as the first process.
 		return imagefacts.Agent
 	default:
 		return init
 	}
 }
 
-// commandLine is the whole command as the kubelet takes it, or nothing if the image's is needed and unknown.
+// commandLine returns the whole command line, escaped for the kubelet. It returns nil if the image's command is needed but unknown.
 func (p *pod) commandLine(image imagefacts.Facts) []string {
 	line, written := image.CommandOf(p.Service), slices.Concat(p.Command, p.Args)
 	if len(line) == 0 {
@@ -118,7 +118,8 @@ func (p *pod) securityContext() *corev1.SecurityContext {
 	return s
 }
 
-// startsAsRoot reports whether the agent switches to the container's user: only the image has that user's numbers, or a hook needs another user.
+// startsAsRoot reports whether the container starts as root, so that the agent can switch to its user. That is needed if the user is a name
+// that only the image can resolve, or if a hook runs as another user.
 func (p *pod) startsAsRoot() bool {
 	named := slices.ContainsFunc(strings.Split(p.User, ":"), func(part string) bool { return id(part) == nil })
 	return p.User != "" && (named || p.hooksSwitchUser())
@@ -139,7 +140,7 @@ func id(of string) *int64 {
 	return &n
 }
 
-// literal keeps the kubelet from expanding $(NAME).
+// literal escapes words so that the kubelet does not expand $(NAME).
 func literal(words ...string) (out []string) {
 	for _, word := range words {
 		out = append(out, strings.ReplaceAll(word, "$", "$$"))
@@ -147,7 +148,7 @@ func literal(words ...string) (out []string) {
 	return out
 }
 
-// expanded lets the kubelet expand the secret variables, and nothing else.
+// expanded escapes words so that the kubelet expands only the secret variables.
 func (p *pod) expanded(words []string) (out []string) {
 	var pairs []string
 	for _, name := range p.secretVariables() {

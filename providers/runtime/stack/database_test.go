@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// podOf returns the pod of a service, or for "" the runtime's.
+// podOf returns the pod of a service, or of the runtime if service is "".
 func podOf(t *testing.T, in Input, service string) corev1.PodSpec {
 	t.Helper()
 	v, err := Build(in)

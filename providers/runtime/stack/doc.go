@@ -1,17 +1,17 @@
-// Package stack builds the pods of an environment's containers, which the runtime chart places. It does no I/O.
+// Package stack builds the pods of an environment's containers, which the runtime chart deploys. It does no I/O.
 //
-// The runtime and each service are a Deployment of one pod, and all pods share the node and the volume of the home. In a full start a pod
-// installs the agent, has it fill the volumes and wait for the services that come first, and then runs the command. Package quickstart
-// leaves those steps out where nothing has changed. For a service with once, the command is the last init container, and the pod rests
-// afterwards: completed and ready are then the same.
+// The runtime and each service are a Deployment with one pod, and all pods share one node and the home volume. In a full start, a pod
+// installs the agent, runs it to populate the volumes and wait for dependencies, and then runs the command. Package quickstart skips those
+// steps if nothing has changed. For a one-off service (once: true), the command is the last init container, and the pod idles afterwards,
+// so that ready means completed.
 //
-// The runtime and the services form one list, which Containers in apis/v1alpha1 returns. Package imagefacts supplies each image's
-// volumes and command, agent/volumes defines the layout of the home volume, and agent/service enforces the start order. Services belong
-// to the runtime's Helm release, so a change is rolled back as a whole, and operators configure only one chart.
+// The runtime and the services form one list, which Containers in apis/v1alpha1 returns. Package imagefacts supplies each image's volumes
+// and command, agent/volumes defines the layout of the home volume, and agent/service enforces the start order. Services belong to the
+// runtime's Helm release, so a change is rolled back as a whole, and operators configure only one chart.
 //
-// Restarting one service changes an annotation of its pod template. Owners cannot create pods, and the quota has no room for an extra
+// Restarting one service changes an annotation of its pod template. Owners cannot create pods, and the quota does not allow for an extra
 // one. To run a command in a failing service, the plugin therefore uses an annotation to make the agent delay the service's command, and
-// then enters that container.
+// then execs into that container.
 //
 // Hostnames resolve through headless Services, so that every port is reachable. A pod that must see a new IP address is replaced.
 package stack

@@ -16,14 +16,15 @@ const dockerContainer = "docker"
 
 var dockerSocket = corev1.VolumeMount{Name: "docker-socket", MountPath: "/run/docker"}
 
-// addDocker gives the runtime a daemon as a sidecar. The pod has no fsGroup then, which would give all of docker's layers to the group.
+// addDocker adds a docker daemon to the runtime as a sidecar. The pod then has no fsGroup, which would change the group of all of docker's
+// layers.
 func (p *pod) addDocker() {
 	chart := p.env.Chart
 	daemon := dockerd.Daemon{Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User}.Container()
 	daemon.Resources = chart.Docker.Resources
 	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30}
 	daemon.ReadinessProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 10, TimeoutSeconds: 5}
-	// With the home, so that what the runtime binds from there exists.
+	// Mount the home volume too, so that bind mounts from the runtime's home exist for the daemon.
 	daemon.VolumeMounts = append(daemon.VolumeMounts, p.homeMounts()...)
 	p.spec.Containers[0].VolumeMounts = append(p.spec.Containers[0].VolumeMounts, dockerSocket)
 	p.spec.Containers = append(p.spec.Containers, daemon)
@@ -35,11 +36,11 @@ func (p *pod) addDocker() {
 	}
 }
 
-// openHome makes the home's volume writable for the runtime's user.
+// openHome returns an init container that makes the home volume writable for the runtime's user.
 func (p *pod) openHome() corev1.Container {
 	chart := p.env.Chart
 	command, right := []string{"chown", fmt.Sprintf("%d:%[1]d", chart.Runtime.User)}, corev1.Capability("CHOWN")
-	if p.ordinary() { // The image's user is not known here, and makes the home below this folder.
+	if p.ordinary() { // The image's user is unknown here, and creates the home in this directory.
 		command, right = []string{"chmod", "0777"}, "FOWNER"
 	}
 	return corev1.Container{

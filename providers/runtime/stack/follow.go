@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// follow makes each pod's revision depend on those of the pods that it follows, so that one deployment replaces them together.
+// follow makes each pod's revision depend on the revisions of its leaders, so that one deployment replaces them together.
 func follow(all []*pod) {
 	own := map[string]string{}
 	for _, p := range all {
@@ -24,7 +24,8 @@ func follow(all []*pod) {
 	}
 }
 
-// findLeaders returns the containers whose new pod calls for a new pod of this one: it has looked their address up, or has put data into them.
+// findLeaders returns the container's leaders: the containers whose replacement requires replacing this pod too, because it has resolved
+// their IP address or has written data to them.
 func (p *pod) findLeaders() []string {
 	restarts := func(d steading.Dependency) bool { return d.Restart }
 	all := p.env.reached(p.Container, restarts)
@@ -37,7 +38,8 @@ func (p *pod) findLeaders() []string {
 	return distinct(all)
 }
 
-// reached returns the containers that a container depends on, also through others, by the dependencies that count.
+// reached returns the containers that a container depends on, directly or transitively. It follows only the dependencies for which counts
+// returns true.
 func (b builder) reached(from steading.Container, counts func(steading.Dependency) bool) (all []string) {
 	for queue := slices.Clone(from.DependsOn); len(queue) > 0; queue = queue[1:] {
 		if d := queue[0]; counts(d) && !slices.Contains(all, d.Service) {

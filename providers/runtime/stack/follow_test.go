@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// withProxies is the shop with its database on a volume, an app that follows the database, and a proxy that follows the app.
+// withProxies returns the shop fixture with its database on a volume, an app that restarts with the database, and a proxy that restarts
+// with the app.
 func withProxies() Input {
 	in := shop()
 	s := in.Workspace.Stack

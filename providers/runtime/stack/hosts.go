@@ -14,16 +14,16 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Host is a Kubernetes Service that leads to a service's pod, or to the runtime's if Service is empty.
+// A Host is a Kubernetes Service that selects a service's pod, or the runtime's pod if Service is empty.
 type Host struct {
 	Name    string `json:"name"`
 	Service string `json:"service,omitempty"`
-	// Revision narrows it to the newest pod.
+	// Revision restricts the selector to the newest pod.
 	Revision string             `json:"revision,omitempty"`
 	Spec     corev1.ServiceSpec `json:"spec"`
 }
 
-// hosts are headless, so that they answer on every port.
+// hosts returns the Services for a container's hostnames. They are headless, so that every port is reachable.
 func (b builder) hosts(m steading.Container, of, revision string) (all []Host) {
 	own := []string{names.ServiceHost(m.Name)}
 	for _, alias := range m.Aliases {
@@ -48,14 +48,14 @@ func (b builder) hosts(m steading.Container, of, revision string) (all []Host) {
 	return all
 }
 
-// awaits reports whether any container waits for a host that is the sign of another's state.
+// awaits reports whether any container waits for the given host, which signals another container's state.
 func (b builder) awaits(sign string) bool {
 	return slices.ContainsFunc(b.containers, func(c steading.Container) bool {
 		return slices.ContainsFunc(b.waits(c), func(w service.Wait) bool { return w.Healthy == sign })
 	})
 }
 
-// exposed is the Service that a route leads to. The Edge opens it.
+// exposed returns the Service that a route targets. The Edge allows traffic to it.
 func (b builder) exposed(s steading.Container) []Host {
 	if len(s.Ports) == 0 {
 		return nil
@@ -74,8 +74,9 @@ func port(name string, number, target int32) corev1.ServicePort {
 	return corev1.ServicePort{Name: name, Port: number, TargetPort: intstr.FromInt32(target)}
 }
 
-// waits returns what a container waits for. A pod is ready as soon as it runs, unless it has a check. So only the start of a service with a
-// check has no sign of its own: it is taken for started once it has an address, and nothing is left that it waits for.
+// waits returns the conditions that a container waits for. A pod without a readiness check is ready as soon as it runs, so readiness
+// signals its start. That does not work for a service with a check. Such a service counts as started once it has an IP address and its own
+// dependencies are met.
 func (b builder) waits(m steading.Container) (all []service.Wait) {
 	seen := map[steading.Dependency]bool{}
 	var add func(steading.Container)
@@ -88,7 +89,7 @@ func (b builder) waits(m steading.Container) (all []service.Wait) {
 			other, w := b.container(d.Service), service.Wait{Host: names.ServiceHost(d.Service), Current: d.Restart}
 			if d.Until == steading.UntilStarted && other.Once || cmp.Or(d.Until, steading.UntilStarted) == steading.UntilStarted && other.Ready != nil {
 				add(other)
-				if !other.Once { // The service's own name also leads to a pod that is being replaced.
+				if !other.Once { // The service's own hostname also resolves to a pod that is being replaced.
 					w.Healthy = names.StartedHost(d.Service)
 				}
 			} else {

@@ -11,10 +11,11 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// postStartSeconds limits the hooks of postStart, during which the kubelet neither reports the container as running nor serves its log.
+// postStartSeconds limits the duration of postStart hooks, during which the kubelet neither reports the container as running nor serves its
+// log.
 const postStartSeconds = 600
 
-// lifecycle returns the hooks of a container that keeps running. The kubelet expands no variables in them.
+// lifecycle returns the hooks of a long-running container. The kubelet does not expand variables in them.
 func (p *pod) lifecycle() *corev1.Lifecycle {
 	handler := func(args ...string) *corev1.LifecycleHandler {
 		return &corev1.LifecycleHandler{Exec: &corev1.ExecAction{Command: append([]string{agent.Program}, args...)}}

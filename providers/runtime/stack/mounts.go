@@ -22,16 +22,16 @@ const (
 	settingsVolume = "settings"
 )
 
-// dataFolder of a volume is what services see. Databases refuse a folder that has lost+found in it.
+// dataFolder is the subdirectory of a volume that services mount, because databases reject a directory that contains lost+found.
 const dataFolder = "data"
 
-// parts are what a container's links add to its pod.
+// parts are the volumes, mounts and containers that a container's dependencies, mounts and aliases add to its pod.
 type parts struct {
 	plan    service.Plan
 	volumes []corev1.Volume
-	// mounts are those of the container's own container, and whole those of the container that prepares it.
+	// mounts are for the main container. whole are the mounts of entire volumes, for the init container that prepares them.
 	mounts, whole []corev1.VolumeMount
-	// link is the container that keeps names and local ports, if one is needed.
+	// link is the sidecar that maintains host aliases and forwards local ports, if one is needed.
 	link []corev1.Container
 }
 
@@ -62,7 +62,7 @@ func (b builder) parts(m steading.Container) *parts {
 	if m.LinkedAmong(b.containers) && (!m.IsRuntime() || !b.keepsCloneOnly()) {
 		p.addLink(b.link(m), b.agentContainer(names.LinkContainer, resources(v1alpha1.LinkLimits())))
 	}
-	if m.IsRuntime() { // It makes the clone, and tells the services that wait for that.
+	if m.IsRuntime() { // The runtime creates the clone, and notifies the services that wait for it.
 		p.plan.Clone = ""
 		if slices.ContainsFunc(b.stack.Services, usesSource) {
 			p.plan.Cloned = b.cloned()
@@ -111,7 +111,8 @@ func (p *parts) claim(name, claim string, mount steading.Mount, synced bool) {
 	}
 }
 
-// keep mounts a folder of the home's volume that is the service's alone. It is filled from the image's path, if that is given.
+// keep mounts a directory of the home volume that is private to the service. If from is set, the directory is populated from that path in
+// the image.
 func (p *parts) keep(of, at, from string) {
 	folder := path.Join(service.OwnFolder, "of", of, url.PathEscape(at[1:]))
 	p.plan.Fill = append(p.plan.Fill, volumes.Folders{Volume: service.HomeMount, Folder: folder, Path: from})
@@ -136,7 +137,7 @@ func (b builder) link(m steading.Container) service.Link {
 }
 
 func (p *parts) addLink(l service.Link, c corev1.Container) {
-	// An init container that keeps running is there before the command, also before one that runs once.
+	// Use a native sidecar, so that it starts before the command, even a one-off command that is an init container.
 	c.Command, c.RestartPolicy = literal(agent.Program, service.LinkCommand, service.Argument(l)), new(corev1.ContainerRestartPolicyAlways)
 	c.VolumeMounts = []corev1.VolumeMount{agentMount()}
 	if len(l.Aliases) > 0 {
@@ -148,7 +149,8 @@ func (p *parts) addLink(l service.Link, c corev1.Container) {
 	p.link = []corev1.Container{c}
 }
 
-// prepare runs as root in the container's image, where it can copy the image's files with their owners.
+// prepare returns the init container that executes the plan. It runs as root in the container's image, so that it can copy the image's
+// files with their owners.
 func (p *parts) prepare(name, image string, resources corev1.ResourceRequirements) corev1.Container {
 	return corev1.Container{
 		Name: name, Image: image, Command: PrepareCommand(p.plan),
@@ -157,7 +159,7 @@ func (p *parts) prepare(name, image string, resources corev1.ResourceRequirement
 	}
 }
 
-// PrepareCommand is the command of the init container that carries a plan out.
+// PrepareCommand returns the command of the init container that executes a plan.
 func PrepareCommand(plan service.Plan) []string {
 	return literal(agent.Program, service.PrepareCommand, service.Argument(plan))
 }

@@ -17,14 +17,14 @@ import (
 // isOneOff reports whether the agent records that the command has completed.
 func (p *pod) isOneOff() bool { return p.Once || finishes(p.Container, p.facts) }
 
-// finishes reports whether the agent waits for the command's end in the pod's lasting container. It cannot stand in front of a command
-// that is unknown, or that has to be the first process.
+// finishes reports whether the agent waits for the command to complete in the pod's main container. The agent cannot wrap a command that is
+// unknown, or that has to be the first process.
 func finishes(c steading.Container, facts imagefacts.Facts) bool {
 	line := facts.CommandOf(c.Service)
 	return c.Restart == steading.RestartOnFailure && !c.Once && len(line) > 0 && !process.IsInit(line)
 }
 
-// oneOffVariables tell the agent when the command is due.
+// oneOffVariables returns the variables from which the agent decides whether to run the command.
 func (p *pod) oneOffVariables() []corev1.EnvVar {
 	p.data[service.ChangeKey] = []byte(p.change())
 	all := []corev1.EnvVar{p.fromSecret(service.ChangeVariable, service.ChangeKey)}
@@ -48,8 +48,9 @@ func digests(of []string) string {
 	return strings.Join(all, " ")
 }
 
-// dataOf returns the places in which the services that a one-off service depends on keep data, and those of them that lose their data with their pod.
-// A service without any volume counts only if no other has one: it is then the only place for the results.
+// dataOf describes the data of the services that a one-off service depends on. kept lists their persistent locations, and forgetful lists
+// the services that lose their data with their pod. A service without any volume counts as forgetful only if no other dependency has a
+// volume, because it is then the only place for the results.
 func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	var lasting []string
 	for _, name := range b.reached(oneOff, func(steading.Dependency) bool { return true }) {
@@ -69,7 +70,8 @@ func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	return kept, forgetful
 }
 
-// placesOf names a container's volumes that it can write to, those of its image among them. The project's folder holds no data.
+// placesOf returns a container's writable volumes, including its image's VOLUMEs. The synced project directory is excluded, because it
+// holds no data.
 func (b builder) placesOf(c steading.Container) (all []string) {
 	if c.IsRuntime() {
 		all = append(all, homeVolume)
@@ -87,7 +89,7 @@ func (b builder) placesOf(c steading.Container) (all []string) {
 	return all
 }
 
-// isScratch reports whether programs expect to find a folder empty at their start.
+// isScratch reports whether a directory is for temporary files, which applications expect to be empty at startup.
 func isScratch(folder string) bool {
 	return slices.ContainsFunc(strings.Split(folder, "/"), func(part string) bool {
 		return slices.Contains([]string{"tmp", "run", "dev", "cache", "log", "logs"}, part)

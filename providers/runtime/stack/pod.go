@@ -18,20 +18,20 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// A pod is one container on its way to a [Workload].
+// A pod holds the intermediate state while a [Workload] is built for one container.
 type pod struct {
 	steading.Container
 	*parts
 	env      builder
 	facts    imagefacts.Facts
 	settings Settings
-	// resources of each of its containers that runs alone.
+	// resources applies to each of the pod's containers that does not run concurrently with another.
 	resources corev1.ResourceRequirements
-	// secret names the container's Secret, which holds data.
+	// secret is the name of the container's Secret, and data is its content.
 	secret string
 	data   map[string][]byte
 
-	// spec is that of a full start. Revision changes with it and with the settings.
+	// spec is the pod spec for a full start. revision changes with the spec and with the settings.
 	spec     corev1.PodSpec
 	revision string
 	// leaders are the containers whose replacement replaces this pod, and followed identifies their pods.
@@ -48,7 +48,7 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	if err := p.needsCommand(); err != nil {
 		return nil, err
 	}
-	if p.heldSince() != "" { // A one-off command may be what mends the service that comes first.
+	if p.heldSince() != "" { // Do not wait: the one-off command may be meant to fix a dependency.
 		p.plan.Wait = nil
 	}
 	p.mountFiles()
@@ -72,7 +72,8 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	return p, nil
 }
 
-// needsCommand refuses what the agent does in front of a command that nobody knows. It prevents no stop.
+// needsCommand returns an error if a setting requires the agent to wrap the container's command, and that command is unknown. It never
+// prevents a stop.
 func (p *pod) needsCommand() error {
 	switch {
 	case len(p.commandLine(p.facts)) > 0, p.env.Stopped:
@@ -89,7 +90,7 @@ func (p *pod) needsCommand() error {
 	}
 }
 
-// ordinary is false for the default image, which was built for Steading.
+// ordinary reports whether the container runs a user-specified image, and not the default image that was built for Steading.
 func (p *pod) ordinary() bool { return p.Image != "" }
 
 func (p *pod) hasAgent() bool { return p.env.Workspace != nil }
@@ -114,7 +115,7 @@ func (p *pod) commonSpec() corev1.PodSpec {
 	if p.init() == imagefacts.Pause {
 		spec.ShareProcessNamespace = new(true)
 	}
-	for _, h := range p.ExtraHosts { // Kubernetes wants each address once.
+	for _, h := range p.ExtraHosts { // Kubernetes allows each IP address only once.
 		i := slices.IndexFunc(spec.HostAliases, func(a corev1.HostAlias) bool { return a.IP == h.IP })
 		if i < 0 {
 			i = len(spec.HostAliases)
@@ -125,7 +126,7 @@ func (p *pod) commonSpec() corev1.PodSpec {
 	return spec
 }
 
-// completeService adds what only a service's pod has: folders of its own on the home's volume, and a command that may run once.
+// completeService adds the parts that only a service's pod has: private directories on the home volume, and a command that may be one-off.
 func (p *pod) completeService() {
 	for _, at := range p.facts.Volumes {
 		if !p.has(at) {
@@ -153,7 +154,7 @@ func (p *pod) completeService() {
 	p.spec.Containers = []corev1.Container{main}
 }
 
-// agentContainer runs the agent's image.
+// agentContainer returns a container that runs the agent's image.
 func (b builder) agentContainer(name string, resources corev1.ResourceRequirements) corev1.Container {
 	return corev1.Container{Name: name, Image: b.Chart.Agent, Resources: resources, SecurityContext: &corev1.SecurityContext{
 		RunAsNonRoot: new(true), AllowPrivilegeEscalation: new(false), ReadOnlyRootFilesystem: new(true),
@@ -180,12 +181,13 @@ func (b builder) resourcesOf(c steading.Container) corev1.ResourceRequirements {
 	return resources(limits)
 }
 
-// RuntimeResources requests a quarter of the runtime's limits, and at most what the default image does.
+// RuntimeResources returns the runtime's resource requirements. The requests are a quarter of the limits, but at most those of the default
+// image.
 func RuntimeResources(limits steading.Resources) corev1.ResourceRequirements {
 	return requirements(limits, min(limits.CPU.MilliValue()/4, 250), min(limits.Memory.Value()/4, 1<<30))
 }
 
-// resources requests little, since one node has to take all services.
+// resources returns a service's resource requirements. The requests are small, since all services must fit on one node.
 func resources(limits steading.Resources) corev1.ResourceRequirements {
 	return requirements(limits, min(limits.CPU.MilliValue()/10, 25), min(limits.Memory.Value()/4, 128<<20))
 }

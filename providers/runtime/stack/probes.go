@@ -21,7 +21,7 @@ func (p *pod) addProbes(c *corev1.Container) {
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
 		c.StartupProbe = untilBegun()
 	case p.Retries != nil && !p.Once && p.isAwaitedHealthy():
-		// Otherwise, the pod is ready for a moment even if its command fails at once, and again when the container idles after that.
+		// Otherwise, the pod would briefly be ready even if its command fails immediately, and again when the container idles afterwards.
 		c.StartupProbe = untilBegun()
 		c.StartupProbe.InitialDelaySeconds = survivalSeconds
 	}
@@ -48,7 +48,8 @@ func (p *pod) probeArguments(check steading.ReadyCheck) []string {
 	}
 }
 
-// untilBegun passes once the agent has become the command. It notices that at once and never gives up, so it restarts no container.
+// untilBegun returns a startup probe that passes once the agent has started the command. It checks every second and practically never
+// fails, so it restarts no container.
 func untilBegun() *corev1.Probe {
 	return &corev1.Probe{ProbeHandler: byAgent("check", "--"), TimeoutSeconds: 10, PeriodSeconds: 1, FailureThreshold: 1_000_000_000}
 }

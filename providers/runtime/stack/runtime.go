@@ -19,7 +19,7 @@ import (
 
 const gitVolume = "git"
 
-// completeRuntime adds what only the runtime's pod has: the home, the clone, an account and docker.
+// completeRuntime adds the parts that only the runtime's pod has: the home, the clone, a ServiceAccount and docker.
 func (p *pod) completeRuntime() {
 	env := p.env
 	main := p.main(names.RuntimeContainer, env.Image)
@@ -85,8 +85,9 @@ func (p *pod) runtimeVariables() []corev1.EnvVar {
 	return all
 }
 
-// homeMounts gives an ordinary image folders of the home's volume, since databases refuse one that has lost+found in it. Each VOLUME
-// needs a mount at its very path, or the container runtime covers it with a folder that ends with the container.
+// homeMounts returns the mounts of the home volume. A user-specified image gets subdirectories, since databases reject a directory that
+// contains lost+found. Each VOLUME needs a mount at its exact path, or the container runtime covers it with a directory that is deleted
+// with the container.
 func (p *pod) homeMounts() []corev1.VolumeMount {
 	home := p.HomePath()
 	if !p.ordinary() {
@@ -101,7 +102,8 @@ func (p *pod) homeMounts() []corev1.VolumeMount {
 	return all
 }
 
-// prepareHome runs in the runtime's image and without its mounts, where the image's files, user and VOLUMEs can be seen.
+// prepareHome returns the init container that prepares the home volume. It runs in the runtime's image but without its mounts, so that the
+// image's files, user and VOLUMEs are visible.
 func (p *pod) prepareHome(main corev1.Container) corev1.Container {
 	size := strconv.FormatInt(p.env.Workspace.Share.Storage.Value(), 10)
 	as, kept := p.as(), p.facts.Volumes
@@ -118,7 +120,7 @@ func (p *pod) prepareHome(main corev1.Container) corev1.Container {
 	}
 }
 
-// clone runs as the runtime does, so that the files belong to its user.
+// clone returns the init container that clones the repository. It runs as the runtime's user, so that the files belong to that user.
 func (p *pod) clone(main corev1.Container, r steading.Repository) corev1.Container {
 	return corev1.Container{
 		Name: names.CloneContainer, Image: main.Image, Command: literal(append(p.as(), agent.Program, "clone", r.URL, r.Ref, p.clonePath())...),
@@ -126,7 +128,8 @@ func (p *pod) clone(main corev1.Container, r steading.Repository) corev1.Contain
 	}
 }
 
-// linksOfRuntime returns no container for a runtime that is tied to no service, so that it starts no later for their sake.
+// linksOfRuntime returns the init containers that connect the runtime to services. It returns none if the runtime is independent of them,
+// so that services do not delay its start.
 func (b builder) linksOfRuntime(p *parts, image string) []corev1.Container {
 	plan := p.plan
 	plan.KeepAgent = false
@@ -143,12 +146,12 @@ func (b builder) repository() *steading.Repository {
 	return b.Workspace.Repository
 }
 
-// keepsCloneOnly reports whether a pod of the agent's image keeps the clone, since there is no runtime to do that.
+// keepsCloneOnly reports whether there is no runtime, so that a pod with the agent's image has to maintain the clone.
 func (b builder) keepsCloneOnly() bool {
 	return !slices.ContainsFunc(b.containers, steading.Container.IsRuntime)
 }
 
-// withCloneKeeper returns the containers that get a pod.
+// withCloneKeeper returns the containers that get a pod, including the one that maintains the clone if there is no runtime.
 func (b builder) withCloneKeeper() []steading.Container {
 	if b.repository() == nil || !b.keepsCloneOnly() {
 		return b.containers
@@ -163,10 +166,10 @@ func (b builder) cloneName() string {
 	return strings.TrimSuffix(last[strings.LastIndex(last, ":")+1:], ".git")
 }
 
-// clonePath is where the runtime sees the clone.
+// clonePath returns the path of the clone in the runtime's container.
 func (p *pod) clonePath() string { return p.HomePath() + "/" + p.env.cloneName() }
 
-// cloneFolder is where the clone is on the home's volume.
+// cloneFolder returns the path of the clone on the home volume.
 func (b builder) cloneFolder() string {
 	if b.mountsWholeHome() {
 		return b.cloneName()
@@ -177,7 +180,7 @@ func (b builder) cloneFolder() string {
 // mountsWholeHome reports whether the runtime is the default image, whose home is the whole volume.
 func (b builder) mountsWholeHome() bool { return !b.keepsCloneOnly() && b.Workspace.Image() == "" }
 
-// cloned identifies what is to be checked out. It is empty without a repository.
+// cloned returns a digest of the repository and ref to check out, or "" without a repository.
 func (b builder) cloned() string {
 	if r := b.repository(); r != nil {
 		return Digest(b.cloneFolder(), r.URL, r.Ref)

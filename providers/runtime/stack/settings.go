@@ -21,15 +21,16 @@ type Object struct {
 	Data map[string][]byte
 }
 
-// Settings are what one container takes from such objects.
+// Settings are the data that one container takes from the tenant's Secrets and ConfigMaps.
 type Settings struct {
-	// Variables by name, and Files by path.
+	// Variables are keyed by name, and Files by path.
 	Variables, Files map[string][]byte
-	// Version changes with them. It is salted with the objects' UIDs, so that people who see it cannot use it to guess a password.
+	// Version is a digest of Variables and Files. It is salted with the objects' UIDs, so that users who see it cannot use it to guess a
+	// password.
 	Version string
 }
 
-// Bytes is how much the settings hold.
+// Bytes returns the total size of the settings.
 func (s Settings) Bytes() (n int) {
 	for _, data := range []map[string][]byte{s.Variables, s.Files} {
 		for key, value := range data {
@@ -39,7 +40,7 @@ func (s Settings) Bytes() (n int) {
 	return n
 }
 
-// SettingsOf picks a container's settings from the objects that exist. With an error, it still returns all that it has found.
+// SettingsOf selects a container's settings from the existing objects. On error, it still returns all the settings that it found.
 func SettingsOf(s steading.Container, objects map[steading.VariablesFrom]Object) (_ Settings, problem error) {
 	found := Settings{Variables: map[string][]byte{}, Files: map[string][]byte{}}
 	who := "service " + s.Name

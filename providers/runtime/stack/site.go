@@ -11,9 +11,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/outbound"
 )
 
-// A Site is what the cluster and the operator's settings add to the pods. No part of it causes a deployment by itself.
+// A Site holds the pod settings that come from the cluster and from the operator's configuration. A change to them does not trigger a
+// deployment by itself.
 type Site struct {
-	// Level for SELinux, or "".
+	// Level is the SELinux level, or "".
 	Level    string
 	Requests v1alpha1.RequestSettings
 	Outbound outbound.Settings
@@ -21,7 +22,7 @@ type Site struct {
 	RuntimeVariables []string
 }
 
-// fitSite adds the site to a pod that is otherwise complete.
+// fitSite applies the site settings to a pod that is otherwise complete.
 func (p *pod) fitSite() {
 	if level := p.env.Site.Level; level != "" {
 		p.spec.SecurityContext.SELinuxOptions = &corev1.SELinuxOptions{Level: level}
@@ -40,7 +41,8 @@ func (p *pod) fitSite() {
 	}
 }
 
-// neighbours returns the short names that the pod reaches without a proxy. Programs have no pattern for a name without dots.
+// neighbours returns the short hostnames that the pod reaches without a proxy. They are listed individually, because applications have no
+// pattern that matches all names without dots.
 func (p *pod) neighbours() []string {
 	all := []string{p.Hostname}
 	for _, c := range p.env.containers {
@@ -52,7 +54,7 @@ func (p *pod) neighbours() []string {
 	return slices.DeleteFunc(distinct(all), func(name string) bool { return name == "" })
 }
 
-// requesting raises the requests to the operator's part of the limits.
+// requesting raises the requests to the operator's configured percentage of the limits.
 func (s Site) requesting(r corev1.ResourceRequirements) corev1.ResourceRequirements {
 	r = *r.DeepCopy()
 	for name, part := range map[corev1.ResourceName]*resource.Quantity{

@@ -24,7 +24,7 @@ func TestEveryPodHasTheSitesLevelAndRequests(t *testing.T) {
 	for _, w := range v.Workloads {
 		pod, cpu := w.Spec.Template.Spec, "100m"
 		if w.Service == "" {
-			cpu = "250m" // Its default is more.
+			cpu = "250m" // The default request is higher.
 		}
 		got := pod.Containers[0].Resources.Requests
 		if pod.SecurityContext.SELinuxOptions.Level != in.Site.Level || got.Cpu().String() != cpu || got.Memory().String() != "2Gi" {

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/quickstart"
 )
 
-// Input is all that the pods depend on.
+// Input holds everything that the pods depend on.
 type Input struct {
 	Tenant, Environment, Namespace, Version string
 	// Workspace is nil for the default image without settings, whose pod has no agent.
@@ -31,22 +31,23 @@ type Input struct {
 	PullSecrets     []corev1.LocalObjectReference
 	Chart           Chart
 	Site            Site
-	// VariablesVersion is set if the chart's Secret with the runtime's variables exists, and Credential if that for git does.
+	// VariablesVersion is set if the chart's Secret with the runtime's variables exists. Credential is true if the Secret with the git
+	// credential exists.
 	VariablesVersion string
 	Credential       bool
-	// Facts of the images, Settings, and the Starts so far, by container.
+	// Facts, Settings and Starts hold each container's image facts, settings and quick-start state, by container name.
 	Facts    map[string]imagefacts.Facts
 	Settings map[string]Settings
 	Starts   map[string]quickstart.State
-	// Addresses are the variables with the environment's addresses.
+	// Addresses are the variables that contain the environment's URLs.
 	Addresses map[string]string
-	// Claims has the UIDs of the namespace's volume claims.
+	// Claims maps the namespace's volume claims to their UIDs.
 	Claims map[string]types.UID
-	// Restarts are asked of single containers.
+	// Restarts holds the requests to restart, hold or stop individual containers.
 	Restarts v1alpha1.Restarts
 	// Renewals are the values of [names.AnnotationRenewal], by container.
 	Renewals map[string]string
-	// Convert changes each pod for a chart of an earlier release. It is nil for today's chart.
+	// Convert adapts each pod to the chart of an earlier release. It is nil for the current chart.
 	Convert func(*Draft)
 }
 
@@ -54,11 +55,11 @@ type Input struct {
 type Draft struct {
 	Container steading.Container
 	Spec      corev1.PodSpec
-	// Plan is what [PrepareCommand] has been given.
+	// Plan is the plan that was passed to [PrepareCommand].
 	Plan service.Plan
 	// Settings are the content of the container's Secret.
 	Settings map[string][]byte
-	// Leaders are the containers whose new pod calls for a new pod of this one.
+	// Leaders are the containers whose replacement requires replacing this pod too.
 	Leaders []string
 }
 
@@ -70,7 +71,7 @@ type Values struct {
 	Addresses map[string]string `json:"addresses,omitempty"`
 }
 
-// Shared is what the containers have together.
+// Shared holds the volumes and hosts that the containers share.
 type Shared struct {
 	Volumes []Volume `json:"volumes,omitempty"`
 	Hosts   []Host   `json:"hosts,omitempty"`
@@ -100,7 +101,7 @@ type builder struct {
 	containers []steading.Container
 }
 
-// Build returns the values. Its error is one of the claim, and says what to change.
+// Build returns the chart's values for the pods. An error means that the claim is invalid, and explains what to change.
 func Build(in Input) (Values, error) {
 	b := builder{Input: in, stack: in.Workspace.GetStack(), containers: in.Workspace.Containers()}
 	for _, c := range b.containers {
@@ -138,7 +139,8 @@ func (b builder) pods(containers []steading.Container) (all []*pod, _ error) {
 	return all, nil
 }
 
-// shared is empty without services and volumes. It needs the pods of all services.
+// shared returns the shared volumes and hosts, which are empty without services and volumes. The parameter pods must include the pods of
+// all services.
 func (b builder) shared(pods []*pod) (s Shared) {
 	if !b.hasStack() {
 		return s
@@ -158,7 +160,7 @@ func (b builder) shared(pods []*pod) (s Shared) {
 
 func (b builder) hasStack() bool { return b.Workspace != nil && b.Workspace.Stack != nil }
 
-// container returns a service or the runtime, with no more than its name if there is none.
+// container returns the service or runtime with the given name. If there is none, the result has only its name set.
 func (b builder) container(name string) steading.Container {
 	if i := slices.IndexFunc(b.containers, func(c steading.Container) bool { return c.Name == name }); i >= 0 {
 		return b.containers[i]
@@ -166,7 +168,7 @@ func (b builder) container(name string) steading.Container {
 	return steading.Container{Service: steading.Service{Name: name}}
 }
 
-// Map returns typed values as Helm takes them.
+// Map converts typed values to the map that Helm expects.
 func Map(v any) (map[string]any, error) {
 	raw, err := json.Marshal(v)
 	all := map[string]any{}
@@ -178,7 +180,7 @@ func Map(v any) (map[string]any, error) {
 
 func distinct(all []string) []string { return slices.Compact(slices.Sorted(slices.Values(all))) }
 
-// Digest identifies values by their JSON.
+// Digest returns a hash of the values' JSON encoding.
 func Digest(of ...any) string {
 	raw, _ := json.Marshal(of) //nolint:errchkjson // All of it was read from JSON, or is of the Kubernetes API.
 	sum := sha256.Sum256(raw)

@@ -123,12 +123,12 @@ func shop() Input {
 	return in
 }
 
-// A cluster runs what is deployed, with pods whose containers all succeed.
+// A cluster simulates running the deployed workloads, with pods whose containers all succeed.
 type cluster struct {
 	t           *testing.T
 	in          Input
 	deployments map[string]*appsv1.Deployment
-	// report is what the containers that prepare leave, and trouble changes the status of the database's own container.
+	// report is the termination message of the preparing init containers. trouble changes the status of the database's main container.
 	report, ran string
 	trouble     func(*corev1.ContainerStatus)
 }
@@ -152,7 +152,7 @@ func (c *cluster) pods(name string) []corev1.Pod {
 	return []corev1.Pod{pod}
 }
 
-// deploy returns the containers whose pods then start quickly.
+// deploy deploys the input, and returns the containers whose pods use a quick start.
 func (c *cluster) deploy(stopped bool) string {
 	c.in.Stopped, c.in.Starts = stopped, map[string]quickstart.State{}
 	for name, d := range c.deployments {

@@ -18,7 +18,8 @@ func (b builder) isSynced(volume string) bool {
 	return synced != nil && synced.Name == volume
 }
 
-// awaitFiles keeps the container from starting on half of the first copy. The kubelet would also make a folder of a file that is missing.
+// awaitFiles makes the container wait until the first file sync is complete. Otherwise it could start with partial files, and the kubelet
+// would create a directory in place of a missing file.
 func (p *parts) awaitFiles(volume string, mount steading.Mount) {
 	p.plan.Sent = append(p.plan.Sent, service.Sent{Volume: volume, SubPath: path.Join("/", mount.SubPath)[1:]})
 	if mount.FollowsImage {
@@ -26,7 +27,8 @@ func (p *parts) awaitFiles(volume string, mount steading.Mount) {
 	}
 }
 
-// revisionVariables make a new revision of a mount a new pod, which still starts quickly.
+// revisionVariables returns a variable that changes with the revisions of the container's mounts. A new revision thus replaces the pod, but
+// still allows a quick start.
 func (p *pod) revisionVariables() []corev1.EnvVar {
 	revisions := map[string]string{}
 	for _, m := range p.Mounts {
@@ -40,7 +42,8 @@ func (p *pod) revisionVariables() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "STEADING_FILES", Value: Digest(revisions)}}
 }
 
-// receiver is the pod in which the plugin runs the agent to send files. It has only that volume, and rests, so backups leave it alone.
+// receiver returns the pod in which the plugin runs the agent to sync files. It mounts only the synced volume and otherwise idles, so
+// backups do not pause it.
 func (b builder) receiver(v steading.Volume) Workload {
 	p := &pod{Container: b.container(names.SyncService), env: b}
 	p.resources = b.Site.requesting(b.resourcesOf(p.Container))
@@ -49,9 +52,9 @@ func (b builder) receiver(v steading.Volume) Workload {
 	c := b.agentContainer(names.SyncContainer, p.resources)
 	c.Args = []string{service.RestCommand}
 	c.VolumeMounts = []corev1.VolumeMount{{Name: volume, MountPath: filesync.Mount}}
-	// A watch and a further command may be connected together.
+	// Two agent processes may run at once: a watch and another command.
 	c.Env = []corev1.EnvVar{{Name: "GOMEMLIMIT", Value: strconv.FormatInt(p.resources.Limits.Memory().Value()*2/5, 10)}}
-	// Programs of any user own files there.
+	// The files there may belong to any user.
 	s := c.SecurityContext
 	s.RunAsNonRoot = nil
 	s.RunAsUser, s.RunAsGroup = new(int64(0)), new(int64(0))

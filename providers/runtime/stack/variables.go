@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// variables also puts the secret ones into the container's Secret.
+// variables returns the container's environment variables, and stores the secret ones in the container's Secret.
 func (p *pod) variables() []corev1.EnvVar {
 	all := []corev1.EnvVar{{Name: "STEADING_TENANT", Value: p.env.Tenant}, {Name: "STEADING_ENVIRONMENT", Value: p.env.Environment}}
 	if p.IsRuntime() {
@@ -33,7 +33,7 @@ func (p *pod) variables() []corev1.EnvVar {
 	if p.isOneOff() {
 		all = append(all, p.oneOffVariables()...)
 	}
-	// A key that is missing while the environment is stopped keeps the container from starting without it.
+	// Reference a key even if it is missing while the environment is stopped, so that the container cannot start without it.
 	for _, name := range distinct(slices.Concat(slices.Collect(maps.Keys(p.settings.Variables)), p.secretVariables())) {
 		if value, found := p.settings.Variables[name]; found {
 			p.data["env."+name] = append([]byte{}, value...)
@@ -60,7 +60,8 @@ func (p *pod) checkVariables() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "STEADING_READY_PORT", Value: strconv.Itoa(int(check.Port))}, {Name: probe.AddressVariable, ValueFrom: address}}
 }
 
-// change leaves out the fields that are no reason to run a command again. Without a salt it holds in a clone too.
+// change returns a digest of the settings whose change reruns a one-off command. It is not salted, so that it is the same in a cloned
+// environment.
 func (p *pod) change() string {
 	s := p.Service
 	s.Share, s.CPU, s.Memory, s.ExtendedResources = "", nil, "", nil
@@ -77,7 +78,7 @@ func (p *pod) fromSecret(name, key string) corev1.EnvVar {
 	return corev1.EnvVar{Name: name, ValueFrom: &corev1.EnvVarSource{SecretKeyRef: selector}}
 }
 
-// secretVariables are those that a command may name.
+// secretVariables returns the names of the variables that come from a Secret or ConfigMap key. A command may reference them.
 func (p *pod) secretVariables() (all []string) {
 	for _, v := range p.Env {
 		if v.From != nil {

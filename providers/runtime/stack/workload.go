@@ -48,10 +48,10 @@ func (p *pod) workload() Workload {
 	return w
 }
 
-// stopped is true if the environment is, or this service alone. Either leaves the pod's template as it is.
+// stopped reports whether the environment or this individual service is stopped. Neither changes the pod's template.
 func (p *pod) stopped() bool { return p.env.Stopped || slices.Contains(p.env.Restarts.Stopped, p.Name) }
 
-// deployment is that of a full start. Its selector never changes.
+// deployment returns the Deployment for a full start. Its selector never changes.
 func (p *pod) deployment() appsv1.Deployment {
 	release := names.Release(p.env.Tenant)
 	d := appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Annotations: p.annotations()}, Spec: appsv1.DeploymentSpec{
@@ -65,7 +65,7 @@ func (p *pod) deployment() appsv1.Deployment {
 	}
 	t := &d.Spec.Template
 	t.Spec.ImagePullSecrets = p.env.PullSecrets
-	if p.env.hasStack() { // All pods stay on one node, since they share volumes. The first of them may take any.
+	if p.env.hasStack() { // All pods run on one node, since they share volumes. The first pod may use any node.
 		t.Spec.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
 			TopologyKey: corev1.LabelHostname, LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{labelInstance: release}},
 		}}}}
@@ -113,7 +113,7 @@ func (p *pod) annotations() map[string]string {
 	return all
 }
 
-// preparation identifies what the init containers do to the volumes. Their limits and variables make no difference there.
+// preparation returns a digest of what the init containers do to the volumes. Their limits and variables do not affect it.
 func (p *pod) preparation() string {
 	var work []any
 	for _, c := range slices.Concat(p.spec.InitContainers, p.spec.Containers[:1]) {
@@ -125,7 +125,7 @@ func (p *pod) preparation() string {
 	return Digest(work...)
 }
 
-// obstacle says why the pod always needs its init containers, or returns "".
+// obstacle returns the reason why the pod always needs its init containers, or "".
 func (p *pod) obstacle() string {
 	switch {
 	case p.env.buildsImages():
@@ -134,7 +134,7 @@ func (p *pod) obstacle() string {
 		return "postStart needs init containers that wait for its dependencies"
 	case len(p.link) > 0:
 		return "localhost, and an alias with _ or a dot, need a sidecar"
-	case p.env.mountsWholeHome(): // The runtime could change the agent that is kept there.
+	case p.env.mountsWholeHome(): // The runtime could modify the agent that is stored there.
 		return "the default runtime mounts the home's whole volume: name an image in spec.runtime.image"
 	case p.IsRuntime() && p.env.Docker:
 		return "spec.docker needs a sidecar"
@@ -143,7 +143,7 @@ func (p *pod) obstacle() string {
 	}
 }
 
-// unknownImage says what the registry would have to tell for a quick start, or returns "".
+// unknownImage returns a message if the image's digest or command, which a quick start needs, is unknown. Otherwise it returns "".
 func (p *pod) unknownImage() string {
 	if p.facts.Digest != "" && len(p.commandLine(p.facts)) > 0 {
 		return ""
@@ -151,7 +151,7 @@ func (p *pod) unknownImage() string {
 	return "the platform cannot read the image's digest and command from its registry: ask the operator for a pull Secret"
 }
 
-// shorten puts the agent in front of the command, if that is known.
+// shorten configures a quick start, in which the agent wraps the command. It does nothing if the command is unknown.
 func (p *pod) shorten(d *appsv1.Deployment, r quickstart.Record) {
 	line := p.commandLine(r.Image)
 	if len(line) == 0 {

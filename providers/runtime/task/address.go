@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// hostOf returns where a store's server is reached, with a port if its Service has another than the usual one. Without a named
-// Service it takes the first by name that selects the pods and leads to the recipe's port, or else the first that selects them.
+// hostOf returns the host of a store's server, with a port if its Service does not use the default port. If the store names no Service,
+// hostOf uses the first Service by name that selects the pods and targets the recipe's port, or else the first that selects them.
 func (in contents) hostOf(w workload, c corev1.Container, s stores.Store) string {
 	usual, host := int32(stores.TraitsOf(s.Recipe).Port), s.Service
 	for _, service := range in.services {
@@ -35,7 +35,7 @@ func (in contents) hostOf(w workload, c corev1.Container, s stores.Store) string
 	return host
 }
 
-// portTo returns the port of a Service that leads to a port of the container, or 0.
+// portTo returns the port of a Service that targets the given container port, or 0.
 func portTo(service corev1.Service, c corev1.Container, target int32) int32 {
 	for _, p := range service.Spec.Ports {
 		named := slices.ContainsFunc(c.Ports, func(own corev1.ContainerPort) bool {
@@ -48,7 +48,7 @@ func portTo(service corev1.Service, c corev1.Container, target int32) int32 {
 	return 0
 }
 
-// replicaHosts returns the names of a StatefulSet's pods in DNS, if it has several.
+// replicaHosts returns the DNS names of a StatefulSet's pods, if it has several.
 func (in contents) replicaHosts(w workload) (hosts []string) {
 	const most = 16
 	set, ok := w.Object.(*appsv1.StatefulSet)

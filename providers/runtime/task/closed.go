@@ -13,10 +13,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// closing is how long a restore waits for the gate. It then goes on: the hold stops the pods anyway.
+// closing is how long a restore waits for the gate to block requests. It then proceeds, because the hold stops the pods anyway.
 const closing = time.Minute
 
-// awaitsGate reports whether the environment's addresses are about to answer 503, which they do before anything changes.
+// awaitsGate reports whether the Task must still wait for the environment's URLs to respond with 503, which has to happen before any data
+// changes.
 func (e *external) awaitsGate(ctx context.Context) (bool, error) {
 	if !e.want.Hold.Closed || e.now.Sub(e.seen.PausedAt.Time) > closing {
 		return false, nil
@@ -33,7 +34,7 @@ func (e *external) awaitsGate(ctx context.Context) (bool, error) {
 	return config.Gate != nil, client.IgnoreNotFound(err)
 }
 
-// closed selects an Edge whose addresses have begun to answer 503.
+// closed selects an Edge whose URLs have begun to respond with 503.
 func closed() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Edge) bool {
 		return now.Status.AtProvider.Closed && !before.Status.AtProvider.Closed

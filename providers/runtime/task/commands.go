@@ -11,13 +11,13 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// commandLife outlasts the longest hook.
+// commandLife is how long a command is tracked. It exceeds the longest hook timeout.
 const commandLife = 7 * time.Hour
 
 var errTimeout = errors.New("the hook's time is over")
 
-// commands are the hooks that this process runs, since one may take longer than a reconcile. The process that writes the state Running
-// has the command here. So if a hook is Running and has none, an earlier process may have begun it.
+// commands tracks the hooks that this process runs, since a hook may take longer than a reconcile. The process that writes the state
+// Running always has the command here. If a hook is Running and has no command, an earlier process may have started it.
 type commands struct {
 	mu  sync.Mutex
 	all *utilcache.Expiring
@@ -25,7 +25,7 @@ type commands struct {
 
 func newCommands() *commands { return &commands{all: utilcache.NewExpiring()} }
 
-// A command is one try of a hook. Its result may be read once done is closed.
+// A command is one attempt to run a hook. Its result may be read once done is closed.
 type command struct {
 	once   sync.Once
 	cancel func()
@@ -42,14 +42,15 @@ func (c *commands) plan(key string) {
 	}
 }
 
-// planned returns nil for a command of another process.
+// planned returns the command for a key, or nil if another process planned it.
 func (c *commands) planned(key string) *command {
 	kept, _ := c.all.Get(key)
 	planned, _ := kept.(*command)
 	return planned
 }
 
-// start begins the command unless it has begun, and reports whether it has ended. Most hooks are short, so it waits for a moment.
+// start starts the command unless it was already started, and reports whether it has finished. It waits briefly, because most hooks are
+// short.
 func (c *command) start(ctx context.Context, timeout time.Duration, run func(context.Context) (clusterclient.Output, error)) bool {
 	c.once.Do(func() {
 		// The context is canceled instead of timing out, so that a slow hook does not trip the cluster's breaker.

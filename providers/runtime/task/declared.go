@@ -16,7 +16,7 @@ import (
 type component struct {
 	name, release, chart, version string
 	declared                      []stores.Store
-	// unreadable says why the chart's declaration is ignored.
+	// unreadable is the reason why the chart's store declaration is ignored.
 	unreadable error
 }
 
@@ -29,7 +29,7 @@ func (e *external) declaredFor(name, release string) component {
 	return c
 }
 
-// component reads the stores that the claim declares for a Release, or else its chart.
+// component returns a Release's component with the stores that the claim declares, or else those that its chart declares.
 func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) (component, error) {
 	c := e.declaredFor(p.Component.Name, p.ReleaseName)
 	c.chart, c.version = path.Base(p.Chart.Repository), p.Chart.Version

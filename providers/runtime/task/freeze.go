@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// thawAfter is how long a pod stays frozen without word from this provider, and renewEvery how often it gets that.
+	// thawAfter is how long a pod stays frozen without a renewal from this provider, and renewEvery is the renewal interval.
 	thawAfter, renewEvery = time.Minute, 15 * time.Second
 	// A step that begins before the hold is polled more often, and most often while pods are frozen for it.
 	livePoll, frozenPoll = time.Second, 50 * time.Millisecond
@@ -30,7 +30,7 @@ const (
 	lapsed = "the runtime or a service did not stay frozen"
 )
 
-// pollEvery is the time until the next look at the step.
+// pollEvery returns the delay until the step is next polled.
 func (e *external) pollEvery() time.Duration {
 	step := e.want.Step
 	switch frozen := e.seen.Frozen(); {
@@ -45,8 +45,8 @@ func (e *external) pollEvery() time.Duration {
 	}
 }
 
-// freeze keeps the runtime and the services frozen as the hold asks, and reports whether that is decided for each of them. One that
-// is refused is scaled to zero.
+// freeze keeps the runtime and the services frozen as the hold requests, and reports whether the outcome is decided for each of them. A
+// workload that cannot be frozen is scaled to zero instead.
 func (e *external) freeze(ctx context.Context, all workloads) (decided bool, _ error) {
 	if e.want.Hold.Freeze == "" {
 		_, err := e.thaw(ctx, e.seen.Freezes())
@@ -69,7 +69,7 @@ func (e *external) freeze(ctx context.Context, all workloads) (decided bool, _ e
 	return err == nil && e.seen.Ended == nil, err
 }
 
-// refusePartial ends the freezes that let a process run, once the hold asks for all processes.
+// refusePartial thaws the pods in which a process could not be frozen, if the hold requires all processes to be frozen.
 func (e *external) refusePartial(ctx context.Context) error {
 	if e.want.Hold.Freeze != v1alpha1.FreezeAll {
 		return nil
@@ -82,7 +82,7 @@ func (e *external) refusePartial(ctx context.Context) error {
 	return err
 }
 
-// noteFreeze records an agent's answer to the first freeze, or to its renewal.
+// noteFreeze records an agent's response to the first freeze request, or to a renewal.
 func (e *external) noteFreeze(a answer) error {
 	f := a.freeze
 	switch {
@@ -90,7 +90,7 @@ func (e *external) noteFreeze(a answer) error {
 		f.RenewedAt = new(metav1.NewTime(e.now))
 		f.Running = cmp.Or(f.Running, a.running())
 	case f.RenewedAt == nil:
-		// The workload is stopped now, which also ends a freeze whose answer was lost.
+		// The workload is stopped instead, which also ends a freeze whose response was lost.
 		f.Pod = ""
 		f.Refused = a.refusal()
 	case a.err != nil && e.now.Sub(f.RenewedAt.Time) < thawAfter:
@@ -101,7 +101,7 @@ func (e *external) noteFreeze(a answer) error {
 	return nil
 }
 
-// thaw ends freezes. It reports whether all that it has ended have lasted until now, also if it cannot end the others.
+// thaw thaws the frozen pods. It reports whether all pods that it thawed stayed frozen until now, even if it fails to thaw others.
 func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservation) (lasted bool, err error) {
 	lasted = true
 	frozen := slices.DeleteFunc(freezes, func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" })
@@ -121,7 +121,7 @@ func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservati
 	return lasted, err
 }
 
-// mayBeFrozen reports whether a pod still runs, and its timer has not ended.
+// mayBeFrozen reports whether a pod is still running and its freeze has not timed out.
 func (e *external) mayBeFrozen(ctx context.Context, f *v1alpha1.FreezeObservation) bool {
 	if since := cmp.Or(f.RenewedAt, e.seen.PausedAt); since == nil || e.now.Sub(since.Time) >= thawAfter+renewEvery {
 		return false
@@ -130,17 +130,18 @@ func (e *external) mayBeFrozen(ctx context.Context, f *v1alpha1.FreezeObservatio
 	return err != nil || slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.Name == f.Pod })
 }
 
-// An answer is what the agent in one pod has reported. The report is zero after an error.
+// An answer is the report of the agent in one pod. The report is zero after an error.
 type answer struct {
 	freeze.Report
 	freeze *v1alpha1.FreezeObservation
 	err    error
 }
 
-// running names the process that the agent cannot freeze. The pod's owner can make up its name.
+// running returns the sanitized name of the process that the agent cannot freeze. The name is untrusted, because the pod's owner controls
+// it.
 func (a answer) running() string { return kit.CleanMessage(fmt.Sprintf("%.100s", a.Running)) }
 
-// refusal says why the agent has not frozen its container.
+// refusal returns the reason why the agent did not freeze its container.
 func (a answer) refusal() string {
 	switch {
 	case a.Running != "":
@@ -152,7 +153,7 @@ func (a answer) refusal() string {
 	}
 }
 
-// remedy is what the owner can do about a refusal, or "".
+// remedy returns advice for the owner about a failed freeze, or "".
 func (a answer) remedy() string {
 	if !a.NoInit {
 		return ""
@@ -160,7 +161,7 @@ func (a answer) remedy() string {
 	return " (to avoid the restart, set init: true)"
 }
 
-// askAgents runs a command in all pods at once, so that the pause does not grow with the number of services.
+// askAgents runs a command in all pods concurrently, so that the pause does not grow with the number of services.
 func (e *external) askAgents(ctx context.Context, freezes []*v1alpha1.FreezeObservation, command []string) []answer {
 	answers := make([]answer, len(freezes))
 	var asking sync.WaitGroup
@@ -185,7 +186,7 @@ func (e *external) askAgents(ctx context.Context, freezes []*v1alpha1.FreezeObse
 	return answers
 }
 
-// resume lifts a hold that the Task no longer asks for, while its step goes on.
+// resume lifts a hold that the Task no longer requests, while its step continues.
 func (e *external) resume(ctx context.Context) error {
 	lasted, err := e.thaw(ctx, e.seen.Freezes())
 	if !lasted {

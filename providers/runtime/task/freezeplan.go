@@ -16,12 +16,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/pods"
 )
 
-// This file decides whether the runtime and each service are frozen, stopped, or left alone. It goes by their pods, which may be older
-// than this provider.
+// This file decides whether the runtime and each service are frozen, stopped, or left running. It decides based on their pods, which an
+// earlier version of the provider may have created.
 
 const notAlone = " cannot be frozen, and other stores have to show the same moment"
 
-// isRuntimeOrService reports whether a workload is the runtime or a service. Those have the home, and run on one node.
+// isRuntimeOrService reports whether a workload is the runtime or a service. These workloads mount the home volume, and run on one node.
 func (w workload) isRuntimeOrService(tenant string) bool {
 	return w.isService() || componentOf(w) == names.RuntimeContainer && w.volumeOf(names.HomeClaim(tenant)) != ""
 }
@@ -36,8 +36,8 @@ func (e *external) freezeOf(w workload) *v1alpha1.FreezeObservation {
 	return nil
 }
 
-// awaitsFreeze reports whether the runtime or a service could change the backup, and has no freeze yet. A service without a
-// volume could do that only through a server or a bucket that is dumped.
+// awaitsFreeze reports whether the runtime or a service could modify data that is being backed up, and has no freeze yet. A service without
+// a volume could do so only through a server or a bucket that is dumped.
 func (e *external) awaitsFreeze(w workload) bool {
 	if !w.isRuntimeOrService(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.rests() || w.isStopped() {
 		return false
@@ -46,10 +46,10 @@ func (e *external) awaitsFreeze(w workload) bool {
 	return !w.isService() || w.writesVolume() || len(e.want.Hold.Up) > 0 || outside
 }
 
-// scaled reports whether a hold that freezes sets a workload's replicas.
+// scaled reports whether a freezing hold also scales a workload.
 func (e *external) scaled(w workload) bool {
 	if !w.isRuntimeOrService(e.want.Identity.Tenant) {
-		// A hold that lets processes run is for the home alone, so components may run too.
+		// A hold that allows running processes covers only the home volume, so components may keep running too.
 		return e.want.Hold.Freeze == v1alpha1.FreezeAll || !e.seen.Frozen()
 	}
 	if f := e.freezeOf(w); f != nil {
@@ -70,7 +70,7 @@ func (all workloads) awaitsStopped(w workload) bool {
 	return slices.ContainsFunc(all, func(other workload) bool { return other.isStopped() && slices.Contains(needed, other.ref()) })
 }
 
-// rests reports whether a workload's pod has done its work, and only waits: a one-off service, or the pod that keeps the clone.
+// rests reports whether a workload's pod has finished its work and only idles: a one-off service, or the pod that maintains the clone.
 func (w workload) rests() bool {
 	containers := w.template.Spec.Containers
 	if w.ready == 0 || len(containers) != 1 {
@@ -79,7 +79,7 @@ func (w workload) rests() bool {
 	c := containers[0]
 	line := slices.Concat(c.Command, c.Args)
 	if len(c.Command) == 0 && c.Name != names.ServiceContainer && c.Name != names.RuntimeContainer {
-		line = slices.Insert(line, 0, agent.Program) // Other containers have the agent's image.
+		line = slices.Insert(line, 0, agent.Program) // The other containers run the agent's image.
 	}
 	return slices.Equal(line[max(0, len(line)-2):], []string{agent.Program, service.RestCommand})
 }
@@ -95,7 +95,8 @@ func (w workload) writesVolume() bool {
 	})
 }
 
-// planFreezes names the pod of each workload, or says why it is stopped instead. That reaches the status before anything is frozen.
+// planFreezes records for each workload the pod to freeze, or the reason why it is stopped instead. The plan is written to the status
+// before anything is frozen.
 func (e *external) planFreezes(ctx context.Context, due workloads) error {
 	running, err := e.runningPods(ctx)
 	if err != nil {
@@ -124,12 +125,12 @@ func (e *external) planFreeze(w workload, own []corev1.Pod) v1alpha1.FreezeObser
 	return f
 }
 
-// refusal says why a workload with these pods cannot be frozen, or is "".
+// refusal returns the reason why a workload with these pods cannot be frozen, or "".
 func (e *external) refusal(w workload, own []corev1.Pod) string {
 	if len(own) != 1 || own[0].Status.Phase != corev1.PodRunning || own[0].DeletionTimestamp != nil {
 		return "it is starting or stopping"
 	}
-	// A container that the cluster has added writes to no volume of ours, and may come first.
+	// Ignore injected containers. They write to none of the environment's volumes, and may be first in the list.
 	pod, injected := own[0].Spec, pods.Injected(own[0].Spec, w.template.Spec)
 	pod.Containers = slices.DeleteFunc(slices.Clone(pod.Containers), func(c corev1.Container) bool { return slices.Contains(injected, c.Name) })
 	if len(pod.Containers) == 0 {
@@ -156,7 +157,8 @@ func mountsAgent(m corev1.VolumeMount) bool {
 	return strings.HasPrefix(program, folder)
 }
 
-// shared reports whether a further pod can read a volume while its users run. That pod has to know their node.
+// shared reports whether an additional pod can read a volume while the workloads that use it are running. That pod has to be scheduled on
+// their node.
 func (in contents) shared(c corev1.PersistentVolumeClaim, users workloads) bool {
 	ready := users.where(func(w workload) bool { return w.replicas == 1 && w.ready == 1 && !w.ofFurtherReplica(c.Name) })
 	oneNode := len(users) == 1 || len(users.where(func(w workload) bool { return w.isRuntimeOrService(in.tenant) })) == len(users)

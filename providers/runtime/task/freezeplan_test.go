@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 )
 
-// stackOf has these services, each with a pod. The name of a service says what it is like.
+// stackOf returns a stack with these services, each with a pod. A service's name selects its properties.
 func stackOf(t *testing.T, services ...string) (*external, workloads) {
 	t.Helper()
 	api := apiserver.New(t)
@@ -50,7 +50,7 @@ status: {phase: Running}`, namespace, name))
 	return &external{task: &v1alpha1.Task{}, seen: seen, deployer: inNamespace{api}, exec: bareFirstProcess, now: api.Clock.Now()}, all
 }
 
-// bareFirstProcess is the agent of each pod. That of the service bare has a first process that cannot be frozen.
+// bareFirstProcess fakes the agent of each pod. The service named bare has a first process that cannot be frozen.
 func bareFirstProcess(_ context.Context, _, pod, _ string, command []string) ([]byte, error) {
 	if pod == "bare" && command[1] == freeze.Freeze {
 		return json.Marshal(freeze.Report{Running: "nginx", NoInit: true, Held: !slices.Equal(command, freeze.Command("", thawAfter, true))})
@@ -58,7 +58,7 @@ func bareFirstProcess(_ context.Context, _, pod, _ string, command []string) ([]
 	return json.Marshal(freeze.Report{Held: true, NoInit: pod == "bare"})
 }
 
-// fates lets a hold take effect, and says what has become of each service.
+// fates applies a hold, and returns the outcome for each service.
 func fates(t *testing.T, e *external, all workloads, hold v1alpha1.Hold) string {
 	t.Helper()
 	e.want.Hold = &hold

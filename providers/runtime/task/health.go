@@ -15,7 +15,7 @@ import (
 // startTimeout is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
 const startTimeout = time.Minute
 
-// markBroken notes the servers that should run and do not. It returns what it waits for, if one may still get ready.
+// markBroken marks the stores whose server should be running but is not. If a server may still become ready, it returns a waiting message.
 func (e *external) markBroken(ctx context.Context, all workloads, found []v1alpha1.FoundStore) (waiting string, _ error) {
 	down := all.where(func(w workload) bool { return w.replicas > 0 && w.ready == 0 })
 	if len(down) == 0 {
@@ -37,7 +37,8 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 	return waiting, err
 }
 
-// trouble says why a workload's pods fail, and whether they crash: at least this often.
+// trouble returns the reason why a workload's pods fail, and whether they are crashing. A container counts as crashing after the given
+// number of restarts.
 func (w workload) trouble(running []corev1.Pod, restarts int32) (why string, crashes bool) {
 	for _, pod := range running {
 		if !w.owns(pod) {
@@ -51,14 +52,14 @@ func (w workload) trouble(running []corev1.Pod, restarts int32) (why string, cra
 		case v.Exhausted():
 			return v.Message(), true
 		case v.State != podstate.Completed && !c.Ready && c.State.Running == nil && c.RestartCount >= restarts && last != nil:
-			// Its own message is left out, since it may quote data.
+			// Omit the container's own message, since it may quote data.
 			return fmt.Sprintf("container %s keeps crashing: exit code %d (%s)", c.Name, last.ExitCode, last.Reason), true
 		}
 	}
 	return "", false
 }
 
-// unserved says why the step cannot have the server that it waits for, or is nil while that server may still get ready.
+// unserved returns the reason why the server that the step waits for is unavailable, or nil while that server may still become ready.
 func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Unserved {
 	if e.want.Step == nil || e.want.Step.Store == nil {
 		return nil
@@ -80,7 +81,7 @@ func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Uns
 	return nil
 }
 
-// unreadySince is now for a pod that is ready.
+// unreadySince returns when a pod became unready, or now if it is ready.
 func unreadySince(pod corev1.Pod, now time.Time) time.Time {
 	for _, c := range pod.Status.Conditions {
 		switch {

@@ -30,7 +30,7 @@ type hook struct {
 	all      workloads
 }
 
-// advance takes the hook to its next state if it can, and says what it waits for.
+// advance moves the hook to its next state if possible, and returns a waiting message.
 func (h hook) advance(ctx context.Context) (string, error) {
 	running, err := h.runningPods(ctx)
 	if err != nil {
@@ -55,12 +55,12 @@ func (h hook) advance(ctx context.Context) (string, error) {
 	return "running " + h.state.Describe(), err
 }
 
-// repeatable hooks are tried until they succeed. The app or its database may still be starting.
+// repeatable reports whether the hook is retried until it succeeds, because the app or its database may still be starting.
 func (h hook) repeatable() bool { return h.state.Event == steading.AfterBackup }
 
 func (h hook) overdue() bool { return h.now.Sub(h.state.Since.Time) > patience }
 
-// key names the command of the current try.
+// key identifies the command of the current attempt.
 func (h hook) key() string { return fmt.Sprint(h.task.UID, h.state.HookReference, h.state.Tries) }
 
 func (h hook) fail(why string) {
@@ -68,7 +68,7 @@ func (h hook) fail(why string) {
 	h.state.Message = kit.CleanMessage(why)
 }
 
-// begin chooses a pod. The command starts once the status names it.
+// begin chooses a pod. The command starts once the pod is recorded in the status.
 func (h hook) begin(running []corev1.Pod) {
 	if h.workload.Object == nil {
 		h.fail("its workload is gone")
@@ -76,7 +76,7 @@ func (h hook) begin(running []corev1.Pod) {
 	}
 	i := slices.IndexFunc(running, h.fits)
 	switch {
-	case h.workload.replicas == 0: // Nothing runs that could be in maintenance.
+	case h.workload.replicas == 0: // Nothing is running that could be in maintenance mode.
 		h.state.State = v1alpha1.HookSucceeded
 	case i < 0 && (h.state.Event == steading.BeforeBackup || h.overdue()):
 		why, _ := h.workload.trouble(running, 1)
@@ -91,7 +91,7 @@ func (h hook) begin(running []corev1.Pod) {
 	}
 }
 
-// fits reports whether the hook can run in a pod. An app in maintenance may not be ready, so only afterRestore waits for that.
+// fits reports whether the hook can run in a pod. An app in maintenance mode may not be ready, so only afterRestore waits for readiness.
 func (h hook) fits(pod corev1.Pod) bool {
 	c, err := h.workload.container(h.declared.Container)
 	if err != nil || !h.workload.owns(pod) || pod.DeletionTimestamp != nil {
@@ -102,13 +102,13 @@ func (h hook) fits(pod corev1.Pod) bool {
 	})
 }
 
-// awaitsOthers reports whether a hook that has one try waits for a workload that the hold starts.
+// awaitsOthers reports whether an afterRestore hook, which gets only one attempt, must wait for a workload that the hold is starting.
 func (h hook) awaitsOthers(running []corev1.Pod) bool {
 	return h.state.Event == steading.AfterRestore && !h.overdue() &&
 		slices.ContainsFunc(h.all, func(w workload) bool { return h.up(w) && !w.settled(running) && !w.failing(running) })
 }
 
-// follow starts the command, and notes its end.
+// follow starts the command, and records its result once it finishes.
 func (h hook) follow(ctx context.Context) error {
 	c := h.commands.planned(h.key())
 	if c == nil {
@@ -134,7 +134,7 @@ func (h hook) follow(ctx context.Context) error {
 }
 
 func (h hook) succeed(ctx context.Context) error {
-	if h.state.Event == steading.AfterRestore { // The output of an earlier try may quote the data that this one has removed.
+	if h.state.Event == steading.AfterRestore { // An earlier attempt's output may quote data that this attempt removed.
 		if err := h.dropLog(ctx); err != nil {
 			return err
 		}
@@ -144,7 +144,7 @@ func (h hook) succeed(ctx context.Context) error {
 	return nil
 }
 
-// noteError deals with a command that has ended with an error, and keeps its output unless the hook is tried again.
+// noteError handles a command that has failed, and stores its output unless the hook is retried.
 func (h hook) noteError(ctx context.Context, c *command) {
 	switch {
 	case errors.Is(c.err, errTimeout):
@@ -162,21 +162,21 @@ func (h hook) noteError(ctx context.Context, c *command) {
 	}
 }
 
-// commandLine returns the container, and the command with its variables and as the container's user.
+// commandLine returns the container, and the command line that runs the hook with its variables as the container's user.
 func (h hook) commandLine() (container string, line []string) {
-	c, _ := h.workload.container(h.declared.Container) // Without one, the cluster refuses the command.
+	c, _ := h.workload.container(h.declared.Container) // Without a container, the cluster rejects the command.
 	for _, v := range c.Env {
 		if v.Name == service.UserVariable && slices.ContainsFunc(c.VolumeMounts, mountsAgent) {
 			line = []string{agent.Program, service.AsCommand, v.Value}
 		}
 	}
-	if len(h.variables) > 0 { // Kubernetes' exec takes no variables.
+	if len(h.variables) > 0 { // Kubernetes exec cannot set variables.
 		line = slices.Concat(line, []string{"env"}, h.variables)
 	}
 	return c.Name, append(line, h.declared.Command(h.state.Event)...)
 }
 
-// unfinished deals with a command that may still run. If the hook is not at fault, the transfer begins again.
+// unfinished handles a command that may still be running. If the hook is not at fault, the transfer is restarted.
 func (h hook) unfinished(why string, interrupted bool) {
 	h.fail(why)
 	switch {
@@ -190,10 +190,11 @@ func (h hook) unfinished(why string, interrupted bool) {
 	}
 }
 
-// lateTries is how often a repeatable hook is begun, however long the provider was away.
+// lateTries is the number of attempts up to which an interrupted repeatable hook is retried, no matter how long the provider was down.
 const lateTries = 100
 
-// stop ends the command in the only way that Kubernetes has: it stops the pod. The hold, or its end, starts the workload again.
+// stop terminates the command by stopping its pod, which is the only way that Kubernetes offers. The hold, or its end, starts the workload
+// again.
 func (h hook) stop(ctx context.Context, running []corev1.Pod) error {
 	w := h.workload
 	gone := !slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.UID == h.state.PodUID })

@@ -13,14 +13,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A failed hook's output may quote data, and every member of a tenant reads the status. So the output goes into a ConfigMap of the
-// environment's namespace, for those who may read its logs.
+// A failed hook's output may quote data, and every member of a tenant can read the status. The output is therefore stored in a ConfigMap in
+// the environment's namespace, which only users who may read its logs can read.
 
 func (h hook) log() *corev1.ConfigMap {
 	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: h.boundary.Namespace, Name: names.HookLog}}
 }
 
-// keepLog stores the output of a hook that has failed, in place of the last one. A log that cannot be stored does not delay the Task.
+// keepLog stores the output of a failed hook, replacing the previous output. A failure to store it does not delay the Task.
 func (h hook) keepLog(ctx context.Context, output string) {
 	title := fmt.Sprintf("# %s failed at %s: %s\n", h.state.Describe(), h.now.UTC().Format(time.RFC3339), h.state.Message)
 	log := h.log()

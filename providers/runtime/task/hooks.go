@@ -18,12 +18,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// This file says which hook is due when. Whatever ends a hold, afterBackup follows before the Task is done.
+// This file decides when each hook runs. However a hold ends, afterBackup runs before the Task is done.
 
 // owner is the name under which a claim declares a workload's hooks.
 func (w workload) owner() string { return cmp.Or(w.service(), componentOf(w)) }
 
-// findHooks says where the claim's hooks run.
+// findHooks determines the workloads in which the claim's hooks run.
 func findHooks(declared map[string]steading.ComponentHooks, all workloads) (found []v1alpha1.FoundHooks) {
 	for _, name := range slices.Sorted(maps.Keys(declared)) {
 		hooks, err := placeHooks(name, declared[name], all)
@@ -57,7 +57,7 @@ func placeHooks(name string, declared steading.ComponentHooks, all workloads) (v
 	return found, err
 }
 
-// address returns the environment's URL, and whether that is final. A hook would write an early one into the data.
+// address returns the environment's URL, and whether it is final. A hook would write a preliminary URL into the data.
 func (e *external) address(ctx context.Context) (url string, final bool, _ error) {
 	edge := &v1alpha1.Edge{}
 	if err := e.system.Get(ctx, client.ObjectKeyFromObject(e.task), edge); err != nil {
@@ -69,7 +69,7 @@ func (e *external) address(ctx context.Context) (url string, final bool, _ error
 	return o.URL, !coming || !needed || e.now.Sub(e.task.CreationTimestamp.Time) > patience, nil
 }
 
-// hookFor returns a hook with its observation, which it adds to the status if need be.
+// hookFor returns a hook with its observation, which it adds to the status if necessary.
 func (e *external) hookFor(call v1alpha1.HookCall, all workloads) hook {
 	if e.seen.Hook(call.Of, call.Event) == nil {
 		e.seen.Hooks = cmp.Or(e.seen.Hooks, &[]v1alpha1.HookObservation{})
@@ -84,8 +84,8 @@ func (e *external) hookFor(call v1alpha1.HookCall, all workloads) hook {
 	return h
 }
 
-// runHooks goes on with the hooks that are asked for, and returns what it waits for. Until the workloads are scaled, only the hooks before
-// a backup run, and those whose pod has to stop.
+// runHooks advances the requested hooks, and returns a waiting message. Until the workloads are scaled, it advances only beforeBackup hooks
+// and hooks whose pod has to stop.
 func (e *external) runHooks(ctx context.Context, all workloads, scaled bool) (string, error) {
 	for _, call := range e.want.Hooks {
 		seen := e.seen.Hook(call.Of, call.Event)
@@ -95,14 +95,14 @@ func (e *external) runHooks(ctx context.Context, all workloads, scaled bool) (st
 		if !scaled && call.Event != steading.BeforeBackup && (seen == nil || seen.State != v1alpha1.HookStopping) {
 			return "", nil
 		}
-		// The next hook waits for the next reconcile, which sees the workloads as this one has left them.
+		// Leave the next hook to the next reconcile, which sees this hook's changes to the workloads.
 		return e.hookFor(call, all).advance(ctx)
 	}
 	return "", nil
 }
 
-// stopHooks stops the hook that runs when the Task ends, and reports whether none runs any more. It could otherwise begin a maintenance
-// after afterBackup has ended it.
+// stopHooks stops a hook that is still running when the Task ends, and reports whether no hook is running any more. The hook could
+// otherwise enable maintenance mode after afterBackup has disabled it.
 func (e *external) stopHooks(ctx context.Context) (stopped bool, _ error) {
 	for _, call := range e.want.Hooks {
 		seen := e.seen.Hook(call.Of, call.Event)
@@ -118,7 +118,7 @@ func (e *external) stopHooks(ctx context.Context) (stopped bool, _ error) {
 	return true, nil
 }
 
-// leaveMaintenance runs afterBackup wherever that is due once the hold is lifted, and reports whether each has ended.
+// leaveMaintenance runs the pending afterBackup hooks once the hold is lifted, and reports whether all of them have finished.
 func (e *external) leaveMaintenance(ctx context.Context) (left bool, _ error) {
 	if len(e.want.Hooks) == 0 || e.seen.PausedAt == nil {
 		return true, nil
@@ -144,19 +144,20 @@ func (e *external) leaveMaintenance(ctx context.Context) (left bool, _ error) {
 	return left, err
 }
 
-// mayBeInMaintenance reports whether a component or container has yet to get its afterBackup. Restored data may be in maintenance too.
+// mayBeInMaintenance reports whether the afterBackup hook of a component or container is still pending. Restored data may be in maintenance
+// mode too.
 func (e *external) mayBeInMaintenance(of string) bool {
 	before := e.seen.Hook(of, steading.BeforeBackup)
 	entered := before != nil && before.Tries > 0 || e.restoresWithHooks()
 	return entered && len(e.want.DeclaredHooks[of].AfterBackup) > 0 && !e.seen.Hook(of, steading.AfterBackup).Ended()
 }
 
-// restoresWithHooks reports whether the data of a restore is in place, and its hooks have their turn.
+// restoresWithHooks reports whether a restore has written its data and is now running its hooks.
 func (e *external) restoresWithHooks() bool {
 	return slices.ContainsFunc(e.want.Hooks, func(c v1alpha1.HookCall) bool { return c.Event != steading.BeforeBackup })
 }
 
-// withoutSecrets removes the values of the namespace's Secrets from what a hook has printed. It returns "" if it cannot read them.
+// withoutSecrets removes the values of the namespace's Secrets from a hook's output. It returns "" if it cannot read the Secrets.
 func (e *external) withoutSecrets(ctx context.Context, text string) string {
 	const shortest = 6
 	secrets := &corev1.SecretList{}

@@ -21,12 +21,12 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// An app is what the hooks have made of the runtime. Its maintenance mode lies on a volume, so it outlives a pod.
+// An app is the simulated state of the runtime that the hooks act on. Its maintenance mode is stored on a volume, so it outlives a pod.
 type app struct {
 	maintenance bool
-	// ran has the commands that have ended.
+	// ran lists the commands that have finished.
 	ran []string
-	// hangs is a command that does not end by itself, and hangsIn the pod in which it has begun.
+	// hangs is a command that never exits, and hangsIn is the pod in which it started.
 	hangs   string
 	hangsIn types.UID
 	// fails is a command that exits with 1, and prints the database's key.
@@ -61,7 +61,7 @@ func call(of string, event steading.HookEvent, variables ...string) v1alpha1.Hoo
 	return v1alpha1.HookCall{HookReference: v1alpha1.HookReference{Of: of, Event: event}, Variables: variables}
 }
 
-// withHooks is a world whose runtime has a maintenance mode, and whose database has a hook after restores.
+// withHooks returns a fixture whose runtime has a maintenance mode, and whose database has an afterRestore hook.
 func withHooks(t *testing.T, line *lossy.Line, timeoutSeconds int32) *world {
 	t.Helper()
 	w := newWorld(t, line)
@@ -92,12 +92,12 @@ func (w *world) wantOutOfMaintenance() {
 	if w.app.maintenance || len(w.app.warnings) > 0 {
 		w.Errorf("after %q the app is in maintenance: %t, with the warnings %q", w.app.ran, w.app.maintenance, w.app.warnings)
 	}
-	// The output of a hook that has failed is meant to stay.
+	// The output of a failed hook is expected to remain.
 	w.must(client.IgnoreNotFound(w.api.Delete(w.Context(), &corev1.ConfigMap{ObjectMeta: inEnvironment(names.HookLog)})))
 	w.wantResumed()
 }
 
-// TestNoLostWriteLeavesAnAppInMaintenance, whether the runtime is frozen or stopped, and the hold is lifted or the Task deleted.
+// This test covers a frozen and a stopped runtime, and both a lifted hold and a deleted Task.
 func TestNoLostWriteLeavesAnAppInMaintenance(t *testing.T) {
 	for _, freeze := range []v1alpha1.Freeze{v1alpha1.FreezeAll, ""} {
 		lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
@@ -123,7 +123,7 @@ func TestNoLostWriteLeavesAnAppInMaintenance(t *testing.T) {
 	}
 }
 
-// hang lets beforeBackup begin and not end.
+// hang starts a beforeBackup hook that never finishes.
 func (w *world) hang() {
 	w.Helper()
 	w.app.hangs = "down"
@@ -133,7 +133,7 @@ func (w *world) hang() {
 	w.app.hangsIn = w.node.pods[runtimePod].UID
 }
 
-// outliveHook reconciles until a condition holds. The hanging command begins the maintenance again and again, for as long as its pod is there.
+// outliveHook reconciles until a condition holds. The hanging command keeps enabling maintenance mode for as long as its pod exists.
 func (w *world) outliveHook(what string, done func() bool) {
 	w.Helper()
 	w.until(what, func() bool {
@@ -144,7 +144,7 @@ func (w *world) outliveHook(what string, done func() bool) {
 	})
 }
 
-// TestAHookThatOutlivesItsProviderIsStoppedBeforeTheMaintenanceEnds, also when the provider comes back after hours.
+// This must also hold if the provider is down for hours.
 func TestAHookThatOutlivesItsProviderIsStoppedBeforeTheMaintenanceEnds(t *testing.T) {
 	t.Parallel()
 	for _, away := range []time.Duration{0, 3 * time.Hour} {
@@ -179,7 +179,7 @@ func TestABackupGoesOnAfterAHookThatTakesTooLong(t *testing.T) {
 	w.wantOutOfMaintenance()
 }
 
-// TestAMaintenanceThatCannotBeEndedIsReported after five minutes of tries, without the Secrets that the hook has printed.
+// The failure is reported after five minutes of retries, without the Secret values that the hook printed.
 func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
 	w := withHooks(t, &lossy.Line{}, 0)
 	w.must(w.api.Create(t.Context(), &corev1.Secret{ObjectMeta: inEnvironment("login"), Data: map[string][]byte{"password": []byte("hunter2hunter2\n")}}))
@@ -202,7 +202,7 @@ func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
 	}
 }
 
-// hookLog is empty if none is kept.
+// hookLog returns the stored hook output, or "".
 func (w *world) hookLog() string {
 	w.Helper()
 	log := &corev1.ConfigMap{ObjectMeta: inEnvironment(names.HookLog)}
@@ -210,7 +210,7 @@ func (w *world) hookLog() string {
 	return string(log.BinaryData[names.FailedLogKey])
 }
 
-// TestRestoredDataLeavesItsMaintenance although an earlier hook has failed. A hook runs only once its workload is up.
+// Maintenance mode must end even though an earlier hook has failed. A hook runs only once its workload is up.
 func TestRestoredDataLeavesItsMaintenance(t *testing.T) {
 	const blank = "env STEADING_RESTORE=clone blank"
 	for fails, want := range map[string][]string{"": {blank, "up"}, blank: {"up"}} {

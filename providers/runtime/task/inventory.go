@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// maxStores bounds an inventory, and with it the status of Tasks and exports.
+// maxStores limits the size of an inventory, and therefore of the status of Tasks and exports.
 const maxStores = 64
 
 // contents are the objects of an environment's namespace.
@@ -33,7 +33,7 @@ type contents struct {
 	workloads   workloads
 	services    []corev1.Service
 	claims      []corev1.PersistentVolumeClaim
-	// lost names the volume claims whose data is gone. Another may have taken the name.
+	// lost names the volume claims whose data is gone. A new claim may have the same name.
 	lost []string
 	// restores is whether the inventory is for a restore.
 	restores bool
@@ -92,14 +92,14 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 			found.HomeCreated, e.seen.RestoredFrom = &c.CreationTimestamp, fmt.Sprintf("%.500s", c.Annotations[names.AnnotationRestoredFrom])
 		}
 	}
-	if len(in.lost) > 0 { // The same bundle has to be recorded again, on the lost volumes' successors.
+	if len(in.lost) > 0 { // The same bundle must be recorded again, on the replacement volumes.
 		e.seen.RestoredFrom = ""
 	}
 	e.seen.Inventory = &found
 	return "", nil
 }
 
-// read fills in what the namespace has, after claiming the volumes that a restore needs.
+// read fills in the namespace's objects, after creating the volume claims that a restore needs.
 func (e *external) read(ctx context.Context, in *contents) (err error) {
 	if in.workloads, err = e.workloads(ctx); err != nil {
 		return err
@@ -118,7 +118,7 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 	return nil
 }
 
-// unclaimed returns the volumes that StatefulSets will claim when they start, as far as a bundle has data for them.
+// unclaimed returns the volume claims that StatefulSets will create when they start, if the bundle has data for them.
 func (in contents) unclaimed(expected []v1alpha1.StoreReference) (missing []corev1.PersistentVolumeClaim) {
 	for _, w := range in.workloads {
 		for _, claim := range w.templates {
@@ -204,7 +204,8 @@ func (in contents) volumeName(component, claim string) string {
 	return cmp.Or(strings.Trim(short, "-"), component)
 }
 
-// declare adds a store, and marks the volumes that it covers. The recipe volume only gives them its options and its check.
+// declare adds a store, and marks the volumes that it covers. A store with the recipe "volume" only adds its options and its check to those
+// volumes.
 func (in contents) declare(found *v1alpha1.Inventory, component string, s stores.Store) error {
 	if err := s.Validate(); err != nil {
 		return err
@@ -228,7 +229,7 @@ func (in contents) declare(found *v1alpha1.Inventory, component string, s stores
 		return err
 	}
 	declared := v1alpha1.FoundStore{StoreReference: ref, Declaration: steading.Store(s), Workload: w.ref(), Image: container.Image}
-	if s.External() { // It needs no server, and stands for no volume.
+	if s.External() { // An external store needs no server, and covers no volume.
 		declared.Capacity = s.Room()
 		found.Stores = append(found.Stores, declared)
 		return nil

@@ -21,7 +21,7 @@ func parse[T any](t *testing.T, text string) (v T) {
 	return v
 }
 
-// environment has a home, docker, and a database with two volumes.
+// environment returns a namespace with a home volume, docker, and a database with two volumes.
 func environment(t *testing.T, declared string) contents {
 	t.Helper()
 	s := parse[appsv1.StatefulSet](t, `
@@ -45,7 +45,7 @@ spec:
 	return in
 }
 
-// TestEveryVolumeIsCopiedCoveredOrNamed lists what a running environment's export takes, and why it leaves the rest.
+// TestEveryVolumeIsCopiedCoveredOrNamed checks what the export of a running environment includes, and the reasons for the omissions.
 func TestEveryVolumeIsCopiedCoveredOrNamed(t *testing.T) {
 	const volumes = "db/db devops/home db/data-0 DockerVolume"
 	for declared, want := range map[string]string{

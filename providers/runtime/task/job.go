@@ -18,18 +18,19 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A step's pod mounts its order in orderDir. The unit's binary and temporary files go into workDir.
+// A step's pod mounts its order (the instructions for the unit binary) in orderDir. The unit binary and temporary files go into workDir.
 const (
 	orderDir = "/.steading/order"
 	workDir  = "/.steading/work"
 )
 
-// Limits of a step's pod. The environment's quota has this much more for each step of its Task.
+// Limits returns the resource limits of a step's pod. The environment's quota is raised by this amount for each step of its Task.
 func Limits() corev1.ResourceList {
 	return corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("1"), corev1.ResourceMemory: resource.MustParse("1Gi")}
 }
 
-// job runs the unit once: in the image of the step's store, or in its own for a volume or no store.
+// job returns the Job that runs the unit binary once. It uses the image of the step's store, or the unit's own image for a volume or if
+// there is no store.
 func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	s := &v1alpha1.FoundStore{StoreReference: v1alpha1.StoreReference{Component: names.RuntimeContainer}}
 	if ref := e.step.Store; ref != nil {
@@ -40,7 +41,7 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	var like workload
 	for _, w := range all {
 		uses := s.Workload == "" && componentOf(w) == s.Component && (s.VolumeClaim == "" || w.volumeOf(s.VolumeClaim) != "")
-		// Of the workloads that share a volume, one that runs tells its node.
+		// Among the workloads that share a volume, prefer a running one, which determines the node.
 		better := cmp.Or(cmp.Compare(w.replicas, like.replicas), cmp.Compare(w.ready, like.ready))
 		if w.ref() == s.Workload || uses && (like.Object == nil || better > 0 || better == 0 && !w.isService()) {
 			like = w
@@ -67,8 +68,8 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	}}, nil
 }
 
-// stepPod runs the unit's image on the nodes that another pod may use. It has that pod's SELinux level, or its start would relabel the
-// volumes and lock that pod out.
+// stepPod returns a pod that runs the unit's image on the nodes that the pod like may use. It has the same SELinux level, because its start
+// would otherwise relabel the volumes and lock the other pod out.
 func stepPod(like corev1.PodSpec, image, order string) corev1.PodSpec {
 	return corev1.PodSpec{
 		SecurityContext: &corev1.PodSecurityContext{SELinuxOptions: seLinuxOf(like)},
@@ -116,8 +117,8 @@ func mountVolume(pod *corev1.PodSpec, claim string) {
 	pod.Volumes = append(pod.Volumes, claimed("volume", claim))
 }
 
-// runLike moves the unit into the image of a store's container, with its variables, user and mounts. A server that runs keeps its
-// volume claims to itself.
+// runLike configures the pod to run the unit binary in the image of a store's container, with that container's variables, user and mounts.
+// The volume claims of a running server are not mounted.
 func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
 	like, err := w.container(s.Container)
 	if err != nil {
@@ -136,7 +137,7 @@ func runLike(pod *corev1.PodSpec, w workload, s stores.Store) error {
 	}
 	for _, v := range volumes {
 		mounts := slices.DeleteFunc(slices.Clone(like.VolumeMounts), func(m corev1.VolumeMount) bool { return m.Name != v.Name })
-		// Only the agent makes the hosts file of a service.
+		// Skip a service's hosts file, which only the agent creates.
 		if len(mounts) > 0 && (!w.isService() || v.Name != names.HostsVolume) && v.Ephemeral == nil && (v.PersistentVolumeClaim == nil || s.Mounts()) {
 			pod.Volumes, c.VolumeMounts = append(pod.Volumes, v), append(c.VolumeMounts, mounts...)
 		}

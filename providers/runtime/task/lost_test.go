@@ -23,7 +23,7 @@ import (
 
 const database = "StatefulSet/acme-db"
 
-// TestARestoreOutlivesEachLostWrite in an isolated environment whose database has no volume yet.
+// This test uses an isolated environment whose database has no volume yet.
 func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
 		w := newWorld(t, line)
@@ -54,7 +54,7 @@ func TestARestoreOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-// TestALiveExportOutlivesEachLostWrite: its steps begin before the pause and end after it.
+// The steps of a live export begin before the pause and end after it.
 func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
 	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
 		w := newWorld(t, line)
@@ -93,7 +93,7 @@ func TestALiveExportOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-// TestAPauseEndsAtItsLimitWhateverWriteIsLost, without provider-backup, and once the step's pod has stopped.
+// The pause must end without provider-backup, and only after the step's pod has stopped.
 func TestAPauseEndsAtItsLimitWhateverWriteIsLost(t *testing.T) {
 	lossy.EachWrite(t, func(t *testing.T, line *lossy.Line) {
 		w := newWorld(t, &lossy.Line{})
@@ -105,7 +105,7 @@ func TestAPauseEndsAtItsLimitWhateverWriteIsLost(t *testing.T) {
 	})
 }
 
-// wantStarted expects these steps once each, with what ran when they began.
+// wantStarted checks that each of these steps started once, and what was running at that time.
 func (w *world) wantStarted(steps ...string) {
 	w.Helper()
 	if diff := cmp.Diff(steps, w.node.started, cmpopts.SortSlices(strings.Compare)); diff != "" {
@@ -113,7 +113,7 @@ func (w *world) wantStarted(steps ...string) {
 	}
 }
 
-// wantResumed expects that all runs as before the Task, and that only these objects are new.
+// wantResumed checks that everything runs as before the Task, and that only these objects are new.
 func (w *world) wantResumed(left ...string) {
 	w.Helper()
 	d, s := get(w, &appsv1.Deployment{ObjectMeta: inEnvironment("acme-devops")}), get(w, &appsv1.StatefulSet{ObjectMeta: inEnvironment("acme-db")})

@@ -17,22 +17,22 @@ import (
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 )
 
-// A node is what runs of the environment. It has one pod for each Job, and for each workload that has replicas.
+// A node simulates the environment's running pods. It has one pod for each Job, and for each workload that has replicas.
 type node struct {
 	pods map[string]*corev1.Pod
 	// stopping are the pods that will be gone after the next reconcile.
 	stopping map[string]bool
-	// frozen says that the runtime's processes are.
+	// frozen is true if the runtime's processes are frozen.
 	frozen bool
-	// started has the steps whose pods have started, with what ran then.
+	// started lists the steps whose pods have started, with what was running at that time.
 	started []string
-	// jobs is how many Jobs have got their pod.
+	// jobs is the number of Jobs for which a pod was created.
 	jobs int
 }
 
 const runtimePod = "acme-devops-1"
 
-// running describes what could write, such as "runtime db vacuum".
+// running lists the running workloads that could write data, such as "runtime db vacuum".
 func (w *world) running() string {
 	w.Helper()
 	var all []string
@@ -54,7 +54,7 @@ func get[T client.Object](w *world, obj T) T {
 	return obj
 }
 
-// actAsNode does what Kubernetes' controllers and a kubelet do.
+// actAsNode simulates Kubernetes' controllers and a kubelet.
 func (w *world) actAsNode() {
 	w.Helper()
 	if w.node.pods == nil {
@@ -115,7 +115,7 @@ func (w *world) keepPod(name string, wanted bool, owner string, template corev1.
 	}
 }
 
-// endPod ends a step's pod with a termination message.
+// endPod terminates a step's pod with a termination message.
 func (w *world) endPod(step, message string) {
 	w.Helper()
 	pod := w.node.pods[names.Step("acme", step)]

@@ -43,7 +43,7 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	if waits, err := e.awaitsGate(ctx); waits || err != nil {
 		return "closing the environment's addresses", err
 	}
-	// Each Release confirms first that Helm leaves its workloads alone.
+	// Wait until each Release confirms that Helm will not change its workloads.
 	releases, err := e.releases(ctx)
 	if err != nil || slices.ContainsFunc(releases, func(r v1alpha1.Release) bool { return r.Status.AtProvider.Paused == "" }) {
 		return pausing, err
@@ -94,8 +94,8 @@ func (e *external) pause(ctx context.Context, all workloads) (string, error) {
 	return "", err
 }
 
-// needs reports whether the step waits for a server that stays up. Others may be unready for good, since their database is down or
-// has yet to be restored.
+// needs reports whether the step waits for a server that stays up. Other servers may never become ready, since their database is down or
+// has not been restored yet.
 func (e *external) needs(server workload, running []corev1.Pod) bool {
 	if e.want.Step == nil || e.want.Step.Store == nil {
 		return true
@@ -105,7 +105,7 @@ func (e *external) needs(server workload, running []corev1.Pod) bool {
 		return false
 	case s.Workload == server.ref():
 		return true
-	default: // A store without a volume may keep its data in any other server.
+	default: // A store without a volume may store its data in any other server.
 		return s.Capacity == 0 && !server.failing(running)
 	}
 }
@@ -114,7 +114,7 @@ func (e *external) up(w workload) bool {
 	return slices.Contains(e.want.Hold.Up, w.ref()) || slices.Contains(e.needed, w.ref())
 }
 
-// copiesFurtherVolume reports whether the step reads or replaces a volume other than the home. It needs no server then, and a
+// copiesFurtherVolume reports whether the step reads or replaces a volume other than the home volume. Such a step needs no server, and a
 // service that a server depends on must not run on that volume.
 func (e *external) copiesFurtherVolume() bool {
 	further := func(step *v1alpha1.Step) bool {
@@ -131,10 +131,11 @@ func (e *external) copiesFurtherVolume() bool {
 	return further(e.want.Step) || e.restoresTogether() && slices.ContainsFunc(e.want.Beside, unfinished)
 }
 
-// restoresTogether reports whether the Task has steps that fill volumes side by side. They stay after they have ended.
+// restoresTogether reports whether the Task has steps that restore volumes concurrently. These steps stay in the spec after they have
+// finished.
 func (e *external) restoresTogether() bool { return len(e.want.Expected) > 0 && len(e.want.Beside) > 0 }
 
-// neededBy returns the workloads for which these wait when they start.
+// neededBy returns the workloads that the given workloads wait for when they start.
 func (all workloads) neededBy(refs []string) (needed []string) {
 	for _, w := range all.where(func(w workload) bool {
 		return componentOf(w) == names.RuntimeContainer && slices.Contains(refs, w.ref())
@@ -175,7 +176,7 @@ func (e *external) scale(ctx context.Context, all workloads) (changed bool, _ er
 	return changed, nil
 }
 
-// lift undoes a hold, and reports whether the workloads are back, or are known not to come back.
+// lift undoes a hold, and reports whether each workload is running again or is known not to recover.
 func (e *external) lift(ctx context.Context) (back bool, _ error) {
 	if e.seen.PausedAt == nil {
 		return true, nil

@@ -13,13 +13,13 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// place brings a step's pod to the volumes that it mounts. Like is the workload that the step is for.
+// place schedules a step's pod where the volumes that it mounts are. The parameter like is the workload that the step is for.
 func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	claims := claimsOf(*pod)
 	if len(claims) == 0 {
 		return
 	}
-	// Most volumes attach to one node, so the pod joins a server that runs with one of them.
+	// Most volumes attach to one node, so colocate the pod with a running server that uses one of them.
 	for _, w := range slices.Concat(workloads{like}, all) {
 		if w.replicas > 0 && slices.ContainsFunc(claims, func(claim string) bool { return w.volumeOf(claim) != "" }) {
 			pod.Affinity = &corev1.Affinity{PodAffinity: &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
@@ -31,7 +31,7 @@ func (e stepJob) place(pod *corev1.PodSpec, like workload, all workloads) {
 	if len(e.want.Expected) > 0 && like.Object != nil {
 		placeLike(pod, like, claims, e.seen.Inventory.Stores)
 	}
-	if e.restoresTogether() { // These pods mount each other's volumes. The first of them may take any node.
+	if e.restoresTogether() { // These pods mount each other's volumes. The first pod may use any node.
 		steps := metav1.LabelSelectorRequirement{Key: names.LabelStep, Operator: metav1.LabelSelectorOpExists}
 		pod.Affinity = cmp.Or(pod.Affinity, &corev1.Affinity{})
 		pod.Affinity.PodAffinity = &corev1.PodAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{{
@@ -49,8 +49,9 @@ func claimsOf(pod corev1.PodSpec) (all []string) {
 	return all
 }
 
-// placeLike makes a pod that fills a volume run where the workload's pod could. Most storage classes make a volume in the zone or on
-// the node of its first pod. So this pod also mounts the other volumes of the same replica, which then lie together.
+// placeLike restricts a pod that restores a volume to the nodes where the workload's pod could run. Most storage classes create a volume in
+// the zone or on the node of its first pod. The pod therefore also mounts the other volumes of the same replica, so that they are created
+// in the same place.
 func placeLike(pod *corev1.PodSpec, w workload, mounted []string, found []v1alpha1.FoundStore) {
 	if a := w.template.Spec.Affinity; a != nil && a.NodeAffinity != nil {
 		pod.Affinity = &corev1.Affinity{NodeAffinity: a.NodeAffinity}
@@ -65,7 +66,7 @@ func placeLike(pod *corev1.PodSpec, w workload, mounted []string, found []v1alph
 	}
 }
 
-// claimsBeside returns the other volume claims of the replica that has this one.
+// claimsBeside returns the other volume claims of the replica that uses the given claim.
 func (w workload) claimsBeside(claim string) (others []string) {
 	ordinal := "0"
 	if w.ofFurtherReplica(claim) {

@@ -24,7 +24,7 @@ import (
 // A SecretRenderer returns the entries of the Secrets that a deployed chart renders when its lookups find nothing, by name.
 type SecretRenderer func(_ context.Context, _ *clusterclient.Cluster, _ v1alpha1.ReleaseParameters, chart []byte) (map[string]map[string][]byte, error)
 
-// saveSecrets copies the components' Secrets to where provider-backup reads them, and names those that it leaves out.
+// saveSecrets copies the components' Secrets to where provider-backup reads them, and records the omitted Secrets in the inventory.
 func (e *external) saveSecrets(ctx context.Context, found *v1alpha1.Inventory) error {
 	l := &corev1.SecretList{}
 	if err := e.deployer.List(ctx, l, client.MatchingFieldsSelector{Selector: fields.OneTermNotEqualSelector("type", "helm.sh/release.v1")}); err != nil {
@@ -52,8 +52,8 @@ func (e *external) saveSecrets(ctx context.Context, found *v1alpha1.Inventory) e
 	return nil
 }
 
-// sortSecrets returns the Secrets that components' charts have rendered, and the names of those that a pod or a person has made.
-// The platform's own, and those that a controller would make again, are in neither list.
+// sortSecrets returns the Secrets that components' charts have rendered, and the names of those that a pod or a user has created.
+// Steading's own Secrets, and those that a controller would recreate, are in neither list.
 func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List, others []string) {
 	for _, s := range all {
 		switch {
@@ -61,7 +61,7 @@ func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List
 		case s.Type == corev1.SecretTypeServiceAccountToken, s.Annotations["cert-manager.io/certificate-name"] != "", len(s.OwnerReferences) > 0:
 		case s.Labels[names.LabelComponent] != "":
 			ofCharts = ofCharts.With(s)
-		case s.Labels[names.LabelEnvironment] != "": // The platform has made it, as it does the copy of a certificate.
+		case s.Labels[names.LabelEnvironment] != "": // Steading created it, such as the copy of a certificate.
 		default:
 			others = append(others, s.Name)
 		}
@@ -69,7 +69,7 @@ func sortSecrets(tenant string, all []corev1.Secret) (ofCharts chartsecrets.List
 	return ofCharts, others
 }
 
-// restoreSecrets gives the components whose data is replaced the keys that they had with that data.
+// restoreSecrets restores the Secrets of the components whose data is replaced, so that their keys match that data.
 func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, error) {
 	if !e.want.RestoreSecrets || e.seen.SecretsRestored {
 		return "", nil
@@ -93,8 +93,8 @@ func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, err
 	return "", nil
 }
 
-// putBack replaces the entries that were generated. Those that come from today's values stay, since the next upgrade would bring
-// them back anyway. The chart is rendered only if something differs.
+// putBack restores the generated entries of a component's Secrets. Entries that come from the current values are left unchanged, since the
+// next upgrade would overwrite them anyway. The chart is rendered only if something differs.
 func (e *external) putBack(ctx context.Context, p v1alpha1.ReleaseParameters, saved chartsecrets.List) error {
 	var derived map[string]map[string][]byte
 	for _, s := range saved {
@@ -121,7 +121,8 @@ func (e *external) putBack(ctx context.Context, p v1alpha1.ReleaseParameters, sa
 	return nil
 }
 
-// recreate makes a Secret that is missing, as after a crash in [external.replace]. A second rendering stands in for the live entries.
+// recreate creates a missing Secret, for example after a crash in [external.replace]. It uses a second rendering in place of the live
+// entries.
 func (e *external) recreate(ctx context.Context, p v1alpha1.ReleaseParameters, saved corev1.Secret, derived map[string][]byte) error {
 	again, err := e.derived(ctx, p)
 	if err != nil {
@@ -146,7 +147,7 @@ func (e *external) derived(ctx context.Context, p v1alpha1.ReleaseParameters) (m
 	return e.render(ctx, e.cluster, p, chart)
 }
 
-// withGenerated returns the live entries, with the saved value in place of each that the chart does not derive.
+// withGenerated returns the live entries, with the saved value replacing each entry that the chart does not derive from its values.
 func withGenerated(live, saved, derived map[string][]byte) map[string][]byte {
 	data := maps.Clone(live)
 	for key, now := range live {
@@ -158,7 +159,7 @@ func withGenerated(live, saved, derived map[string][]byte) map[string][]byte {
 	return data
 }
 
-// replace changes a Secret's entries. One that is immutable is made anew.
+// replace changes a Secret's entries. An immutable Secret is deleted and recreated.
 func (e *external) replace(ctx context.Context, s *corev1.Secret, data map[string][]byte) error {
 	if maps.EqualFunc(s.Data, data, bytes.Equal) {
 		return nil

@@ -1,7 +1,8 @@
-// Package task carries out Tasks: it lists an environment's stores, holds its workloads at zero, and runs hooks and the unit.
+// Package task is the controller of Tasks, which perform the parts of a backup or restore that run inside an environment. It lists the
+// environment's stores, pauses its workloads (a hold), and runs hooks and the steps' pods, which execute the unit binary.
 //
-// It acts as the environment's deployer. A hold and a step are written to the Task's status before they begin, so the status always
-// says whether something has to be undone. A Task that is not renewed, or whose hold lasts too long, ends by itself.
+// It acts as the environment's deployer. A hold and a step are written to the Task's status before they begin, so the status always shows
+// whether something has to be undone. A Task ends automatically if it is not renewed, or if its hold lasts too long.
 package task
 
 import (
@@ -51,7 +52,8 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pu
 	return kit.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-// existing maps an object to the Task of its namespace. Most have none, and would only use up the provider's rate of reconciles.
+// existing maps an object to the Task of its namespace, if there is one. Most namespaces have none, and their events would only use up the
+// provider's reconcile rate limit.
 func existing(cache client.Reader) func(string, client.Object) []reconcile.Request {
 	return func(_ string, obj client.Object) []reconcile.Request {
 		key := client.ObjectKey{Namespace: names.SystemNamespace, Name: obj.GetNamespace()}

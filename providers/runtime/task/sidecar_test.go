@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// inject puts a proxy that never ends in front of a pod's containers.
+// inject adds a proxy that never exits as a pod's first container.
 func (w *world) inject(pod *corev1.Pod, state corev1.ContainerState) {
 	w.Helper()
 	status := *pod.Status.DeepCopy()
@@ -24,7 +24,7 @@ func (w *world) inject(pod *corev1.Pod, state corev1.ContainerState) {
 	w.must(w.api.Status().Update(w.Context(), pod))
 }
 
-// After CrunchyData/postgres-operator#2945.
+// See CrunchyData/postgres-operator#2945.
 func TestAnInjectedSidecarDelaysNoStep(t *testing.T) {
 	w, running := newWorld(t, &lossy.Line{}), corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}
 	w.inject(w.node.pods[runtimePod], running)

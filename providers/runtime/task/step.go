@@ -30,25 +30,25 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/trust"
 )
 
-// maxReport is the size of a termination message.
+// maxReport is the maximum size of a termination message.
 const maxReport = 4096
 
-// logsWithin is how long a container may run before its node has to give its logs.
+// logsWithin is how long a container may run before its logs are expected to be available.
 const logsWithin = 2 * time.Second
 
-// What a step waits for.
+// These are the waiting messages of a step.
 const starting, started = "starting a pod", "running"
 
-// A stepJob is one step of the Task, and what was seen of its Job.
+// A stepJob is one step of the Task, with the observed state of its Job.
 type stepJob struct {
 	*external
 	step  *v1alpha1.Step
 	state *v1alpha1.StepObservation
-	// nodePatience is how long the step's pod may wait for a node. It is set when the Job is made.
+	// nodePatience is how long the step's pod may wait for a node. It is set when the Job is created.
 	nodePatience time.Duration
 }
 
-// runStep replaces the last step's Job with the one that is asked for, and follows it.
+// runStep replaces the previous step's Job with that of the requested step, and tracks it.
 func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
 	step := e.want.Step
 	switch {
@@ -66,7 +66,7 @@ func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
 	}
 }
 
-// runBeside follows the steps beside the Task's step. Their Jobs stay until the Task ends.
+// runBeside tracks the steps that run concurrently with the Task's main step. Their Jobs remain until the Task ends.
 func (e *external) runBeside(ctx context.Context, all workloads) (waiting string, _ error) {
 	for i, step := range e.want.Beside {
 		state := e.seen.StepOf(step.ID)
@@ -86,7 +86,7 @@ func (e *external) runBeside(ctx context.Context, all workloads) (waiting string
 	return waiting, nil
 }
 
-// runSteps says what keeps a step's pod from starting, or else whether one runs.
+// runSteps advances all steps. The returned message explains why a step's pod is not starting, or else reports that one is running.
 func (e *external) runSteps(ctx context.Context, all workloads) (string, error) {
 	waiting, err := e.runStep(ctx, all)
 	if err != nil {
@@ -103,7 +103,7 @@ func moreTelling(waiting, other string) string {
 	return cmp.Or(waiting, other)
 }
 
-// run starts the step's Job, or follows it.
+// run creates the step's Job, or tracks the existing one.
 func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
 	if e.state.Exited {
 		return "", nil
@@ -137,7 +137,7 @@ func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
 	return cmp.Or(why, starting), err
 }
 
-// overdue says what a pending pod has failed to do in time, or returns "". The time for its start begins when it has a node.
+// overdue returns a message if a pending pod has exceeded a timeout, or "". The start timeout begins when the pod is scheduled.
 func (e stepJob) overdue(ctx context.Context, job *batchv1.Job, made []corev1.Pod, all workloads) (string, error) {
 	since, hasNoNode := job.CreationTimestamp.Time, false
 	for _, pod := range made {
@@ -162,7 +162,8 @@ func (e stepJob) overdue(ctx context.Context, job *batchv1.Job, made []corev1.Po
 	}
 }
 
-// patienceForNode is that of a deployment, since an autoscaler may be adding a node, unless people wait for a pause to end.
+// patienceForNode returns how long the step's pod may wait for a node. That is the same timeout as for a deployment, since an autoscaler
+// may be adding a node. It is shorter if users are waiting for a pause to end.
 func (e stepJob) patienceForNode(config v1alpha1.ProviderConfigSpec, all workloads) time.Duration {
 	ran := func(w workload) bool { replicas, _ := w.beforePause(); return replicas > 0 }
 	if e.want.Hold != nil && slices.ContainsFunc(all, ran) {
@@ -171,7 +172,7 @@ func (e stepJob) patienceForNode(config v1alpha1.ProviderConfigSpec, all workloa
 	return max(patience, cmp.Or(config.SchedulingPatience.Duration(), pods.NodePatience))
 }
 
-// stepMeta lacks Steading's managed-by label, which the deployer may not set.
+// stepMeta returns the metadata of the step's objects. It omits Steading's managed-by label, which the deployer may not set.
 func (e stepJob) stepMeta() metav1.ObjectMeta {
 	l := kit.Labels(e.want.Identity)
 	delete(l, names.LabelManagedBy)
@@ -215,7 +216,7 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	return errors.Wrap(err, "cannot start the step")
 }
 
-// reviseOrder replaces the copy of the order with its latest revision. The kubelet passes that on to the running pod.
+// reviseOrder updates the environment's copy of the order to its latest revision. The kubelet propagates the change to the running pod.
 func (e stepJob) reviseOrder(ctx context.Context) error {
 	step, order := e.step, &corev1.Secret{}
 	if step.Revision == e.state.Revision {
@@ -257,8 +258,8 @@ func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	}))
 }
 
-// follow notes the last report of a pod that has started. The step ends with its own container: the pod takes another second or
-// two, and never ends if the cluster has added a container.
+// follow records the latest report of a pod that has started. The step ends when its own container exits, because the pod takes another
+// second or two to terminate, and never does if the cluster has injected a container.
 func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.PodSpec) (waiting string) {
 	note := func(report string) {
 		e.state.Report = strings.ToValidUTF8(report[:min(len(report), maxReport)], "")
@@ -293,7 +294,7 @@ func (e stepJob) follow(ctx context.Context, pod corev1.Pod, template corev1.Pod
 	return ""
 }
 
-// whyPending says what keeps a Job's pod from starting, if that is known.
+// whyPending returns the reason why a Job's pod is not starting, or "" if it is unknown.
 func (e *external) whyPending(ctx context.Context, job *batchv1.Job, made []corev1.Pod) string {
 	for _, pod := range made {
 		if name := pods.HeldUpBy(pod, job.Spec.Template.Spec); name != "" {

@@ -24,13 +24,13 @@ import (
 )
 
 const (
-	// poll is the time between two reports of progress.
+	// poll is the interval between two progress reports.
 	poll = 5 * time.Second
 	// patience is how long a pod may take to start.
 	patience = 5 * time.Minute
 )
 
-// external is one Task and its environment during one reconcile.
+// external holds the state of one reconcile of a Task.
 type external struct {
 	kit.Requeue
 	system     client.Client
@@ -47,7 +47,7 @@ type external struct {
 	want     v1alpha1.TaskParameters
 	seen     *v1alpha1.TaskObservation
 	boundary v1alpha1.BoundaryParameters
-	// needed are the services without which those that the hold keeps up would not start.
+	// needed are the dependencies of the workloads that the hold keeps running.
 	needed []string
 
 	// connect sets the fields below.
@@ -98,13 +98,13 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 	return kit.CurrentIf(!e.seen.Frozen() && !resuming && kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
 }
 
-// leaves reports whether the Boundary or a Release is deleted, and does not stay for the environment's last backup.
+// leaves reports whether the Boundary or a Release is being deleted, and is not retained for the environment's final backup.
 func (e *external) leaves(ctx context.Context, mg metav1.Object) (bool, error) {
 	spared, err := kit.AwaitsLastBackup(ctx, e.uncached, mg, e.want.Identity, e.want.Claim)
 	return meta.WasDeleted(mg) && !spared, err
 }
 
-// left is how long the hold may still last.
+// left returns the remaining time of the hold.
 func (e *external) left() time.Duration {
 	if e.want.Hold == nil || e.seen.PausedAt == nil {
 		return 0
@@ -112,7 +112,7 @@ func (e *external) left() time.Duration {
 	return e.seen.PausedAt.Add(e.want.Hold.Limit.Duration).Sub(e.now)
 }
 
-// end gives the Task up. The first reason stays.
+// end aborts the Task. Only the first reason is recorded.
 func (e *external) end(reason xpv2.ConditionReason, message string) {
 	if e.seen.Ended == nil {
 		e.seen.Ended = &v1alpha1.TaskEnd{At: metav1.NewTime(e.now), Reason: reason, Message: kit.CleanMessage(message)}
@@ -121,7 +121,7 @@ func (e *external) end(reason xpv2.ConditionReason, message string) {
 	}
 }
 
-// Apply goes through the Task's stages until one of them waits.
+// Apply runs the Task's stages in order until one of them has to wait.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 	if e.seen.Ended != nil {
 		return e.Delete(ctx, mg)
@@ -149,12 +149,12 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 	return nil
 }
 
-// Delete stops the steps and the hooks, lifts the hold, and ends the maintenance.
+// Delete stops the steps and the hooks, lifts the hold, and ends maintenance mode.
 func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 	if err := e.connect(ctx); err != nil {
 		return err
 	}
-	// No copy counts any more, so frozen pods need not wait for the step's pod. If this fails, lift says so.
+	// The copied data is discarded, so thaw without waiting for the step's pod. If this fails, lift reports the error.
 	_, _ = e.thaw(ctx, e.seen.Freezes())
 	// A pod on a dead node never stops, and a broken workload never gets ready.
 	overdue := e.now.Sub(e.seen.Ended.At.Time) > patience
@@ -187,7 +187,7 @@ func (e *external) connectToCluster(ctx context.Context) error {
 		return errors.Wrap(err, "cannot read the environment's namespace")
 	}
 	if err := kit.Ours(ns, e.want.Identity, ""); err != nil {
-		e.seen.PausedAt, e.seen.Step, e.seen.Beside = nil, nil, nil // Nothing there is ours to undo.
+		e.seen.PausedAt, e.seen.Step, e.seen.Beside = nil, nil, nil // The namespace belongs to someone else, so there is nothing to undo.
 		return err
 	}
 	cfg, err := t.Deployer(ctx, ns.Name)
@@ -205,7 +205,7 @@ func (e *external) connectToCluster(ctx context.Context) error {
 	return errors.Wrap(err, "cannot make the deployer's client")
 }
 
-// list fills lists with all of their kinds in the environment's namespace.
+// list fills each list with the objects of its kind in the environment's namespace.
 func (e *external) list(ctx context.Context, lists ...client.ObjectList) error {
 	for _, l := range lists {
 		if err := e.deployer.List(ctx, l); err != nil {
@@ -215,7 +215,7 @@ func (e *external) list(ctx context.Context, lists ...client.ObjectList) error {
 	return nil
 }
 
-// releases lists the environment's Releases, sorted by name, except those that leave.
+// releases lists the environment's Releases, sorted by name, except those for which [external.leaves] is true.
 func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := e.system.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(e.want.Identity.UID)})
@@ -231,7 +231,8 @@ func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 // AnnotationRestoredComponents on a home's volume claim lists the components that were restored, separated by spaces.
 const AnnotationRestoredComponents = "steading.dev/restored-components"
 
-// markRestored records the bundle, or that a restore is unfinished, on the home's volume claim, where it outlives the control plane.
+// markRestored records the restored bundle, or that a restore is unfinished, on the home volume's claim, where the record survives the loss
+// of the control plane.
 func (e *external) markRestored(ctx context.Context, _ workloads) (string, error) {
 	if e.want.RestoredFrom == "" || e.want.RestoredFrom == e.seen.RestoredFrom {
 		return "", nil

@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/volumes"
 )
 
-// This file deals with volumes that somebody has deleted. Kubernetes lets no new pod mount a claim that is being deleted, so only a
-// dump can save its data, and the end of its last pod destroys it.
+// This file handles deleted volumes. Kubernetes does not let a new pod mount a claim that is being deleted, so only a dump can save its
+// data, and the termination of its last pod destroys it.
 
-// lostOf returns the lost volumes of a Release. It goes by the claims as they are now, since the Release may not have seen them yet.
+// lostOf returns the lost volumes of a Release. It uses the current claims, since the Release's status may not reflect them yet.
 func lostOf(r v1alpha1.Release, claims []corev1.PersistentVolumeClaim) []v1alpha1.RecordedVolume {
 	return volumes.Judge(r.Status.AtProvider.Volumes, volumes.Observed{Claims: claims}).Lost()
 }
@@ -33,7 +33,7 @@ func (w workload) deletingOf(claims []corev1.PersistentVolumeClaim) string {
 	return ""
 }
 
-// noteLosses adds the lost volumes to the contents, and returns what a restore has to wait for.
+// noteLosses adds the lost volumes to the contents, and returns a waiting message if a restore has to wait.
 func (e *external) noteLosses(releases []v1alpha1.Release, in *contents) (waiting string) {
 	for _, r := range releases {
 		for _, v := range lostOf(r, in.claims) {
@@ -46,7 +46,7 @@ func (e *external) noteLosses(releases []v1alpha1.Release, in *contents) (waitin
 	return e.awaitReplacements(releases, *in)
 }
 
-// awaitReplacements lets a restore wait until each lost volume has an empty successor that nothing runs on.
+// awaitReplacements makes a restore wait until each lost volume has an empty replacement that no pod uses.
 func (e *external) awaitReplacements(releases []v1alpha1.Release, in contents) (waiting string) {
 	for _, w := range in.workloads {
 		switch claim := w.deletingOf(in.claims); {
@@ -73,8 +73,8 @@ func (e *external) refuseToStop(claim string) {
 		"copy them out, restart the environment, and restore again")
 }
 
-// nameMissing names the volumes that a bundle will lack, and takes them out of the stores. A restore keeps the successor of a lost
-// volume, which it fills.
+// nameMissing records the volumes that will be missing from a bundle as omissions, and removes them from the stores. For a restore, the
+// replacement of a lost volume stays in the stores, so that it is populated.
 func (in contents) nameMissing(found *v1alpha1.Inventory) {
 	omit := func(claim, reason, message string) {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: "volume " + claim, Reason: reason, Message: message})
@@ -99,8 +99,8 @@ func (in contents) nameMissing(found *v1alpha1.Inventory) {
 	found.Stores = kept
 }
 
-// stoppable returns the workloads that a pause may stop: all but those that use a volume that is being deleted.
-// A backup goes on beside the others, and a restore ends.
+// stoppable returns the workloads that a pause may stop: all except those that use a volume that is being deleted. If there are such
+// workloads, a backup continues while they run, and a restore is aborted.
 func (e *external) stoppable(ctx context.Context, all workloads) (workloads, error) {
 	stops := func(w workload) bool { return w.replicas > 0 && !e.up(w) }
 	if !slices.ContainsFunc(all, stops) {
@@ -117,7 +117,8 @@ func (e *external) stoppable(ctx context.Context, all workloads) (workloads, err
 	return slices.DeleteFunc(slices.Clone(all), pins), nil
 }
 
-// markReplacements tells the Releases which lost volumes the restore has brought back, as files or by a dump.
+// markReplacements annotates the claims of lost volumes that the restore has recovered, from files or from a dump, so that the Releases no
+// longer treat them as lost.
 func (e *external) markReplacements(ctx context.Context) error {
 	releases, err := e.releases(ctx)
 	if err != nil {

@@ -44,7 +44,7 @@ func TestADeletedVolumeIsDumpedOrNamed(t *testing.T) {
 		for _, s := range found.Stores {
 			have = append(have, s.Name)
 		}
-		for _, o := range found.NotIncluded[1:] { // The first is docker's.
+		for _, o := range found.NotIncluded[1:] { // The first omission is docker's volume.
 			have = append(have, o.Reason)
 		}
 		if strings.Join(have, " ") != tc.want {
@@ -117,7 +117,7 @@ func TestARestoreEndsRatherThanStopThatPod(t *testing.T) {
 func TestARestoreMarksTheLostVolumesThatItFills(t *testing.T) {
 	w := newWorld(t, &lossy.Line{})
 	home := w.claim("acme-devops-home")
-	home.Annotations = map[string]string{names.AnnotationRestoredFrom: "bundle"} // It was restored from there before.
+	home.Annotations = map[string]string{names.AnnotationRestoredFrom: "bundle"} // It was restored from that bundle before.
 	w.must(w.api.Update(w.Context(), home))
 	report := func(power steading.Power) {
 		for i, claim := range []string{"acme-devops-home", "data-acme-db-0"} {

@@ -59,7 +59,8 @@ func (w workload) service() string { return w.GetLabels()[names.LabelService] }
 
 func (w workload) isService() bool { return w.service() != "" }
 
-// settled reports whether the workload has exactly its replicas, and all are ready. Its status does not count pods that stop.
+// settled reports whether the workload has exactly its desired replicas, and all are ready. It also checks the running pods, because the
+// workload's status does not count terminating pods.
 func (w workload) settled(running []corev1.Pod) bool {
 	return w.observed >= w.GetGeneration() && w.existing == w.replicas && w.ready == w.replicas &&
 		(w.replicas > 0 || !slices.ContainsFunc(running, w.owns))
@@ -74,7 +75,7 @@ func (w workload) owns(pod corev1.Pod) bool {
 	return owner != nil && owner.Kind == kind && owner.Name == name
 }
 
-// volumeOf returns the name under which the workload's pods have a volume claim, or nothing.
+// volumeOf returns the name of the pod volume that uses a volume claim, or "".
 func (w workload) volumeOf(claim string) string {
 	for _, v := range w.template.Spec.Volumes {
 		if v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim {
@@ -96,12 +97,12 @@ func (w workload) ofFurtherReplica(claim string) bool {
 	})
 }
 
-// claimOf names the volume claim that a StatefulSet makes from a template.
+// claimOf returns the name of the volume claim that a StatefulSet creates from a template.
 func (w workload) claimOf(template corev1.PersistentVolumeClaim, ordinal string) string {
 	return template.Name + "-" + w.GetName() + "-" + ordinal
 }
 
-// container by name, or the first.
+// container returns the container with the given name, or the first container if name is empty.
 func (w workload) container(name string) (corev1.Container, error) {
 	for _, c := range w.template.Spec.Containers {
 		if name == "" || c.Name == name {
@@ -123,7 +124,7 @@ func componentOf(obj client.Object) string {
 	return cmp.Or(obj.GetLabels()[names.LabelComponent], names.RuntimeContainer)
 }
 
-// runningPods are those of the namespace that have not ended.
+// runningPods returns the namespace's pods that have not terminated.
 func (e *external) runningPods(ctx context.Context) ([]corev1.Pod, error) {
 	l := &corev1.PodList{}
 	err := e.list(ctx, l)

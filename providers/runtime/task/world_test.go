@@ -44,12 +44,12 @@ var (
 	rowsStore = v1alpha1.StoreReference{Component: "db", Name: "rows", Kind: stores.Postgres}
 )
 
-// A world has one environment with a Task, and provider-runtime at the end of a line. The test takes the part of provider-backup.
+// A world is a test fixture: one environment with a Task, and provider-runtime behind a lossy connection. The test acts as provider-backup.
 type world struct {
 	*testing.T
 	api  *apiserver.Server
 	line *lossy.Line
-	// provider is replaced after a loss.
+	// provider is replaced after a lost write.
 	provider reconcile.Reconciler
 	// task is as it was after the last reconcile, and nil once it is gone.
 	task *v1alpha1.Task
@@ -89,7 +89,7 @@ func deployed(t *testing.T) []client.Object {
 	return all
 }
 
-// databaseSecret has a generated key, and a user that comes from the chart's values.
+// databaseSecret returns a Secret with a generated key, and a user that comes from the chart's values.
 func databaseSecret(key, user string) corev1.Secret {
 	return corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "acme-db", Labels: map[string]string{names.LabelComponent: "db"}},
@@ -171,7 +171,7 @@ func renderKey(context.Context, *clusterclient.Cluster, v1alpha1.ReleaseParamete
 	return map[string]map[string][]byte{"acme-db": databaseSecret(rand.Text(), "today").Data}, nil
 }
 
-// logs gives each pod the same last line.
+// logs returns a client that serves the same last log line for every pod.
 var logs = sync.OnceValues(func() (kubernetes.Interface, error) {
 	return kubernetes.NewForConfigAndClient(&rest.Config{QPS: -1}, &http.Client{Transport: lastLine(`{"dataSize":1}`)})
 })
@@ -182,7 +182,7 @@ func (l lastLine) RoundTrip(*http.Request) (*http.Response, error) {
 	return &http.Response{StatusCode: http.StatusOK, Body: io.NopCloser(strings.NewReader(string(l)))}, nil
 }
 
-// exec is the agent in the runtime's container.
+// exec simulates the agent in the runtime's container.
 func (w *world) exec(_ context.Context, _, _, _ string, command []string) ([]byte, error) {
 	err := w.line.Write("exec "+command[1], func() error {
 		w.node.frozen = !slices.Equal(command, freeze.ThawCommand(string(w.task.UID)))
@@ -240,7 +240,7 @@ func (w *world) order(id string, store v1alpha1.StoreReference) *v1alpha1.Step {
 	return &v1alpha1.Step{ID: id, Store: &store}
 }
 
-// leave creates a Secret with an order, which goes with the Task.
+// leave creates a Secret with an order, which is deleted with the Task.
 func (w *world) leave(name, order string) {
 	w.Helper()
 	secret := &corev1.Secret{ObjectMeta: inSystem(name), Data: map[string][]byte{names.OrderKey: []byte(order)}}
@@ -252,7 +252,7 @@ func hold(up ...string) *v1alpha1.Hold {
 	return &v1alpha1.Hold{Limit: metav1.Duration{Duration: 10 * time.Minute}, Up: up}
 }
 
-// start asks for a step under a hold, and waits until it runs.
+// start requests a step with a hold, and waits until it runs.
 func (w *world) start(id string, store v1alpha1.StoreReference, under *v1alpha1.Hold) {
 	w.Helper()
 	w.ask(func(p *v1alpha1.TaskParameters) { p.Hold, p.Step = under, w.order(id, store) })
@@ -274,7 +274,7 @@ func (w *world) finish(id string) {
 	}
 }
 
-// deleteTask also waits until it is gone.
+// deleteTask deletes the Task and waits until it is gone.
 func (w *world) deleteTask() {
 	w.Helper()
 	w.must(w.api.Delete(w.Context(), w.task))

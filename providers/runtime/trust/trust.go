@@ -1,4 +1,4 @@
-// Package trust brings the operator's CA and proxy into an environment's namespace.
+// Package trust provides the operator's CA bundle and proxy settings to the pods in an environment's namespace.
 package trust
 
 import (
@@ -16,7 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/outbound"
 )
 
-// For returns what the pods of a tenant's environment get on a context. A tenant's own cluster may be out of the proxy's reach.
+// For returns the outbound settings for the pods of a tenant's environment on a context. It omits the proxy on a tenant's own cluster,
+// which may be unable to reach it.
 func For(config v1alpha1.ProviderConfigSpec, tenant, context string) outbound.Settings {
 	bundle := &corev1.ConfigMapVolumeSource{LocalObjectReference: corev1.LocalObjectReference{Name: names.TrustBundle(tenant)}}
 	s := outbound.Settings{Outbound: config.Outbound, Source: corev1.VolumeSource{ConfigMap: bundle}}
@@ -26,8 +27,8 @@ func For(config v1alpha1.ProviderConfigSpec, tenant, context string) outbound.Se
 	return s
 }
 
-// Provide writes the ConfigMap that the settings of [For] name, if they have a CA. It is no part of the chart, because it would take a third of
-// each record of Helm.
+// Provide writes the ConfigMap that the settings from [For] reference, if they include a CA. The ConfigMap is not part of the chart,
+// because it would take up a third of each Helm record.
 func Provide(ctx context.Context, deployer client.Client, namespace string, s outbound.Settings) error {
 	if s.CABundle == "" {
 		return nil

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// keepFor is how long the backup from before an update stays.
+// keepFor is how long the backup taken before an update is retained.
 const keepFor steading.Period = "7d"
 
-// readBackups reads what the attempt's step needs to know of backups.
+// readBackups reads the backup state that the attempt's current step depends on.
 func (e *external) readBackups(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (err error) {
 	p, a := mg.Spec.ForProvider, mg.Status.AtProvider.Attempt
 	switch {
@@ -67,7 +67,7 @@ func (e *external) restore(ctx context.Context, claim v1alpha1.ClaimReference, a
 	if kerrors.IsNotFound(err) {
 		environment := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 		err := e.client.Get(ctx, client.ObjectKey(claim), environment)
-		// The way back is never refused, whatever the claim or its status name by now.
+		// Skip the version check: a rollback must never be rejected, whichever version the claim or its status has by now.
 		from := steading.BackupSource{Export: a.Export, SkipVersionCheck: true}
 		r.Spec = backupv1.TenantRestoreSpec{Environment: claim.Name, EnvironmentUID: environment.UID, From: from}
 		e.missing = r

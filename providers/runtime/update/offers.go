@@ -20,11 +20,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// justNow is how old the digest may be that a tag is first pinned to. Its image may have been pushed a moment ago, and environments
-// that are created together still share the answer.
+// justNow is the maximum age of the cached digest to which a tag is first pinned. It is short because the image may just have been pushed,
+// but lets environments that are created together share one lookup.
 const justNow = 5 * time.Second
 
-// readOffers asks about each target, and returns when the first answer ends.
+// readOffers looks up the available builds of each target, and returns the earliest expiry of the results.
 func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (expiry time.Time, _ error) {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.client, mg)
@@ -36,7 +36,7 @@ func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *deci
 	if err := errors.Join(errPlatform, errTenant); err != nil {
 		return expiry, err
 	}
-	// Each is asked with the credentials that will pull it.
+	// Look up each source with the credentials that will pull it.
 	credentials := map[v1alpha1.UpdateSource]oci.Credentials{
 		v1alpha1.SourceImage: tenant, v1alpha1.SourceDefaultImage: tenant.Over(platform), v1alpha1.SourceChart: platform,
 	}
@@ -86,10 +86,10 @@ func offerOf(ctx context.Context, r *catalog.Reader, t v1alpha1.UpdateTarget, ru
 	return offer, err
 }
 
-// maxUnfit bounds how many charts are pulled for one answer.
+// maxUnfit limits how many charts are pulled to find a compatible one.
 const maxUnfit = 20
 
-// newestThatFits passes over charts that need a later Steading.
+// newestThatFits returns the newest version in the target's range, skipping charts that need a later version of Steading.
 func newestThatFits(ctx context.Context, r *catalog.Reader, t v1alpha1.UpdateTarget, current string) (string, error) {
 	tags, err := r.Tags(ctx)
 	if err != nil {
@@ -117,7 +117,7 @@ func digestOf(ctx context.Context, r *catalog.Reader, version string) (string, e
 	return digest, errors.Wrapf(err, "cannot look up %s:%s", r.Repository, version)
 }
 
-// tagOf writes a version as Helm does.
+// tagOf converts a version to a tag, as Helm does.
 func tagOf(version string) string { return strings.ReplaceAll(version, "+", "_") }
 
 // credentials reads a pull Secret in steading-system. Without a usable one, registries are read anonymously, as for a Release.

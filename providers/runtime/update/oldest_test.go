@@ -51,6 +51,6 @@ func TestAnUpdatePassesOverChartsThatNeedALaterSteading(t *testing.T) {
 		if offer, err := offerOf(t.Context(), r, target, steading.Build{Version: "2.0.0"}); err != nil || offer.Newest.Version != "2.1.0" {
 			t.Errorf("the offer is %+v, %v; want 2.1.0", offer, err)
 		}
-		s.retryAfter.Store(new("60")) // The second round has to do without the registry.
+		s.retryAfter.Store(new("60")) // The second round must work without the registry.
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// transferPoll is how often an export or a restore is read. They are not watched, because a platform may lack provider-backup.
+// transferPoll is the poll interval for an export or a restore. They are not watched, because provider-backup may not be installed.
 const transferPoll = 2 * time.Second
 
 // Setup adds the controller.
@@ -40,7 +40,7 @@ type external struct {
 	missing client.Object
 }
 
-// Observe moves the status on.
+// Observe computes and sets the Updater's next status.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.Updater) (kit.State, error) {
 	if meta.WasDeleted(mg) {
 		return kit.Missing, nil
@@ -73,10 +73,10 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Updater) (kit.State
 	return kit.CurrentIf(e.missing == nil), nil
 }
 
-// Delete has nothing to do: an export or a restore that has begun goes on.
+// Delete does nothing. An export or a restore that has started continues.
 func (*external) Delete(context.Context, *v1alpha1.Updater) error { return nil }
 
-// earliest takes the zero time for never.
+// earliest returns the earlier time. The zero time means never.
 func earliest(a, b time.Time) time.Time {
 	if a.IsZero() || !b.IsZero() && b.Before(a) {
 		return b

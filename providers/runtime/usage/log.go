@@ -25,7 +25,7 @@ import (
 
 // A Log of usage events, kept in steading-system.
 type Log struct {
-	// Client to write with, and to read claims and Placements from its cache.
+	// Client writes events, and reads claims and Placements from its cache.
 	Client client.Client
 	// Reader must be uncached, so that Provisioned sees every event.
 	Reader client.Reader
@@ -36,18 +36,18 @@ type Entry struct {
 	// Identity of the environment.
 	Identity   v1alpha1.Identity
 	Transition v1alpha1.Transition
-	// Revision of the Helm release, or generation of the Workload, that it happened with; 0 for Deleted.
+	// Revision is the Helm release's revision, or the Workload's generation, at the transition. It is 0 for Deleted.
 	Revision int64
-	// Made is the revision's creation time. It distinguishes reinstalls, which count from 1 again. Zero for Deleted.
+	// Made is the revision's creation time. It distinguishes reinstalls, whose revisions restart at 1. It is zero for Deleted.
 	Made time.Time
 	// Time is when the transition was observed.
 	Time time.Time
 	// Version deployed, if any.
 	Version string
-	// Context it runs on.
+	// Context is the context that the environment runs on.
 	Context string
 	Caps    *steading.Resources
-	// Class it has, with its extended resources. Both may be absent.
+	// Class and ExtendedResources are the environment's class and its extended resources. Both may be empty.
 	Class             string
 	ExtendedResources *map[string]int64
 }
@@ -102,8 +102,8 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 		strings.ToLower(string(e.Transition)))
 }
 
-// personOf returns whose an environment is, as the plugin shows it, or "". It reads only caches, and an event matters more than its
-// person, so it ignores errors.
+// personOf returns the user whom an environment belongs to, as the plugin shows it, or "". It reads only caches, and ignores errors,
+// because recording the event matters more than its user.
 func (l Log) personOf(ctx context.Context, id v1alpha1.Identity) string {
 	placement, claim := &v1alpha1.Placement{}, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	_ = l.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, placement)
@@ -111,7 +111,7 @@ func (l Log) personOf(ctx context.Context, id v1alpha1.Identity) string {
 	return cmp.Or(placement.Spec.ForProvider.Request.Person, claim.GetAnnotations()[names.AnnotationUpBy])
 }
 
-// whileStopped is empty only for a Tenant that is gone.
+// whileStopped returns the tenant's policy for stopped environments. It is empty only if the Tenant no longer exists.
 func whileStopped(t *steading.Tenant) steading.StoppedPolicy {
 	if t.Name == "" {
 		return ""

@@ -94,7 +94,7 @@ func TestNamesTellTransitionsApart(t *testing.T) {
 	}
 }
 
-// later is an entry of another version.
+// later returns the entry with another version.
 func later(e Entry, version string) Entry {
 	e.Version = version
 	return e

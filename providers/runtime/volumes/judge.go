@@ -1,7 +1,7 @@
-// Package volumes knows which volume claims hold a Release's data, and what has become of them. It does no I/O.
+// Package volumes tracks which PersistentVolumeClaims hold a Release's data, and detects when they are deleted or replaced. It does no I/O.
 //
-// A volume's identity is the UID of its claim. Helm and StatefulSets make a deleted claim again under the same name, and only the UID
-// shows that the new one is empty. The record keeps the old UID until a restore has filled the new claim, or the loss is accepted.
+// A volume is identified by the UID of its claim. Helm and StatefulSets recreate a deleted claim under the same name, and only the UID
+// shows that the new one is empty. The record retains the old UID until a restore has populated the new claim, or the loss is accepted.
 package volumes
 
 import (
@@ -16,29 +16,30 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// maxRecorded bounds a Release's status. A backup takes no more volumes either.
+// maxRecorded limits the number of volumes in a Release's status. A backup has the same limit.
 const maxRecorded = 64
 
-// Observed is what a record is compared with.
+// Observed is the current state that a record is compared with.
 type Observed struct {
 	// Claims are the Release's volume claims. A namespace that is gone has none.
 	Claims []corev1.PersistentVolumeClaim
-	// Unwanted names the recorded volumes that the Release no longer deploys. Their end is no loss.
+	// Unwanted names the recorded volumes that the Release no longer deploys. Their deletion does not count as a loss.
 	Unwanted []string
-	// AcceptLoss gives up the volumes that are not intact, if it equals the record's Loss.
+	// AcceptLoss accepts the loss of the volumes that are not intact, if it equals the record's Loss.
 	AcceptLoss string
 }
 
-// Judge returns the record that follows from an earlier one, which it does not change. Nil is the record without volumes.
+// Judge returns the updated record, without modifying the previous one. A nil record has no volumes.
 //
-// A claim enters the record once it is bound, since it has no data before. So a first record adopts what exists, and has no loss.
+// A claim is added to the record once it is bound, since it has no data before that. The first record therefore adopts the existing claims,
+// and has no loss.
 func Judge(before *v1alpha1.VolumeRecord, o Observed) *v1alpha1.VolumeRecord {
 	now := &v1alpha1.VolumeRecord{}
 	if before != nil {
 		now.Claims = follow(before.Claims, o)
 	}
 	now.Loss = lossOf(now.Claims)
-	// No successor can be made while the old claim is still being deleted.
+	// No replacement can be created while the old claim is still being deleted.
 	if now.Loss != "" && now.Loss == o.AcceptLoss && len(now.Deleting()) == 0 {
 		now = &v1alpha1.VolumeRecord{Claims: now.With("")}
 	}
@@ -49,7 +50,7 @@ func Judge(before *v1alpha1.VolumeRecord, o Observed) *v1alpha1.VolumeRecord {
 	return now
 }
 
-// follow gives each recorded volume its fate, and leaves out those that were restored or have ended on purpose.
+// follow sets the Fate of each recorded volume, and omits those that were restored or deliberately removed.
 func follow(recorded []v1alpha1.RecordedVolume, o Observed) (all []v1alpha1.RecordedVolume) {
 	for _, v := range recorded {
 		v.Fate, v.NotGrown = "", nil
@@ -72,7 +73,8 @@ func follow(recorded []v1alpha1.RecordedVolume, o Observed) (all []v1alpha1.Reco
 	return all
 }
 
-// lossOf identifies the volumes that are not intact. The value stays while their fates change, and no later loss has it again.
+// lossOf returns an ID for the set of volumes that are not intact. The ID does not change when their fates do, and is never reused for a
+// later loss.
 func lossOf(recorded []v1alpha1.RecordedVolume) string {
 	var uids []string
 	for _, v := range recorded {
@@ -87,7 +89,7 @@ func lossOf(recorded []v1alpha1.RecordedVolume) string {
 	return "lost-" + hex.EncodeToString(sum[:4])
 }
 
-// adopt adds the claims that may have data and whose names are new.
+// adopt adds the claims that may contain data and whose names are not recorded yet.
 func adopt(recorded []v1alpha1.RecordedVolume, claims []corev1.PersistentVolumeClaim) []v1alpha1.RecordedVolume {
 	for i := range claims {
 		c := &claims[i]

@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// claims reads words such as home:1, for a bound claim with that UID. A third part is deleting, pending, or the UID that it replaces.
+// claims parses words such as home:1, which is a bound claim with UID 1. An optional third part is "deleting", "pending", or the UID that
+// the claim replaces.
 func claims(text string) (all []corev1.PersistentVolumeClaim) {
 	for word := range strings.FieldsSeq(text) {
 		parts := strings.Split(word+":", ":")

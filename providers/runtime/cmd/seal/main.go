@@ -1,4 +1,4 @@
-// Command seal is kubectl steading seal, with the path and the flags that scripts may know.
+// Command seal is a standalone equivalent of kubectl steading seal, with the path and flags that existing scripts may rely on.
 package main
 
 import (

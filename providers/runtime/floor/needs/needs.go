@@ -1,4 +1,5 @@
-// Package needs adds up what a component needs. It is apart from package floor, so that admission does not depend on Helm.
+// Package needs adds up the resources that a component requires. It is separate from package floor, so that admission does not depend on
+// Helm.
 package needs
 
 import (
@@ -14,7 +15,7 @@ import (
 type Component struct {
 	// Pods that run at the same time.
 	Pods []Pods
-	// Hooks run beside them, one at a time.
+	// Hooks run in addition to Pods, one at a time.
 	Hooks []Pods
 	// Storage that its volume claims request.
 	Storage resource.Quantity
@@ -89,7 +90,7 @@ func (n *Component) WithOverhead(overhead steading.Resources) *Component {
 
 // Extended returns the total of each extended resource.
 func (n *Component) Extended() map[string]int64 {
-	// A chart may name any amount. No class has this much, and no sum of such amounts overflows.
+	// A chart may request any amount. This cap exceeds what any class offers, and prevents the sums from overflowing.
 	const most = 1 << 40
 	sum := map[string]int64{}
 	all := func(p Pods, name string) int64 { return min(min(p.Extended[name], most)*min(p.Count, 1<<20), most) }

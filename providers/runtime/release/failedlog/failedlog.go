@@ -1,7 +1,7 @@
-// Package failedlog keeps the end of a failing version's log before a rollback deletes its pod.
+// Package failedlog saves the end of a failing version's log before a rollback deletes its pod.
 //
-// The log goes into a ConfigMap of the environment's namespace. The roles that read logs there also read ConfigMaps, and none of them
-// reads Secrets. The ConfigMap has no owner and no finalizer, and goes with the namespace.
+// The log is stored in a ConfigMap in the environment's namespace, because the roles that can read logs there can also read ConfigMaps, and
+// none of them can read Secrets. The ConfigMap has no owner and no finalizer, and is deleted with the namespace.
 package failedlog
 
 import (
@@ -23,14 +23,14 @@ import (
 
 const (
 	maxLines, maxBytes = 500, 64 << 10
-	// maxRead bounds a log of very long lines, of which maxBytes are kept.
+	// maxRead limits how much of a log with very long lines is read. Only the last maxBytes are stored.
 	maxRead = 4 << 20
 	// timeout is how long a rollback waits for a slow node.
 	timeout = 5 * time.Second
 )
 
-// Keep stores the log of the newest unready pod that the selector matches, in place of the release's earlier one. If there is no log
-// to read, it only removes the earlier one.
+// Keep stores the log of the newest unready pod that the selector matches, replacing the release's previously stored log. If there is no
+// log to read, it only deletes the previous one.
 func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, selector string) error {
 	maps, name := core.ConfigMaps(namespace), names.FailedLog(release)
 	if err := maps.Delete(ctx, name, metav1.DeleteOptions{}); err != nil && !kerrors.IsNotFound(err) {
@@ -41,7 +41,7 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 		return fmt.Errorf("cannot list the pods in namespace %s: %w", namespace, err)
 	}
 	slices.SortFunc(pods.Items, func(a, b corev1.Pod) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
-	// A service that waits for the failing one is not ready either.
+	// Try preparing pods last: a service that waits for the failing service is not ready either.
 	for _, pod := range slices.Concat(slices.DeleteFunc(slices.Clone(pods.Items), isPreparing), pods.Items) {
 		container := failing(pod)
 		if container == "" {
@@ -62,14 +62,15 @@ func Keep(ctx context.Context, core typed.CoreV1Interface, namespace, release, s
 	return nil
 }
 
-// isPreparing reports whether a pod of an environment with services is waiting for another.
+// isPreparing reports whether a pod of an environment with services is waiting for another service.
 func isPreparing(pod corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.InitContainerStatuses, func(c corev1.ContainerStatus) bool {
 		return (c.Name == volumes.Container || c.Name == names.RuntimeWaitContainer) && c.State.Running != nil && c.RestartCount == 0
 	})
 }
 
-// failing returns a pod's first container that has run and is not ready, or nothing. An init container is ready once it has succeeded.
+// failing returns the name of a pod's first container that has run and is not ready, or "". An init container is ready once it has
+// succeeded.
 func failing(pod corev1.Pod) string {
 	if pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded {
 		return ""

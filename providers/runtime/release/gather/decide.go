@@ -9,20 +9,20 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// A decision says whether all pods of a stack start again, and which nodes they then avoid.
+// A decision states whether to restart all pods of a stack, and which nodes they then avoid.
 type decision struct {
 	move  bool
 	avoid []string
-	// problem says why pods have no node, if the scheduler's own words would mislead.
+	// problem explains why pods are unscheduled, if the scheduler's message would be misleading.
 	problem string
 }
 
 const moving = "the services share volumes, and are moving to a node that has room for all of them"
 
-// A choice is the nodes that suit a stack, by host name.
+// A choice lists the hostnames of the nodes that are suitable for a stack, split by whether they have enough capacity.
 type choice struct {
 	roomy, full []string
-	// own is the node of the placed pods, or nil.
+	// own is the node of the scheduled pods, or nil.
 	own       *node
 	karpenter bool
 }
@@ -44,7 +44,7 @@ func choose(s *stack, found survey, need corev1.ResourceList) (c choice) {
 	return c
 }
 
-// decide is for a stack with waiting pods.
+// decide returns the decision for a stack that has unschedulable pods.
 func decide(s *stack, found survey) decision {
 	need := requestsOf(s.movable()...)
 	c := choose(s, found, need)
@@ -62,8 +62,9 @@ func decide(s *stack, found survey) decision {
 	}
 }
 
-// leave moves a stack from its node to one with room. The sums do not show every limit of a node, such as that of attached volumes. So a
-// node that seems to have room is left too if the scheduler would take another, and is avoided until all others were tried.
+// leave decides whether to move a stack from its node to one with capacity. The summed requests do not reflect every limit of a node, such
+// as the number of attached volumes. The stack therefore also leaves a node that seems to have capacity if the scheduler would accept
+// another, and avoids that node until all others have been tried.
 func leave(s *stack, c choice) decision {
 	own := c.own.hostname()
 	others := without(c.roomy, own)
@@ -76,8 +77,8 @@ func leave(s *stack, c choice) decision {
 	return decision{move: true, avoid: without(distinct(c.full, c.roomy, []string{own}), others...), problem: moving}
 }
 
-// awaitRoom takes a stack that is starting off its node, so that an autoscaler sees all of its need, and other stacks get the room. One that
-// is in use stays.
+// awaitRoom handles a stack for which no node has capacity. It takes a starting stack off its node, so that an autoscaler sees the stack's
+// whole demand, and other stacks can use the capacity. A stack that is in use stays.
 func awaitRoom(s *stack, c choice, need corev1.ResourceList, zonal bool) decision {
 	nodes := "no node"
 	if zonal {
@@ -90,7 +91,7 @@ func awaitRoom(s *stack, c choice, need corev1.ResourceList, zonal bool) decisio
 	if c.own == nil {
 		d.move = s.refusedForAffinity() || c.karpenter && len(s.avoided()) > 0
 	} else {
-		// An autoscaler would add nodes of the same size without end.
+		// If even the empty node is too small, an autoscaler would keep adding nodes of the same size.
 		tooSmall := !c.own.holds(need)
 		d.move = !s.inUse() && !c.karpenter && !tooSmall
 	}

@@ -18,13 +18,14 @@ import (
 )
 
 const (
-	// grace is how long the scheduler gets by itself.
+	// grace is how long to wait for the scheduler before intervening.
 	grace = 10 * time.Second
-	// surveyEvery is the least time between two surveys for a stack that stays as it is.
+	// surveyEvery is the minimum interval between two node surveys for a stack that is not moved.
 	surveyEvery = 30 * time.Second
-	// The time after a move doubles, so that a limit that no survey shows does not keep a stack restarting.
+	// leastRest and maxRest bound the delay after a move. It doubles each time, so that a node limit that the survey cannot detect does not
+	// restart a stack continuously.
 	leastRest, maxRest = 15 * time.Second, 30 * time.Minute
-	// lostAfter is how long a pod may outlast its grace period before its node is taken for lost.
+	// lostAfter is how long a pod may exceed its grace period before its node is considered lost.
 	lostAfter = time.Minute
 )
 
@@ -32,14 +33,14 @@ const (
 	labelInstance = "app.kubernetes.io/instance"
 	// annotationMoved of a pod template is the time of the last move.
 	annotationMoved = "steading.dev/moved"
-	// annotationAvoids marks a Deployment whose pods avoid nodes. The cache keeps no templates.
+	// annotationAvoids marks a Deployment whose pods avoid nodes. It is needed because cached Deployments have no pod template.
 	annotationAvoids = "steading.dev/avoids-nodes"
 )
 
-// A Cluster is read as the provider.
+// A Cluster holds a cached and an uncached reader with the provider's permissions.
 type Cluster struct{ Cache, Live client.Reader }
 
-// A Gatherer remembers how often each stack was moved since it was last ready. Its zero value is ready for use.
+// A Gatherer tracks how often each stack was moved since it was last ready. Its zero value is ready for use.
 type Gatherer struct{ records sync.Map }
 
 type record struct {
@@ -48,11 +49,11 @@ type record struct {
 	problem string
 }
 
-// A Plan is what [Gatherer.Observe] has found.
+// A Plan is the result of [Gatherer.Observe].
 type Plan struct {
-	// Problem says why pods have no node, if the scheduler's own words would mislead.
+	// Problem explains why pods are unscheduled, if the scheduler's message would be misleading.
 	Problem string
-	// Again is when to observe again even if nothing changes, or zero.
+	// Again is the delay after which to observe again even if nothing changes, or zero.
 	Again time.Duration
 
 	change []appsv1.Deployment
@@ -67,7 +68,7 @@ func (p Plan) Changes() bool { return len(p.change) > 0 }
 // Restarts reports whether applying the plan restarts pods.
 func (p Plan) Restarts() bool { return p.restarts }
 
-// Forget drops what is remembered of an environment's namespace.
+// Forget discards the state for an environment's namespace.
 func (g *Gatherer) Forget(namespace string) { g.records.Delete(namespace) }
 
 func (g *Gatherer) recordOf(namespace string) record {
@@ -76,8 +77,8 @@ func (g *Gatherer) recordOf(namespace string) record {
 	return r
 }
 
-// Observe plans for a stack whose rollout is not done. Served is true if it was ready since its last start. Only the cache is read unless a pod
-// has been waiting for a node.
+// Observe returns the plan for a stack whose rollout is not complete. The parameter served is true if the stack has been ready since its
+// last start. Observe reads only the cache unless a pod has been unschedulable for a while.
 func (g *Gatherer) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleaseParameters, served bool, now time.Time) (Plan, error) {
 	s, err := read(ctx, c.Cache, p, served)
 	if err != nil || len(s.waiting) == 0 {
@@ -97,7 +98,7 @@ func (g *Gatherer) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleasePar
 	found, err := takeSurvey(ctx, c, s)
 	var d decision
 	switch {
-	case kerrors.IsForbidden(err): // A Context's credential need not see nodes. The scheduler's words stand.
+	case kerrors.IsForbidden(err): // The credential may not list nodes. Keep the scheduler's message.
 	case err != nil:
 		return Plan{}, err
 	default:
@@ -114,7 +115,8 @@ func (g *Gatherer) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleasePar
 	return plan, nil
 }
 
-// held waits for pods that cannot be moved. It does not delete those of a lost node, which may still be writing to the volumes.
+// held returns a plan that waits for pods that cannot be moved. It does not delete the pods of a lost node, which may still be writing to
+// the volumes.
 func held(s *stack, now time.Time) Plan {
 	plan := Plan{Again: lostAfter}
 	if slices.ContainsFunc(s.holding, func(pod corev1.Pod) bool {
@@ -126,7 +128,7 @@ func held(s *stack, now time.Time) Plan {
 	return plan
 }
 
-// Stopped plans to let a stack that has stopped use all nodes again.
+// Stopped returns a plan that removes the node restrictions from a stopped stack.
 func Stopped(ctx context.Context, cache client.Reader, p v1alpha1.ReleaseParameters) (Plan, error) {
 	s, err := read(ctx, cache, p, false)
 	return Plan{change: slices.DeleteFunc(s.deployments, func(d appsv1.Deployment) bool { return d.Annotations[annotationAvoids] == "" })}, err
@@ -144,7 +146,7 @@ func read(ctx context.Context, from client.Reader, p v1alpha1.ReleaseParameters,
 	return s, nil
 }
 
-// Apply changes the Deployments as the deployer, which may not delete pods.
+// Apply patches the Deployments, because the deployer may not delete pods.
 func (g *Gatherer) Apply(ctx context.Context, deployer client.Writer, plan Plan, now time.Time) error {
 	patch := client.RawPatch(types.MergePatchType, plan.patch(now))
 	for i := range plan.change {

@@ -23,7 +23,7 @@ func (w *world) want(after time.Duration, placed string, moves int, problem stri
 	}
 }
 
-// After kubernetes/autoscaler#5238.
+// See kubernetes/autoscaler#5238.
 func TestOneMovePassesAllNodesThatAreNearlyFull(t *testing.T) {
 	w := newWorld(t)
 	for i := range 5 {
@@ -43,7 +43,7 @@ func TestOneMovePassesAllNodesThatAreNearlyFull(t *testing.T) {
 	}
 }
 
-// After kubernetes/kubernetes#141354.
+// See kubernetes/kubernetes#141354.
 func TestAStackComesBackSoonAfterADrain(t *testing.T) {
 	w := newWorld(t)
 	first := w.addNode("first", "a", 3)

@@ -18,11 +18,11 @@ import (
 
 const pageSize = 200
 
-// A survey is what a cluster has for one stack.
+// A survey is a snapshot of a cluster's nodes and of one stack's volumes.
 type survey struct {
 	// nodes by name.
 	nodes map[string]*node
-	// volumes are those of the stack that only some nodes reach.
+	// volumes are the stack's volumes that have a node affinity.
 	volumes []corev1.PersistentVolume
 }
 
@@ -30,16 +30,17 @@ type node struct {
 	labels      map[string]string
 	spec        corev1.NodeSpec
 	allocatable corev1.ResourceList
-	// taken is what pods outside the stack request.
+	// taken is the sum of the requests of pods outside the stack.
 	taken corev1.ResourceList
 }
 
 func (n *node) hostname() string { return n.labels[corev1.LabelHostname] }
 
-// ofKarpenter is true of a node whose autoscaler ignores every pod with an affinity to host names (kubernetes-sigs/karpenter#3214).
+// ofKarpenter reports whether Karpenter manages the node. Karpenter ignores every pod with a node affinity on hostnames
+// (kubernetes-sigs/karpenter#3214).
 func (n *node) ofKarpenter() bool { return n.labels["karpenter.sh/nodepool"] != "" }
 
-// suits reports whether the pod could run on the node if that were empty.
+// suits reports whether the pod could run on the node if the node were empty.
 func (n *node) suits(pod corev1.Pod, volumes []corev1.PersistentVolume) bool {
 	keepsOff := func(t *corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }
 	_, tainted := scheduling.FindMatchingUntoleratedTaint(klog.Background(), n.spec.Taints, pod.Spec.Tolerations, keepsOff, false)
@@ -47,7 +48,7 @@ func (n *node) suits(pod corev1.Pod, volumes []corev1.PersistentVolume) bool {
 	return !n.spec.Unschedulable && !tainted && !unreached && labels.SelectorFromSet(pod.Spec.NodeSelector).Matches(labels.Set(n.labels))
 }
 
-// holds reports whether the node has room for the sum of the amounts. The first of them says which resources matter.
+// holds reports whether the node has capacity for the sum of need and beside. Only the resources listed in need are checked.
 func (n *node) holds(need corev1.ResourceList, beside ...corev1.ResourceList) bool {
 	all := sum(append(beside, need)...)
 	for name, amount := range need {
@@ -58,7 +59,7 @@ func (n *node) holds(need corev1.ResourceList, beside ...corev1.ResourceList) bo
 	return true
 }
 
-// requestsOf counts as the scheduler does.
+// requestsOf sums the pods' requests as the scheduler does.
 func requestsOf(pods ...corev1.Pod) corev1.ResourceList {
 	all := []corev1.ResourceList{{corev1.ResourcePods: *resource.NewQuantity(int64(len(pods)), resource.DecimalSI)}}
 	for i := range pods {
@@ -79,7 +80,7 @@ func sum(lists ...corev1.ResourceList) corev1.ResourceList {
 	return all
 }
 
-// takeSurvey reads all nodes and pods of a cluster, so it is for stacks that are stuck.
+// takeSurvey reads all nodes and pods of a cluster. It is expensive, so call it only for stacks that are stuck.
 func takeSurvey(ctx context.Context, c Cluster, s *stack) (survey, error) {
 	found, movable := survey{nodes: map[string]*node{}}, s.movable()
 	err := eachPage(ctx, c.Live, func(l *corev1.NodeList) {
@@ -122,7 +123,7 @@ func eachPage[L any, P interface {
 	}
 }
 
-// boundVolumes returns the pods' volumes that lie in a zone or on a node.
+// boundVolumes returns the pods' volumes that are bound to a zone or a node.
 func boundVolumes(ctx context.Context, c Cluster, pods []corev1.Pod) (all []corev1.PersistentVolume, _ error) {
 	var claims []string
 	for _, pod := range pods {

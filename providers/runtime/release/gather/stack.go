@@ -10,12 +10,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A stack is the Deployments of an environment's runtime and services, and the pods that they are drawn to.
+// A stack is the Deployments of an environment's runtime and services, and the pods that their pod affinity selects.
 type stack struct {
 	deployments []appsv1.Deployment
-	// placed have a node, waiting were refused by the scheduler, and the scheduler is still busy with undecided.
+	// placed are the scheduled pods, waiting are the unschedulable pods, and undecided are the pods that the scheduler is still processing.
 	placed, waiting, undecided []corev1.Pod
-	// holding are on a node and cannot be moved, since they are ending or belong to no Deployment.
+	// holding are scheduled pods that cannot be moved, since they are terminating or belong to no Deployment.
 	holding []corev1.Pod
 	// served is true if the stack was ready since its last start.
 	served bool
@@ -50,7 +50,7 @@ func condition(pod corev1.Pod, kind corev1.PodConditionType) corev1.PodCondition
 
 func (s *stack) movable() []corev1.Pod { return slices.Concat(s.waiting, s.placed, s.undecided) }
 
-// waitsSince returns when the first of the waiting pods was refused. There has to be one.
+// waitsSince returns when the first of the waiting pods became unschedulable. There must be at least one.
 func (s *stack) waitsSince() time.Time {
 	var all []time.Time
 	for _, pod := range s.waiting {
@@ -59,14 +59,15 @@ func (s *stack) waitsSince() time.Time {
 	return slices.MinFunc(all, time.Time.Compare)
 }
 
-// refusedForAffinity reports whether a node would have taken a waiting pod but for the others. The scheduler checks that last.
+// refusedForAffinity reports whether a node rejected a waiting pod only because of its pod affinity. The scheduler checks the affinity
+// last.
 func (s *stack) refusedForAffinity() bool {
 	return slices.ContainsFunc(s.waiting, func(pod corev1.Pod) bool {
 		return strings.Contains(condition(pod, corev1.PodScheduled).Message, "didn't match pod affinity rules")
 	})
 }
 
-// inUse reports whether the waiting pods come from a change of a stack that runs, and not from a start or a drain.
+// inUse reports whether the waiting pods result from a change to a running stack, and not from a start or a drain.
 func (s *stack) inUse() bool {
 	since := s.waitsSince()
 	return s.served && slices.ContainsFunc(s.placed, func(pod corev1.Pod) bool {
@@ -75,7 +76,7 @@ func (s *stack) inUse() bool {
 	})
 }
 
-// avoided returns the host names that the last move has excluded.
+// avoided returns the hostnames that the last move excluded.
 func (s *stack) avoided() (all []string) {
 	for _, d := range s.deployments {
 		a := d.Spec.Template.Spec.Affinity

@@ -24,8 +24,8 @@ const (
 	notTogether = "1 node(s) didn't match pod affinity rules"
 )
 
-// A world plays Kubernetes: Deployments that recreate their pods, volumes that stay in the zone of their first pod, and a scheduler that
-// takes the fullest node and has the bug of kubernetes/kubernetes#141354. test/acceptance has the real one.
+// A world simulates Kubernetes: Deployments that recreate their pods, volumes that stay in the zone of their first pod, and a scheduler
+// that picks the fullest node and has the bug kubernetes/kubernetes#141354. test/acceptance uses the real scheduler.
 type world struct {
 	client.Client
 	t        *testing.T
@@ -38,7 +38,7 @@ type world struct {
 	// zones, served and problems are by namespace.
 	zones, problems map[string]string
 	served          map[string]bool
-	// hidden lowers a node's room for pods in a way that only the scheduler knows.
+	// hidden lowers a node's pod capacity in a way that only the scheduler can see.
 	hidden      map[string]int
 	made, moves int
 }
@@ -58,7 +58,7 @@ func (w *world) addNode(name, zone string, pods int) *corev1.Node {
 	return n
 }
 
-// fill runs other people's pods on a node.
+// fill runs unrelated pods on a node.
 func (w *world) fill(node string, pods int) {
 	for range pods {
 		w.made++
@@ -144,7 +144,7 @@ func (w *world) recreate(d *appsv1.Deployment) {
 	})
 }
 
-// room is how many pods a node would take from a namespace, beside those that it has.
+// room returns how many more pods of a namespace a node can accept.
 func (w *world) room(n *corev1.Node, namespace string) int {
 	if zone := w.zones[namespace]; n.Spec.Unschedulable || zone != "" && zone != n.Labels[corev1.LabelTopologyZone] {
 		return 0
@@ -156,7 +156,7 @@ func (w *world) schedule(p *corev1.Pod) {
 	mates := w.podsWhere(func(o *corev1.Pod) bool { return o.Namespace == p.Namespace && o.Spec.NodeName != "" })
 	refused := condition(*p, corev1.PodScheduled)
 	if refused.Message == notTogether && len(mates) == 0 {
-		return // The end of the others does not bring the pod back into the queue.
+		return // The termination of the other pods does not requeue the pod.
 	}
 	avoided := (&stack{deployments: []appsv1.Deployment{{Spec: appsv1.DeploymentSpec{Template: corev1.PodTemplateSpec{Spec: p.Spec}}}}}).avoided()
 	var best *corev1.Node

@@ -67,7 +67,7 @@ func (c *Client) comparedWith(tried []*helmrelease.Release) (*storage.Storage, e
 	return storage.Init(manifestOverride{Driver: c.cfg.Releases.Driver, revision: from.Version, own: from.Manifest, shown: string(m)}), nil
 }
 
-// gather merges the revisions' manifests into the last one's record, because Helm forgets the others. That revision must be failed or
+// gather merges the revisions' manifests into the last revision's record, because Helm ignores the others. That revision must be failed or
 // about to be uninstalled.
 func (c *Client) gather(rs []*helmrelease.Release) error {
 	if len(rs) < 2 {

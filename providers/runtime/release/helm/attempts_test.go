@@ -38,9 +38,9 @@ func TestNothingIsLeftOfWhatFailed(t *testing.T) {
 	}
 	cases := map[string]struct {
 		reason string
-		// install first.
+		// install is true if the release is installed first.
 		install bool
-		// tries fail, one after the other.
+		// tries are operations that run in order, and fail.
 		tries []func(e *Client) error
 		do    func(e *Client) error
 	}{

@@ -14,12 +14,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// classify puts an object's pods and volume claims into the environment's class.
+// classify applies the environment's class to an object's pods and PersistentVolumeClaims.
 func (s stamp) classify(obj *unstructured.Unstructured) error {
 	if s.class == nil {
 		return nil
 	}
-	// Admission counts the minimum for these volumes only.
+	// Admission accounts for the minimum volume size only for these volumes.
 	if s.component == "" && (obj.GetName() == names.HomeClaim(s.identity.Tenant) || obj.GetLabels()[names.LabelVolume] != "") {
 		if err := raiseClaim(obj, s.class.MinVolumeSize.Quantity()); err != nil {
 			return err
@@ -45,7 +45,8 @@ func (s stamp) classify(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// classifyPod writes back only the fields that a class sets, so that the rest stays as the chart has it.
+// classifyPod applies the class to a pod spec. It writes back only the fields that a class sets, so that the chart's other fields are
+// unchanged.
 func (s stamp) classifyPod(pod map[string]any) error {
 	spec := corev1.PodSpec{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(pod, &spec); err != nil {
@@ -81,7 +82,8 @@ func (s stamp) annotatePod(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// giveExtended gives the runtime's container its extended resources. The manifest of a rollback may have earlier amounts.
+// giveExtended sets the extended resources of the runtime's container. It first removes existing amounts, which the manifest of a rollback
+// may contain.
 func (s stamp) giveExtended(container map[string]any) error {
 	for name := range s.class.ExtendedResources {
 		unstructured.RemoveNestedField(container, "resources", "limits", name)

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// cleanUp deletes what a failed first install has made. Volumes stay, and so do Secrets: they may have the password that a
-// volume was set up with.
+// cleanUp deletes the objects of a failed first install. It retains volumes, and also Secrets, which may contain the password that a volume
+// was initialized with.
 func (c *Client) cleanUp() error {
 	tried, err := c.attempts()
 	if err != nil {
@@ -42,8 +42,8 @@ func (c *Client) deleteHooks(revisions []*helmrelease.Release) error {
 	return errors.Wrapf(errors.Join(errs...), "cannot delete the hooks of Helm release %s", c.name)
 }
 
-// deleteAll deletes the manifest's objects that the release owns. It spares keptKinds, objects with Helm's keep policy, and
-// StatefulSets that would take their volumes along.
+// deleteAll deletes the manifest's objects that the release owns. It skips keptKinds, objects with Helm's keep policy, and StatefulSets
+// whose deletion would also delete their volumes.
 func (c *Client) deleteAll(m manifest, keptKinds ...string) error {
 	objs, err := render.Objects(m)
 	if err != nil {

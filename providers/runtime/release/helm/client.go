@@ -27,7 +27,7 @@ type Client struct {
 	live live
 	// failures records transient request failures. May be nil.
 	failures *failureRecorder
-	// rereads has the answers of an upgrade.
+	// rereads caches the API responses during an upgrade.
 	rereads *rereads
 	// beforeUpdate is set by [Client.BeforeUpdate].
 	beforeUpdate func() error
@@ -43,20 +43,21 @@ type Client struct {
 	stamp
 }
 
-// New returns a Client that reaches only what cfg reaches, and so finds no object of another release. Use [Connect] for a cluster.
+// New returns a Client that accesses the cluster only through cfg, and therefore never detects objects of another release. Use [Connect]
+// for a real cluster.
 func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cfg *action.Configuration) *Client {
 	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil } //nolint:nilnil // Nil means not found.
 	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &rereads{}, stamp: stampOf(p, m)}
 }
 
-// BeforeUpdate has an upgrade call first before it changes any object. Helm has written its record by then, so an operation that is
-// interrupted after the call is repeated.
+// BeforeUpdate registers a function that an upgrade calls before it changes any object. Helm has written its record by then, so an
+// operation that is interrupted after the call is repeated.
 func (c *Client) BeforeUpdate(first func() error) { c.beforeUpdate = first }
 
 // OperationTimeout limits one Helm operation, without its hooks.
 const OperationTimeout = 5 * time.Minute
 
-// ImageOf is the image that a revision was deployed with.
+// ImageOf returns the image that a revision was deployed with.
 func (c *Client) ImageOf(revision int64) (string, error) {
 	r, err := c.cfg.Releases.Get(c.name, int(revision))
 	if err != nil {

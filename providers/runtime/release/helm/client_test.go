@@ -58,7 +58,7 @@ func TestDeploy(t *testing.T) {
 	}
 }
 
-// TestRepair has the process die in the middle of an operation.
+// TestRepair simulates a crash in the middle of an operation.
 func TestRepair(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -112,7 +112,7 @@ func TestRepair(t *testing.T) {
 	}
 }
 
-// interrupt leaves the record that Helm writes before it begins, of another revision with image r:1.
+// interrupt stores the pending record that Helm writes before an operation, for a new revision with image r:1.
 func interrupt(t *testing.T, e *Client, status helmrelease.Status) {
 	t.Helper()
 	version := len(e.records(t)) + 1

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// Connect returns Helm for a release, acting as the deployer of its namespace.
+// Connect returns a Client for a release that acts as the deployer of its namespace.
 func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, p v1alpha1.ReleaseParameters) (*Client, error) {
 	cfg, err := t.Deployer(ctx, p.Namespace)
 	if err != nil {

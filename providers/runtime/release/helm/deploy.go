@@ -17,12 +17,12 @@ type Deployment struct {
 	Labels map[string]string
 	// Description goes into Helm's record.
 	Description string
-	// Saved returns the Secrets that a bundle has for a first install. Optional.
+	// Saved returns the Secrets from a bundle, for a first install. It is optional.
 	Saved func() (chartsecrets.List, error)
 	Circumstances
 }
 
-// Circumstances are a deployment's inputs that the chart does not see.
+// Circumstances are the inputs of a deployment that are not passed to the chart.
 type Circumstances struct {
 	// Content identifies the request without its power state. Hooks run once for each content.
 	Content string

@@ -10,14 +10,14 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// The ways past a login that a chart can have.
+// These are the ways in which a chart can bypass sign-in: routes, and network policy rules.
 const (
 	DoorRoutes = "routes"
 	DoorRules  = "rules"
 )
 
-// closeDoors leaves out what would lead past a login: routes, and the rules of network policies that open a port. Refusing the chart
-// instead would leave its deployed version open. It also returns the sorts of doors that it has closed.
+// closeDoors removes the objects and rules that would bypass sign-in: routes, and network policy rules that open a port. Rejecting the
+// chart instead would leave its deployed version accessible. It also returns the types of bypass that it removed.
 func (s stamp) closeDoors(objs []*unstructured.Unstructured) (rest []*unstructured.Unstructured, closed []string) {
 	if !s.behindLogin {
 		return objs, nil

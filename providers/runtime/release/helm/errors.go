@@ -18,7 +18,7 @@ func (e *RefusedError) Unwrap() error { return e.Err }
 
 func refuse(format string, args ...any) error { return &RefusedError{fmt.Errorf(format, args...)} }
 
-// A HookError says that a hook ran and failed.
+// A HookError means that a hook ran and failed.
 type HookError struct{ error }
 
 // IsTransient reports whether an operation failed because of the network or a busy API server, and not because of its chart.

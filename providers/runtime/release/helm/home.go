@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
-// restored reports whether a backup has filled the component. Its install Jobs would then seed over that data.
+// restored reports whether the component's data was restored from a backup. Its install Jobs would then overwrite that data.
 func (c *Client) restored() (bool, error) {
 	home := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "v1", "kind": kindClaim}}
 	home.SetNamespace(c.namespace)
@@ -24,7 +24,7 @@ func (c *Client) restored() (bool, error) {
 	return slices.Contains(strings.Fields(found.GetAnnotations()[task.AnnotationRestoredComponents]), c.component), nil
 }
 
-// KeepSizes makes later operations leave these volume claims at least their sizes. The chart sizes the others.
+// KeepSizes sets minimum sizes for PersistentVolumeClaims in later operations. Other claims get the size that the chart specifies.
 func (c *Client) KeepSizes(byName map[string]*resource.Quantity) { c.sizes = byName }
 
 // keepSize raises a volume claim to its current size. Volumes cannot shrink, which a rollback might otherwise attempt.
@@ -32,7 +32,8 @@ func (s stamp) keepSize(obj *unstructured.Unstructured) error {
 	return raiseClaim(obj, s.sizes[obj.GetName()])
 }
 
-// raiseClaim gives a volume claim a size, unless it asks for more. It ignores other kinds, and a size of nil.
+// raiseClaim raises a PersistentVolumeClaim's request to the given size, unless it is already larger. It does nothing for other kinds, or
+// if the size is nil.
 func raiseClaim(obj *unstructured.Unstructured, to *resource.Quantity) error {
 	if to == nil || obj.GetKind() != kindClaim {
 		return nil

@@ -21,10 +21,10 @@ import (
 // hooksDue is the value of labelHooks while a release's install Jobs wait for its first start.
 const hooksDue = "due"
 
-// An origin is what a deployment starts from: the last revision, and the last one that succeeded. Both may be nil.
+// An origin is the starting point of a deployment: the last revision, and the last successful revision. Both may be nil.
 type origin struct {
 	last, succeeded *helmrelease.Release
-	// restored is whether a release that never started has data from a backup.
+	// restored is true if the release has never started and has data from a backup.
 	restored bool
 }
 
@@ -57,8 +57,8 @@ func stoppedBy(labels map[string]string) bool {
 	return labels[LabelPower] == string(steading.PowerStopped)
 }
 
-// addHooks gives Helm the checked hooks as the only templates of its chart, and decides whether and when they run. Stopping and
-// starting are upgrades to Helm, but run no hooks.
+// addHooks adds the checked hooks as the only templates of the chart that Helm receives, and decides whether and when they run. Helm treats
+// a stop or a start as an upgrade, but neither runs hooks.
 func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, content string) error {
 	p.labels[labelHooks] = content
 	switch stopped := stoppedBy(p.labels); {
@@ -67,7 +67,8 @@ func (p *prepared) addHooks(hooks []*unstructured.Unstructured, from origin, con
 	case from.succeeded != nil:
 		p.labels[labelHooks] = cmp.Or(from.succeeded.Labels[labelHooks], Unset)
 	case len(hooks) > 0:
-		// Only Jobs wait. A restore starts the database before that, which may need the other hooks' Secrets and volumes.
+		// Only Jobs are deferred to the first start. A restore starts the database earlier, and the database may need the other hooks'
+		// Secrets and volumes.
 		p.labels[labelHooks], p.runHooks = hooksDue, true
 		hooks = slices.DeleteFunc(hooks, func(h *unstructured.Unstructured) bool { return h.GetKind() == kindJob })
 	}
@@ -97,7 +98,8 @@ func (p *prepared) addHook(manifest []byte) {
 	p.chart.Templates = append(p.chart.Templates, &chart.File{Name: "templates/" + name, Data: fmt.Appendf(nil, "{{ .Files.Get %q }}", name)})
 }
 
-// postpone makes a pre-upgrade hook the first of the post-upgrade ones: a migration needs its database, which is still stopped.
+// postpone turns a pre-upgrade hook into a post-upgrade hook that runs before the others, because a migration needs its database, which is
+// still stopped.
 func postpone(hook *unstructured.Unstructured) {
 	const ahead = 1 << 30
 	a := hook.GetAnnotations()
@@ -119,7 +121,7 @@ func annotate(obj *unstructured.Unstructured, key, value string) {
 	obj.SetAnnotations(labels.Merge(obj.GetAnnotations(), labels.Set{key: value}))
 }
 
-// hook checks and stamps a hook like any object, and marks it as the release's, which Helm does not.
+// hook checks and labels a hook like any other object, and marks it as owned by the release, which Helm does not do for hooks.
 func (c *Client) hook(obj *unstructured.Unstructured) error {
 	if serves(obj) || obj.GetKind() == "CronJob" {
 		return refuse("the chart wants %s as a hook, which would not stop with the environment; have it rendered without the annotation %s", describe(obj), helmrelease.HookAnnotation)
@@ -140,7 +142,7 @@ func (c *Client) hook(obj *unstructured.Unstructured) error {
 	return nil
 }
 
-// runsDeleteHooks reports whether a release runs, and has hooks that would still be accepted.
+// runsDeleteHooks reports whether a release is running, and has hooks that would all still pass the checks.
 func (c *Client) runsDeleteHooks(last *helmrelease.Release) bool {
 	refused := func(h *helmrelease.Hook) bool {
 		objs, err := render.Objects([]byte(h.Manifest))

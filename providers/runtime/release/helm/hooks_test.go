@@ -17,7 +17,7 @@ import (
 const (
 	server = `{apiVersion: apps/v1, kind: Deployment, metadata: {name: server}, spec: {selector: {matchLabels: {a: b}},
 template: {metadata: {labels: {a: b}}, spec: {containers: [{name: c, image: i}]}}}}`
-	// gated keeps KWOK from completing a pod.
+	// gated prevents KWOK from completing a pod.
 	gated = "schedulingGates: [{name: test}]"
 )
 
@@ -35,7 +35,7 @@ var withHooks = []string{
 	jobWith("leave", "helm.sh/hook: pre-delete", ""),
 }
 
-// wantHooks expects an operation to run these Jobs. A plus marks those that find the server scaled up.
+// wantHooks checks that an operation runs these Jobs. A plus sign marks those that run while the server is scaled up.
 func (s site) wantHooks(t *testing.T, want string, operation func() error) {
 	t.Helper()
 	var ran []string
@@ -120,13 +120,13 @@ func endlessHookIsEnded(t *testing.T, s site) {
 	}
 }
 
-// hookTakesNothingOfOthers: Helm deletes whatever has a hook's name.
+// hookTakesNothingOfOthers checks that other releases' objects survive, although Helm deletes any object with a hook's name.
 func hookTakesNothingOfOthers(t *testing.T, s site) {
 	const shared = "{apiVersion: v1, kind: ConfigMap, metadata: {name: shared, annotations: {%s}}}"
 	must(t, s.Deploy(t.Context(), of("1", fmt.Sprintf(shared, ""))))
 	s.name = "acme-other"
 	wantError(t, s.Deploy(t.Context(), of("1", fmt.Sprintf(shared, "helm.sh/hook: pre-install"))), "already exists")
-	// A delete hook that fails prevents nothing.
+	// A failing delete hook does not block the uninstall.
 	must(t, s.Deploy(t.Context(), of("2", fmt.Sprintf(shared, "helm.sh/hook: pre-delete"))))
 	must(t, s.Uninstall())
 	if !s.exists(t, fmt.Sprintf(shared, "")) || len(s.records(t)) > 0 {

@@ -32,16 +32,16 @@ const (
 
 // A HookWait configures the wait for hooks.
 type HookWait struct {
-	// Timeout limits a hook, and Patience the time that its pod may be unschedulable. Zero means the default.
+	// Timeout limits a hook's duration, and Patience limits how long its pod may be unschedulable. Zero means the default.
 	Timeout, Patience time.Duration
-	// Stuck is how long its pod may be refused, or lack its image. Zero means a minute.
+	// Stuck is how long the hook's pod may be rejected, or unable to pull its image. Zero means a minute.
 	Stuck time.Duration
 	// Progress receives the hook's state and returns false to abort. May be nil.
 	Progress func(rollout.Progress) bool
 }
 
-// polls yields the time since its start, often at first and then every five seconds. The deployer's requests time out, so it
-// cannot watch.
+// polls yields the elapsed time, frequently at first and then every five seconds. Polling is needed because the deployer's requests have a
+// timeout, so it cannot watch.
 func polls() iter.Seq[time.Duration] {
 	return func(yield func(time.Duration) bool) {
 		for start := time.Now(); yield(time.Since(start)); {
@@ -50,7 +50,7 @@ func polls() iter.Seq[time.Duration] {
 	}
 }
 
-// A hookJob is the Job of a hook, as the deployer sees it.
+// A hookJob tracks the Job of a hook through the deployer's client.
 type hookJob struct {
 	HookWait
 	cluster         kubernetes.Interface
@@ -122,8 +122,8 @@ func (j *hookJob) outcome(ctx context.Context, job *batchv1.Job) (ended bool, er
 	return false, nil
 }
 
-// outlived ends a Job whose work is done, but whose pod runs on with a container that the cluster has added. Kubernetes would neither
-// complete nor retry that Job.
+// outlived deletes a Job whose own containers have exited, but whose pod keeps running because of an injected container. Kubernetes would
+// neither complete nor retry that Job.
 func (j *hookJob) outlived(ctx context.Context, job *batchv1.Job) (ended bool, _ error) {
 	template := job.Spec.Template.Spec
 	if len(j.pods) == 0 || ptr.Deref(job.Spec.Completions, 1) > 1 || !pods.Outlived(j.pods[0], template) {
@@ -139,7 +139,7 @@ func (j *hookJob) outlived(ctx context.Context, job *batchv1.Job) (ended bool, _
 	return true, cmp.Or(failure, errors.Wrapf(err, "cannot stop the injected container %s", injected))
 }
 
-// inspect finds what keeps a Job's pod from running. Events only add detail, so a failure to list them is ignored.
+// inspect determines why a Job's pod is not running. Events only add detail, so a failure to list them is ignored.
 func (j *hookJob) inspect(ctx context.Context, job *batchv1.Job) rollout.Progress {
 	var events []corev1.Event
 	if len(j.pods) == 0 {

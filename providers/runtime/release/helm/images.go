@@ -9,10 +9,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// maxRepositories keeps a status small.
+// maxRepositories limits the size of the status.
 const maxRepositories = 64
 
-// RepositoriesOf returns the repositories of the images that a revision's workloads and hooks name, sorted. The result is never nil.
+// RepositoriesOf returns the repositories of the images in a revision's workloads and hooks, sorted. The result is never nil.
 func (c *Client) RepositoriesOf(revision int64) ([]string, error) {
 	r, err := c.cfg.Releases.Get(c.name, int(revision))
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// MarkVolumes prepares the uninstall of a component: see [kept.Component.Mark].
+// MarkVolumes prepares a component's volumes for the uninstall. See [kept.Component.Mark].
 func (c *Client) MarkVolumes(ctx context.Context) error {
 	if c.component == "" || c.cluster == nil {
 		return nil
@@ -20,7 +20,8 @@ func (c *Client) MarkVolumes(ctx context.Context) error {
 	return kept.Component{Deployer: c.cluster, Identity: c.identity, Namespace: c.namespace, Name: c.component, Keep: c.keepVolumes}.Mark(ctx)
 }
 
-// keptKinds are those that outlive the release. Secrets stay with volumes: they may have the password that a volume was set up with.
+// keptKinds returns the kinds that outlive the release. Secrets are retained with volumes, because they may contain the password that a
+// volume was initialized with.
 func (c *Client) keptKinds() []string {
 	if c.keepVolumes {
 		return []string{kindClaim, kindSecret}
@@ -28,7 +29,7 @@ func (c *Client) keptKinds() []string {
 	return nil
 }
 
-// spare takes the kept kinds out of the record that Helm uninstalls. A later release of the same name adopts their objects.
+// spare removes the retained kinds from the record that Helm uninstalls. A later release of the same name adopts their objects.
 func (c *Client) spare(last *helmrelease.Release) error {
 	if !c.keepVolumes {
 		return nil

@@ -26,10 +26,10 @@ type kubeClient struct {
 	await func(job string) error
 }
 
-// IsReachable saves Helm a request: every operation has read the release's records first.
+// IsReachable always returns nil, which saves a request. Every operation has already read the release's records.
 func (kubeClient) IsReachable() error { return nil }
 
-// Build leaves validation to the API server. For hooks Helm would download the cluster's schemas.
+// Build disables client-side validation and leaves it to the API server. Otherwise Helm would download the cluster's schemas for hooks.
 func (c kubeClient) Build(r io.Reader, _ bool) (kube.ResourceList, error) {
 	return c.Client.Build(r, false)
 }
@@ -44,7 +44,7 @@ func hookIn(l kube.ResourceList) *unstructured.Unstructured {
 	return nil
 }
 
-// keeps reports whether a hook's object stays once it exists.
+// keeps reports whether a hook's object is retained once it exists.
 func (c kubeClient) keeps(hook *unstructured.Unstructured) bool {
 	return hook.GetKind() == kindClaim || hook.GetKind() == kindSecret && c.helm.keepSecrets
 }
@@ -65,7 +65,7 @@ func (c kubeClient) Create(l kube.ResourceList) (*kube.Result, error) {
 	return c.Client.Create(l)
 }
 
-// Delete spares hook objects that are kept or that belong to another release.
+// Delete skips hook objects that are retained or that belong to another release.
 func (c kubeClient) Delete(l kube.ResourceList) (*kube.Result, []error) {
 	hook := hookIn(l)
 	if hook == nil {
@@ -79,7 +79,7 @@ func (c kubeClient) Delete(l kube.ResourceList) (*kube.Result, []error) {
 	return &kube.Result{}, nil
 }
 
-// WaitForDelete has nothing to do: Delete has waited.
+// WaitForDelete does nothing, because Delete has already waited.
 func (kubeClient) WaitForDelete(kube.ResourceList, time.Duration) error { return nil }
 
 // remove deletes an object that the release owns and waits until it is gone. A Job's pods are deleted first, so that two migrations
@@ -107,7 +107,7 @@ func (c kubeClient) remove(one kube.ResourceList) error {
 	return errors.Errorf("%s is not gone %s after its deletion: see what its finalizers wait for", describe(obj), OperationTimeout)
 }
 
-// WatchUntilReady waits for a hook. Helm keeps only the text of its error, so the engine gets it too.
+// WatchUntilReady waits for a hook. Helm preserves only the text of the error, so the error is also stored in the Client.
 func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error {
 	if hook := hookIn(l); hook != nil && hook.GetKind() == kindJob {
 		if err := c.await(hook.GetName()); err != nil {
@@ -118,7 +118,8 @@ func (c kubeClient) WatchUntilReady(l kube.ResourceList, _ time.Duration) error 
 	return nil
 }
 
-// Update replaces the Jobs whose pods change, which Kubernetes cannot update, and takes back what a restore has added.
+// Update replaces the Jobs whose pod template changes, which Kubernetes cannot update, and removes the fields that a restore added to
+// Deployments.
 func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kube.Result, error) {
 	if first := c.helm.beforeUpdate; first != nil {
 		if err := first(); err != nil {

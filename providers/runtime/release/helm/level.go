@@ -8,17 +8,19 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// UseLevel gives an SELinux level to the pods whose chart sets none. An empty level sets nothing.
+// UseLevel sets the SELinux level for the pods whose chart sets none. An empty level has no effect.
 func (c *Client) UseLevel(level string) { c.level = level }
 
-// spareRunning drops the level for a release whose pods run without it. They get it with their next stop, and are not restarted for it.
+// spareRunning clears the SELinux level if the release's pods are running without it, to avoid a restart. They get the level at their next
+// stop.
 func (c *Client) spareRunning(from origin) {
 	if r := from.succeeded; r != nil && !c.stopped && !stoppedBy(r.Labels) && !strings.Contains(r.Manifest, c.level) {
 		c.level = ""
 	}
 }
 
-// giveLevel leaves out Jobs other than hooks, which a changed pod would make run again.
+// giveLevel sets the SELinux level on a workload's pods. It skips Jobs other than hooks, because a changed pod template would run them
+// again.
 func (s stamp) giveLevel(obj *unstructured.Unstructured) error {
 	pod := podIn(obj)
 	if s.level == "" || pod == nil || obj.GetKind() == kindJob && obj.GetAnnotations()[helmrelease.HookAnnotation] == "" {

@@ -13,7 +13,7 @@ import (
 // rendered the chart.
 type manifest []byte
 
-// Run gives Helm the manifest.
+// Run returns the manifest, ignoring Helm's rendered output.
 func (m manifest) Run(*bytes.Buffer) (*bytes.Buffer, error) {
 	return bytes.NewBuffer(bytes.Clone(m)), nil
 }

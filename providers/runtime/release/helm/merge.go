@@ -11,8 +11,8 @@ import (
 )
 
 // mergeObjects merges two versions of an object into the "old" side of Helm's patch, for when the live object may match either. The result
-// has the fields of both, so that the patch removes any that the next manifest lacks. Conflicting values become nil, so that the patch
-// always sets them: for custom kinds, Helm does not compare with the live object.
+// has the fields of both, so that the patch removes any that are missing from the next manifest. Conflicting values become nil, so that the
+// patch always sets them: for custom kinds, Helm does not compare with the live object.
 func mergeObjects(a, b *unstructured.Unstructured) *unstructured.Unstructured {
 	if a.GroupVersionKind() != b.GroupVersionKind() {
 		return b

@@ -18,7 +18,7 @@ func objectOf(t *testing.T, text string) *unstructured.Unstructured {
 	return obj
 }
 
-// Three versions of a Deployment, each of which has what the others have not.
+// versions are three versions of a Deployment, each with fields that the others do not have.
 var versions = map[string]string{
 	"1": `{apiVersion: apps/v1, kind: Deployment, metadata: {name: a, labels: {one: "1"}}, spec: {replicas: 1, strategy: {type: Recreate}, template: {spec: {
 		nodeSelector: {disk: fast}, volumes: [{name: data, emptyDir: {}}],

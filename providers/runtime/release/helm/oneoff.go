@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/earlier"
 )
 
-// skipOneOffs keeps the one-off services of an earlier revision from running: an old migration would meet the new schema. The agent
-// learns of the rollback from the service's Secret, so a pod that the failed change has left alone stays.
+// skipOneOffs prevents the one-off services of an earlier revision from running, because an old migration would run against the new schema.
+// The rollback is signaled to the agent through the service's Secret, so a pod that the failed change did not affect is not restarted.
 func (c *Client) skipOneOffs(objs []*unstructured.Unstructured) error {
 	for _, obj := range objs {
 		var err error

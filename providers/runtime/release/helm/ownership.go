@@ -18,7 +18,8 @@ import (
 // A live func returns the cluster's copy of a rendered object, or nil.
 type live func(obj *unstructured.Unstructured) (metav1.Object, error)
 
-// liveIn reads objects of the kinds that the mapper knows, until ctx is done. It asks as Helm does, so that [rereads] serves both.
+// liveIn returns a function that reads objects of the mapper's kinds, until ctx is done. It sends the same requests as Helm, so that
+// [rereads] can cache them for both.
 func liveIn(ctx context.Context, objects dynamic.Interface, mapper meta.RESTMapper) live {
 	return func(obj *unstructured.Unstructured) (metav1.Object, error) {
 		gvk := obj.GroupVersionKind()

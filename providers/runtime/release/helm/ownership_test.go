@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// configMapOf by a Helm release of that name.
+// configMapOf returns a ConfigMap that the Helm release named by owns.
 func configMapOf(name, by string) *corev1.ConfigMap {
 	return &corev1.ConfigMap{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "ConfigMap"},
@@ -151,7 +151,7 @@ type builds struct {
 	read []string
 }
 
-// Build notes the manifest.
+// Build records the manifest.
 func (b *builds) Build(r io.Reader, validate bool) (kube.ResourceList, error) {
 	raw, err := io.ReadAll(r)
 	if err != nil {
@@ -161,7 +161,7 @@ func (b *builds) Build(r io.Reader, validate bool) (kube.ResourceList, error) {
 	return b.Interface.Build(bytes.NewReader(raw), validate)
 }
 
-// with returns the first of the manifests that has this text.
+// with returns the first recorded manifest that contains text.
 func (b *builds) with(t *testing.T, text string) string {
 	t.Helper()
 	i := slices.IndexFunc(b.read, func(m string) bool { return strings.Contains(m, text) })

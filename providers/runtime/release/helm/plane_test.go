@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A site is a namespace of a real control plane, with Helm acting there as a deployer with the installed rights.
+// A site is a namespace on a real control plane, in which Helm acts as a deployer with the production permissions.
 type site struct {
 	*Client
 	admin kubernetes.Interface
@@ -85,7 +85,7 @@ func siteOn(t *testing.T, plane *local.Plane, cluster *clusterclient.Cluster, na
 	return site{e, kubernetes.NewForConfigOrDie(plane.Config())}
 }
 
-// exists reports whether the object of a manifest does.
+// exists reports whether the manifest's object exists.
 func (s site) exists(t *testing.T, manifest string) bool {
 	t.Helper()
 	objs, err := render.Objects([]byte(manifest))

@@ -28,7 +28,7 @@ type prepared struct {
 	description string
 }
 
-// prepare renders and checks the chart, so that a refusal comes before Helm writes anything.
+// prepare renders and checks the chart, so that it is rejected before Helm writes anything.
 func (c *Client) prepare(ctx context.Context, d Deployment, from origin) (prepared, error) {
 	r, err := c.render(ctx, d, from)
 	if err != nil {

@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/quickstart"
 )
 
-// KeepQuickPods names the pods that run after a quick start: the [quickstart.AnnotationTemplate] by service, and for "" the runtime's.
-// A rollback leaves these alone if it has the same template.
+// KeepQuickPods records the pods that are running after a quick start. The map contains the [quickstart.AnnotationTemplate] by service
+// name, with "" for the runtime. A rollback leaves these pods unchanged if it has the same template.
 func (c *Client) KeepQuickPods(templates map[string]string) { c.quick = templates }
 
-// startInFull makes the pods of an earlier revision prepare their volumes again, since a later image may have changed them.
+// startInFull configures the pods of an earlier revision to prepare their volumes again, since a later image may have changed the volumes.
 func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 	for _, obj := range objs {
 		template := obj.GetAnnotations()[quickstart.AnnotationTemplate]
@@ -31,8 +31,8 @@ func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 	return nil
 }
 
-// includeUndone adds to the earlier objects what a restore has put back into their Deployments. Helm removes only what an earlier manifest
-// has, so the init containers would otherwise outlive the next quick start, with their old images and limits.
+// includeUndone adds to the previous revision's objects the fields that a restore put back into their Deployments. Helm removes only fields
+// that are in the previous manifest, so the init containers would otherwise survive the next quick start, with their old images and limits.
 func includeUndone(original kube.ResourceList) error {
 	for _, before := range original {
 		quick, ok := before.Object.(*unstructured.Unstructured)

@@ -24,7 +24,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
-// A restore gives a quick Deployment its init containers back. If they outlast the next change, the pod asks the quota for its old share.
+// A restore puts the init containers back into a quick-start Deployment. If they survived the next change, the pod would request its old
+// share from the quota.
 func TestAChangeAfterARestoreLeavesNoOldInitContainers(t *testing.T) {
 	before := quickly(serviceWith("192Mi"))
 	for name, tc := range map[string]struct {
@@ -73,7 +74,7 @@ func serviceWith(memory string) *appsv1.Deployment {
 
 func quickly(d *appsv1.Deployment) *appsv1.Deployment {
 	quickstart.Shorten(d, quickstart.Short{Command: []string{"start", "serve"}})
-	d.Spec.Template.Spec.InitContainers = nil // As it is read from JSON.
+	d.Spec.Template.Spec.InitContainers = nil // Match the result of decoding JSON.
 	return d
 }
 
@@ -90,7 +91,7 @@ func jsonOf(t *testing.T, d *appsv1.Deployment) []byte {
 	return raw
 }
 
-// oneDeployment is an API server that has nothing else.
+// oneDeployment is a fake API server that serves only one Deployment.
 type oneDeployment struct {
 	t       *testing.T
 	stored  []byte

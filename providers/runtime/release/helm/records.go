@@ -20,23 +20,23 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// Labels of Helm's records, beside Helm's own and the identity.
+// These labels are set on Helm's records, in addition to Helm's own labels and the identity.
 const (
-	// LabelRequest is the digest of the request that the revision was made for.
+	// LabelRequest is the digest of the request that the revision was created for.
 	LabelRequest = "release.steading.dev/request"
 	// LabelFailed is the digest of the request that failed, on the revision that rolled it back.
 	LabelFailed = "release.steading.dev/failed-request"
-	// LabelChoice and LabelReason say whose image runs, and why.
+	// LabelChoice and LabelReason record which image was chosen, and why.
 	LabelChoice = "release.steading.dev/image-choice"
 	LabelReason = "release.steading.dev/image-reason"
 
-	// LabelPower is the power that the revision was deployed in.
+	// LabelPower is the power state that the revision was deployed in.
 	LabelPower = "release.steading.dev/power"
 
 	// LabelSettings is the version of a workspace's settings.
 	LabelSettings = "release.steading.dev/settings"
 
-	// LabelWorkloads is how many Deployments and StatefulSets the chart made.
+	// LabelWorkloads is the number of Deployments and StatefulSets in the revision.
 	LabelWorkloads = "release.steading.dev/workloads"
 
 	// labelClass is the digest of the class that the revision was deployed in.
@@ -45,20 +45,20 @@ const (
 	// labelHooks is the content that hooks last ran for.
 	labelHooks = "release.steading.dev/hooks"
 
-	// labelLeftOut has the kinds that the chart rendered and that were not made, joined by dots.
+	// labelLeftOut lists the kinds that the chart rendered but that were not created, joined by dots.
 	labelLeftOut = "release.steading.dev/left-out"
 
-	// labelClosed has the sorts of doors that were left out because of a login, joined by dots.
+	// labelClosed lists the types of sign-in bypass that were removed from the chart's objects, joined by dots.
 	labelClosed = "release.steading.dev/closed"
 
 	// labelPartlyChecked is "true" if parts of the chart's schema were in other documents, and so were not checked.
 	labelPartlyChecked = "release.steading.dev/partly-checked"
 
-	// Unset is how Helm is told to drop a label that the revision before had.
+	// Unset is the value that tells Helm to remove a label of the previous revision.
 	Unset = "null"
 )
 
-// historyMax revisions are kept.
+// historyMax is the number of revisions that are retained.
 const historyMax = 3
 
 // A Record is a Helm revision, as read from its Secret's labels.
@@ -70,15 +70,15 @@ type Record struct {
 	Choice   steading.ImageChoice
 	Reason   string
 	Settings string
-	// Class is the digest of the class that it was deployed in. Empty: none.
+	// Class is the digest of the class that the revision was deployed in, or empty.
 	Class string
-	// LeftOut lists the kinds that the chart rendered and that were not made.
+	// LeftOut lists the kinds that the chart rendered but that were not created.
 	LeftOut []string
-	// Closed lists the sorts of doors that were left out because of a login.
+	// Closed lists the types of sign-in bypass that were removed from the chart's objects.
 	Closed []string
-	// PartlyChecked is whether its values passed only a part of the chart's schema.
+	// PartlyChecked is true if the values were validated against only a part of the chart's schema.
 	PartlyChecked bool
-	// Power that it was deployed in. Empty for a runtime that an older provider deployed.
+	// Power is the power state that the revision was deployed in. It is empty for a runtime that an older provider deployed.
 	Power steading.Power
 	// Workloads counts its Deployments and StatefulSets.
 	Workloads int
@@ -89,7 +89,7 @@ type Record struct {
 // Pending reports whether an operation began this revision and has not ended it.
 func (r Record) Pending() bool { return r.Status.IsPending() }
 
-// Made returns the time of creation as a status keeps it.
+// Made returns the creation time in the type that a status uses.
 func (r Record) Made() *metav1.Time { return &metav1.Time{Time: r.Created} }
 
 // Serves reports whether this is the revision that d describes. It compares creation times too, because a reinstall reuses revision
@@ -101,7 +101,8 @@ func (r Record) Serves(d *v1alpha1.Deployed) bool {
 // A History is a release's records, oldest first.
 type History []Record
 
-// ChangeBegan returns when the newest record's request was first deployed. A request gets further revisions, as when a pod lacks a mount.
+// ChangeBegan returns when the newest record's request was first deployed. One request can have several revisions, for example when a pod
+// is missing a mount.
 func (h History) ChangeBegan() (began time.Time) {
 	for i := len(h) - 1; i >= 0 && h[i].Request == h.Last().Request; i-- {
 		began = h[i].Created

@@ -11,16 +11,17 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// maxRemembered bounds the answers that one upgrade keeps, in bytes. Further objects are read each time.
+// maxRemembered is the maximum size in bytes of the responses that one upgrade caches. Further objects are read each time.
 const maxRemembered = 4 << 20
 
-// rereads answers an upgrade's repeated reads from memory. Helm reads each object three times in a row, and lists its records five
+// rereads caches the responses to an upgrade's repeated reads. Helm reads each object three times in a row, and lists its records five
 // times before it writes one.
 type rereads struct {
 	mu sync.Mutex
 	// answers is nil outside of an upgrade.
 	answers map[read]answer
-	// written has the paths that the upgrade has changed. They are always read anew, since it may be waiting for one to go.
+	// written contains the paths that the upgrade has changed. They are never cached, since the upgrade may be waiting for an object's
+	// deletion.
 	written map[string]bool
 	size    int
 }
@@ -43,7 +44,7 @@ func (r *rereads) of(cfg *rest.Config) *rest.Config {
 	return cfg
 }
 
-// remember keeps answers until forget is called.
+// remember enables caching until forget is called.
 func (r *rereads) remember() (forget func()) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -57,14 +58,14 @@ func (r *rereads) remember() (forget func()) {
 	}
 }
 
-// outdated drops the answers so far.
+// outdated clears the cache.
 func (r *rereads) outdated() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	clear(r.answers)
 }
 
-// recall returns the earlier answer, or nil. It also reports whether a new one is worth keeping.
+// recall returns the cached response, or nil. It also reports whether a new response should be cached.
 func (r *rereads) recall(key read) (_ *answer, keeps bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -83,7 +84,7 @@ func (r *rereads) keep(key read, a answer) {
 	}
 }
 
-// wrote drops what a write may have changed: the object, and all lists.
+// wrote invalidates the responses that a write may have changed: the object, and all lists.
 func (r *rereads) wrote(path string) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -98,7 +99,7 @@ type rereadingTransport struct {
 	rereads *rereads
 }
 
-// RoundTrip sends a request, unless its answer is remembered.
+// RoundTrip sends a request, unless its response is cached.
 func (t rereadingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if req.Method != http.MethodGet {
 		t.rereads.wrote(req.URL.Path)

@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// numbering answers each request with its number. It has nothing below /missing.
+// numbering responds to each request with its sequence number. Paths under /missing are not found.
 type numbering struct{ sent int }
 
 func (n *numbering) RoundTrip(req *http.Request) (*http.Response, error) {

@@ -19,21 +19,21 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
-// monitors are the Prometheus Operator kinds that are skipped rather than refused.
+// monitors are the Prometheus Operator kinds that are skipped rather than rejected.
 var monitors = []string{"PodMonitor", "Probe", "PrometheusRule", "ServiceMonitor"}
 
 // A review collects all refusals of a rendered chart before anything is created.
 type review struct {
-	// objects and hooks that passed, stamped.
+	// objects and hooks are those that passed the checks, with the identity labels added.
 	objects, hooks []*unstructured.Unstructured
-	// leftOut are the kinds of the objects that cannot be made, and that the chart runs without.
+	// leftOut lists the kinds of objects that cannot be created, and that the chart can run without.
 	leftOut []string
-	// closed are the sorts of doors that a login has closed.
+	// closed lists the types of sign-in bypass that were removed.
 	closed   []string
 	refusals []refusal
 }
 
-// A refusal groups the objects refused for one reason. Its message names the first.
+// A refusal groups the objects that were rejected for one reason. Its message names the first object.
 type refusal struct {
 	reason, words string
 	others        []string
@@ -77,12 +77,12 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	return nil, r.err()
 }
 
-// sift returns the objects that pass both checks, and notes the others.
+// sift returns the objects that pass both checks, and records the others.
 func (r *review) sift(objs []*unstructured.Unstructured, first, second func(*unstructured.Unstructured) error) ([]*unstructured.Unstructured, error) {
 	var passed []*unstructured.Unstructured
 	for _, obj := range objs {
 		err := first(obj)
-		// Most DaemonSets also mount a hostPath. Advice on that would mislead while the kind itself is refused.
+		// Most DaemonSets also mount a hostPath. Advice about that would be misleading if the kind itself is rejected.
 		if err == nil || obj.GetAPIVersion() == "apps/v1" && obj.GetKind() == "DaemonSet" {
 			err = cmp.Or(second(obj), err)
 		}
@@ -141,7 +141,7 @@ func (c *Client) foresee(ctx context.Context, obj *unstructured.Unstructured) st
 	return pods.BeyondBaseline(template)
 }
 
-// forbidden is why the API server forbids an object in a dry run. Other errors are left to the real request.
+// forbidden returns the API server's message if it forbids an object in a dry run, or "". Other errors are left to the real request.
 func (c *Client) forbidden(ctx context.Context, obj *unstructured.Unstructured) string {
 	if err := c.dryRun(ctx, obj); kerrors.IsForbidden(err) {
 		return err.Error()

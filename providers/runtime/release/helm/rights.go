@@ -18,11 +18,11 @@ import (
 
 const kindRoleBinding = "RoleBinding"
 
-// rights are what the deployer may do in its namespace. The API server enforces them; here they only explain a refusal early.
+// rights are the deployer's permissions in its namespace. The API server enforces them; here they only serve to explain a rejection early.
 type rights []authorizationv1.ResourceRule
 
-// rights asks the API server for the deployer's permissions, which an operator may have extended. It returns nil for the runtime,
-// whose chart is trusted, to save a request per environment.
+// rights queries the API server for the deployer's permissions, which an operator may have extended. It returns nil for the runtime, whose
+// chart is trusted, to save a request per environment.
 func (c *Client) rights(ctx context.Context) (rights, error) {
 	if c.component == "" || c.cluster == nil {
 		return nil, nil
@@ -46,7 +46,7 @@ func (r rights) allow(verb string, resource schema.GroupResource) bool {
 	})
 }
 
-// permitted refuses an object that the deployer may not make, or that grants more than the deployer has.
+// permitted rejects an object that the deployer may not create, or that grants permissions that the deployer does not have.
 func (c *Client) permitted(ctx context.Context, r rights, obj *unstructured.Unstructured) error {
 	const instead = "look for a value such as rbac.create or rbac.rules"
 	if r == nil {
@@ -73,7 +73,8 @@ func (c *Client) permitted(ctx context.Context, r rights, obj *unstructured.Unst
 	return nil
 }
 
-// lacking names the first few permissions of a Role that r lacks. It stops early, because the product of a rule's lists can be huge.
+// lacking lists the first few permissions of a Role that r does not include. It stops early, because the product of a rule's lists can be
+// huge.
 func (r rights) lacking(obj *unstructured.Unstructured) (beyond []string) {
 	const most = 4
 	role := rbacv1.Role{}
@@ -100,8 +101,9 @@ func (r rights) lacking(obj *unstructured.Unstructured) (beyond []string) {
 	return beyond
 }
 
-// idleBindings finds RoleBindings for a Role that is named after the release, but neither rendered nor there. They would grant nothing,
-// and only an administrator may create them. A Role of another name may still come with another component.
+// idleBindings returns the RoleBindings that reference a Role which is named after the release, but is neither rendered nor present in the
+// cluster. They would grant nothing, and only an administrator may create them. A Role with another name may still be created by another
+// component.
 func (c *Client) idleBindings(ctx context.Context, rendered []*unstructured.Unstructured) map[*unstructured.Unstructured]bool {
 	roles, idle := map[string]bool{}, map[*unstructured.Unstructured]bool{}
 	for _, obj := range rendered {

@@ -34,8 +34,8 @@ func (c *Client) seed(ctx context.Context, d Deployment, from origin) (bool, err
 	return len(saved) > 0, nil
 }
 
-// Derived returns the Secrets that the deployed chart renders when its lookups find nothing. An entry that equals the cluster's comes
-// from the values. Any other was generated.
+// Derived returns the Secrets that the deployed chart renders when its lookups find nothing. An entry that equals the one in the cluster is
+// derived from the values. Any other entry was generated.
 func (c *Client) Derived(ctx context.Context, chart []byte) (map[string]map[string][]byte, error) {
 	deployed, err := c.cfg.Releases.Last(c.name)
 	if err != nil {

@@ -19,25 +19,25 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// A stamp puts the environment's identity on each object and pod template that a chart renders, and refuses what an
-// environment's chart may not make.
+// A stamp adds the environment's identity to each object and pod template that a chart renders, and rejects objects that an environment's
+// chart may not create.
 type stamp struct {
 	identity v1alpha1.Identity
-	// component by name. Empty: it is the runtime.
+	// component is the component's name, or empty for the runtime.
 	component string
 	namespace string
 	mapper    meta.RESTMapper
 	// stopped scales the rendered workloads to zero.
 	stopped bool
-	// keepVolumes spares a component's volumes when it is uninstalled.
+	// keepVolumes retains a component's volumes when it is uninstalled.
 	keepVolumes bool
 	// privileged is true if the namespace allows privileged pods.
 	privileged bool
 	// behindLogin is true if only the gate may reach the pods.
 	behindLogin bool
-	// sizes are those that a workspace's volume claims have now.
+	// sizes are the current sizes of a workspace's PersistentVolumeClaims.
 	sizes map[string]*resource.Quantity
-	// memory is the default limit in Deployments and StatefulSets. Nil leaves it to the namespace.
+	// memory is the default memory limit in Deployments and StatefulSets. If it is nil, the namespace's default applies.
 	memory *resource.Quantity
 	// class of the environment, or nil.
 	class *v1alpha1.GrantedClass
@@ -128,7 +128,7 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	return s.mark(obj.Object)
 }
 
-// serves reports whether an object's pods run until they are stopped.
+// serves reports whether an object is a long-running workload: a Deployment or a StatefulSet.
 func serves(obj *unstructured.Unstructured) bool {
 	return obj.GetKind() == "Deployment" || obj.GetKind() == "StatefulSet"
 }

@@ -110,7 +110,7 @@ spec: {podSelector: {}, policyTypes: [Ingress, Egress], ingress: [{ports: [{port
 	}
 }
 
-// TestPodsDoNotRunAsSteading: whoever gets into a pod has the power of its account.
+// Anyone with access to a pod has the permissions of its ServiceAccount.
 func TestPodsDoNotRunAsSteading(t *testing.T) {
 	for manifest, refused := range map[string]bool{
 		"{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {serviceAccountName: steading-deployer}}":                                                      true,
@@ -214,7 +214,7 @@ func TestStopScalesToZero(t *testing.T) {
 	}
 }
 
-// Two releases with an object of the same name would overwrite and delete it for each other.
+// If two releases had an object of the same name, each would overwrite and delete the other's.
 func TestComponentsTakeNoNameOfTheRuntimes(t *testing.T) {
 	for name, refused := range map[string]bool{
 		"acme-devops": true, "acme-devops-home": true, "acme-mcp": true, "acme-edge": true,

@@ -18,13 +18,13 @@ import (
 // These limits protect against forged Helm records. Anybody who can write Secrets in the namespace can create one, and a megabyte can
 // unpack to a gigabyte.
 const (
-	// maxRecordBytes is how large a record may be once unpacked: a manifest of 4 MiB, as JSON, with room to spare.
+	// maxRecordBytes is the maximum unpacked size of a record. It is ample for a manifest of 4 MiB encoded as JSON.
 	maxRecordBytes = 16 << 20
 	// maxRecords limits the records of one release. Helm keeps [historyMax], and one more during an upgrade.
 	maxRecords = 16
 )
 
-// recordsIn is Helm's store of records in a namespace's Secrets.
+// recordsIn returns Helm's release storage, backed by a namespace's Secrets.
 func recordsIn(s corev1client.SecretInterface) *storage.Storage {
 	return storage.Init(driver.NewSecrets(checkedSecrets{s}))
 }

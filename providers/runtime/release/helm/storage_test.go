@@ -17,7 +17,7 @@ import (
 	clienttesting "k8s.io/client-go/testing"
 )
 
-// forged is a Secret that calls itself a record of release acme-devops.
+// forged returns a Secret that imitates a Helm record of release acme-devops.
 func forged(t *testing.T, revision, unpacked int) *corev1.Secret {
 	t.Helper()
 	b := &bytes.Buffer{}
@@ -51,7 +51,7 @@ func TestRecordsAreLimitedInSize(t *testing.T) {
 	}
 }
 
-// Many forged records must not exhaust it either.
+// A large number of forged records must not exhaust the provider's memory.
 func TestRecordsAreFew(t *testing.T) {
 	cs := fake.NewClientset()
 	cs.PrependReactor("list", "secrets", func(a clienttesting.Action) (bool, runtime.Object, error) {

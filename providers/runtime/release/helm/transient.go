@@ -10,8 +10,8 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// A failureRecorder notes transient request failures during one Helm operation. Helm flattens errors to text, so its result does not
-// show their types.
+// A failureRecorder records transient request failures during one Helm operation. It is needed because Helm flattens errors to text, which
+// loses their types.
 type failureRecorder struct {
 	mu   sync.Mutex
 	last error

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// Uninstall deletes the release, sparing objects that others own. A missing release is not an error.
+// Uninstall deletes the release, except for objects that others own. A missing release is not an error.
 func (c *Client) Uninstall() error {
 	last, err := c.cfg.Releases.Last(c.name)
 	if errors.Is(err, driver.ErrReleaseNotFound) {

@@ -8,7 +8,7 @@ import (
 )
 
 func (c *Client) upgrade(p prepared) error {
-	if len(p.chart.Templates) == 0 { // A hook is waited for by reading it again.
+	if len(p.chart.Templates) == 0 { // Cache only without hooks, because waiting for a hook polls it.
 		defer c.rereads.remember()()
 	}
 	tried, err := c.attempts()

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/podstate"
 )
 
-// Package podstate may not import the agent, and repeats its words.
+// Package podstate may not import the agent, so it duplicates the agent's messages. This test keeps them in sync.
 func TestTheJudgeUnderstandsTheAgent(t *testing.T) {
 	report, err := json.Marshal(volumes.Report{Missing: []string{"/data"}})
 	if err != nil {

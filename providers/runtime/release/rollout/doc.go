@@ -1,5 +1,5 @@
-// Package rollout judges how far a release's workloads are, and says in the user's terms what they wait for. It writes nothing.
+// Package rollout evaluates the progress of a release's workloads, and explains to the user what they are waiting for. It makes no writes.
 //
-// [Read] lists the workloads, [Workloads.Judge] computes their [Progress], and [Workloads.Explain] adds what only events tell. [OfJob]
-// does the same for the Job of a hook.
+// [Read] lists the workloads, [Workloads.Judge] computes their [Progress], and [Workloads.Explain] adds information that is available only
+// from events. [OfJob] does the same for the Job of a hook.
 package rollout

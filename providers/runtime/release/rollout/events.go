@@ -17,8 +17,8 @@ import (
 // An EventReader returns the events of the object with this UID.
 type EventReader func(types.UID) ([]corev1.Event, error)
 
-// Explain completes a result of [Workloads.Judge] with what only events tell. It reads them only for a StatefulSet without pods and for
-// a pod without a node. Rejections before since belong to an earlier revision.
+// Explain completes a result of [Workloads.Judge] with information from events. It reads events only for a StatefulSet without pods and for
+// an unscheduled pod. Rejections older than since belong to an earlier revision.
 func (w Workloads) Explain(r Progress, since time.Time, read EventReader) (Progress, error) {
 	var err error
 	if !r.Done && r.Reason == steading.ReasonRollingOut {

@@ -8,8 +8,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// OfJob returns the progress of a Job that has not ended, from its pods and its events. An exited container is no failure here,
-// because the Job retries it.
+// OfJob returns the progress of an unfinished Job, from its pods and its events. An exited container does not count as a failure, because
+// the Job retries it.
 func OfJob(pods []corev1.Pod, events []corev1.Event, patience time.Duration, now time.Time) Progress {
 	const running = "waiting for it to end"
 	if message := latestRejection(events, time.Time{}); message != "" {

@@ -22,26 +22,27 @@ func anyIs(pods []corev1.Pod, s podstate.State) bool {
 
 func wantsPod(d *appsv1.Deployment) bool { return ptr.Deref(d.Spec.Replicas, 1) > 0 }
 
-// isCurrent reports whether a Deployment has a pod of its present template.
+// isCurrent reports whether a Deployment has a pod with its current template.
 func isCurrent(d *appsv1.Deployment) bool {
 	return wantsPod(d) && d.Status.ObservedGeneration >= d.Generation && d.Status.UpdatedReplicas > 0
 }
 
-// finished reports whether a Deployment's newest pod has finished. Nothing waits while its container starts again.
+// finished reports whether the command of a service's newest pod has completed. The rollout does not wait while that container restarts.
 func (w Workloads) finished(d *appsv1.Deployment) bool {
 	name := d.Labels[names.LabelService]
 	return isCurrent(d) && name != "" && anyIs(podsOf(w.upcoming(), name), podstate.Completed)
 }
 
-// exhausted reports whether a Deployment's newest pod has a command that failed and is not retried. The Deployment is available all the
-// same, since the container idles.
+// exhausted reports whether a Deployment's newest pod has a command that failed and is not retried. The Deployment is still available,
+// since the container idles.
 func (w Workloads) exhausted(d *appsv1.Deployment) bool {
 	name := d.Labels[names.LabelService]
 	return name != "" && wantsPod(d) &&
 		slices.ContainsFunc(podsOf(w.upcoming(), name), func(pod corev1.Pod) bool { return podstate.Judge(&pod).Exhausted() })
 }
 
-// heldPods come before all failures, since a rollback would end the one-off command.
+// heldPods detects pods that are held for a one-off command. It is checked before all failures, since a rollback would terminate that
+// command.
 func (w Workloads) heldPods(string, time.Time) (Progress, bool) {
 	return Progress{Reason: steading.ReasonRollingOut, Message: "waiting for kubectl steading run to end"}, anyIs(w.upcoming(), podstate.Held)
 }

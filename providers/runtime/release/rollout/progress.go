@@ -22,28 +22,28 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// Progress says how far a release's workloads are, and what they wait for.
+// Progress describes the state of a release's rollout, and what it is waiting for.
 type Progress struct {
 	Done bool
 	// Pod is a running pod of a finished rollout, or nil.
 	Pod *corev1.Pod
-	// Running are all its pods that run, and Services is the status of each service.
+	// Running lists all running pods of the rollout. Services is the status of each service.
 	Running  []corev1.Pod
 	Services []steading.ServiceStatus
-	// Facts are what is known of that pod's image. They are set if the rollout is done.
+	// Facts describe the image of Pod. They are set if the rollout is done.
 	Facts *imagefacts.Facts
-	// FullStarts are set if the rollout is done.
+	// FullStarts lists the containers that cannot use a quick start. It is set if the rollout is done.
 	FullStarts []steading.FullStart
-	// Missing is true if workloads were deleted, or lack a mount. Deploying the same request again mends that.
+	// Missing is true if workloads were deleted, or a mount is missing. Deploying the same request again fixes that.
 	Missing bool
-	// Renew is true if a pod has outlived one that it follows. Deploying the same request again replaces it.
+	// Renew is true if a pod must be restarted because a pod that it depends on was replaced. Deploying the same request again replaces it.
 	Renew bool
 	// Failing is true if the rollout is unlikely to finish without intervention.
 	Failing bool
 	// Reason and Message are set unless it is done.
 	Reason  xpv2.ConditionReason
 	Message string
-	// Recheck is when to judge again even if nothing changes, or zero.
+	// Recheck is the delay after which to evaluate again even if nothing changes, or zero.
 	Recheck time.Duration
 	// Scheduled is when the last waiting pod got a node. The rollback timer starts no earlier.
 	Scheduled time.Time
@@ -130,11 +130,12 @@ func (w Workloads) waiting() (string, error) {
 	return "", nil
 }
 
-// makingRoom is how long a stack's pod may be over the quota. A new service's part is taken from others, whose pods have to end first,
-// and its ReplicaSet tries again after about 20, 41 and 82 seconds.
+// makingRoom is how long the quota may reject a stack's pod before that counts as a failure. A new service's share is taken from other
+// services, whose pods have to terminate first, and its ReplicaSet retries after about 20, 41 and 82 seconds.
 const makingRoom = 90 * time.Second
 
-// roomForSidecars is how long a runtime's pod may be over the quota. The Boundary learns of injected sidecars from that refusal.
+// roomForSidecars is how long the quota may reject a runtime's pod before that counts as a failure. The Boundary detects injected sidecars
+// from the rejection, and raises the quota.
 const roomForSidecars = 10 * time.Second
 
 // rejectedPods detects pods that admission rejected, for example by quota or Pod Security.
@@ -176,7 +177,7 @@ func (w Workloads) failedPods(string, time.Time) (Progress, bool) {
 	return Progress{}, false
 }
 
-// reasonOf is for a pod that is failing.
+// reasonOf returns the condition reason for a failing pod.
 func reasonOf(v podstate.Verdict) xpv2.ConditionReason {
 	if v.State == podstate.NotPulled {
 		return steading.ReasonImagePull

@@ -33,7 +33,7 @@ func TestJudge(t *testing.T) {
 		w      Workloads
 		power  steading.Power
 		want   Progress
-		// expected workloads
+		// expected is the expected number of workloads.
 		expected int
 	}{
 		"Done":     {reason: "all are available", w: Workloads{deployments: []appsv1.Deployment{fixture.Deployment(fixture.Available)}}, want: done},

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/quickstart"
 )
 
-// ServiceOf returns the label by which a container's workload is found. The runtime has none.
+// ServiceOf returns the value of the service label of a container's workload, or "" for the runtime.
 func ServiceOf(c steading.Container) string {
 	if c.IsRuntime() {
 		return ""
@@ -22,12 +22,12 @@ func ServiceOf(c steading.Container) string {
 	return c.Name
 }
 
-// StartOf returns what is known of a container's starts. The workloads have to be read uncached.
+// StartOf returns a container's quick-start state. The workloads must have been read uncached.
 func (w Workloads) StartOf(c steading.Container, claims map[string]types.UID) quickstart.State {
 	return quickstart.Observe(w.deploymentOf(ServiceOf(c)), podsOf(w.upcoming(), ServiceOf(c)), claims)
 }
 
-// fullStarts lists the containers that cannot start quickly, by name.
+// fullStarts lists the containers that cannot use a quick start, sorted by name.
 func (w Workloads) fullStarts() (all []steading.FullStart) {
 	for _, d := range w.deployments {
 		service := d.Labels[names.LabelService]
@@ -39,14 +39,14 @@ func (w Workloads) fullStarts() (all []steading.FullStart) {
 	return all
 }
 
-// failedQuickStarts asks for another deployment, which starts the pods in full.
+// failedQuickStarts detects failed quick starts and requests another deployment, which does a full start.
 func (w Workloads) failedQuickStarts(string, time.Time) (Progress, bool) {
 	failed := anyIs(w.upcoming(), podstate.Unprepared)
 	return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "preparing the volumes again"}, failed
 }
 
-// began returns when a running container's own command can have begun. After a quick start the container runs while it still waits for
-// others, and the result is false during that time.
+// began returns the earliest time at which a running container's own command can have started. After a quick start, the container is
+// running while it still waits for its dependencies, and began returns false during that time.
 func (w Workloads) began(c steading.Service, pod corev1.Pod, started time.Time) (time.Time, bool) {
 	if !podstate.IsQuick(&pod) {
 		return started, true
@@ -64,7 +64,7 @@ func (w Workloads) began(c steading.Service, pod corev1.Pod, started time.Time) 
 	return started, true
 }
 
-// readySince is zero unless one of the pods is ready.
+// readySince returns when one of the pods became ready, or zero if none is ready.
 func readySince(pods []corev1.Pod) time.Time {
 	for _, pod := range pods {
 		for _, c := range pod.Status.Conditions {
@@ -76,7 +76,7 @@ func readySince(pods []corev1.Pod) time.Time {
 	return time.Time{}
 }
 
-// setupTime is the longest that a container's set-up steps may take together.
+// setupTime returns the sum of the timeouts of a container's setup steps.
 func setupTime(c steading.Service) (sum time.Duration) {
 	for _, step := range c.Setup {
 		sum += step.Timeout()

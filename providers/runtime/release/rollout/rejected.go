@@ -11,7 +11,7 @@ import (
 // lackingPodsAgain is the requeue delay for a StatefulSet that creates no pods. A rejected pod causes no watch event.
 const lackingPodsAgain = 5 * time.Second
 
-// lackingPods returns the StatefulSets that lack pods although all their existing pods are ready.
+// lackingPods returns the StatefulSets that have too few pods although all their existing pods are ready.
 func (w Workloads) lackingPods() []appsv1.StatefulSet {
 	var out []appsv1.StatefulSet
 	for _, s := range w.statefulSets {
@@ -52,5 +52,5 @@ func latestRejection(events []corev1.Event, since time.Time) string {
 	return message
 }
 
-// LacksPods reports whether a StatefulSet creates no pods. Only [Workloads.Explain] can tell why.
+// LacksPods reports whether a StatefulSet creates no pods. Use [Workloads.Explain] to find the reason.
 func (w Workloads) LacksPods() bool { return len(w.lackingPods()) > 0 }

@@ -57,7 +57,7 @@ func TestAStatefulSetWithoutPodsSaysWhy(t *testing.T) {
 	}
 }
 
-// The latest refusal since the revision is used, without the controller's prefix.
+// The latest rejection since the revision is used, without the controller's prefix.
 func TestRejectionIsTheLatest(t *testing.T) {
 	said := func(name, message string, ago time.Duration) *corev1.Event {
 		return &corev1.Event{

@@ -13,8 +13,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// RenewalOf returns what the next deployment writes as [names.AnnotationRenewal] of a service, or for "" of the runtime. It changes when
-// a leader's pod was replaced behind the running command's back, as by an eviction or a backup.
+// RenewalOf returns the value of [names.AnnotationRenewal] for the next deployment of a service, or of the runtime if service is "". The
+// value changes if the pod of one of the service's leaders was replaced after the service's command started, for example by an eviction or
+// a backup.
 func (w Workloads) RenewalOf(service string) string {
 	d := w.deploymentOf(service)
 	if d == nil {
@@ -26,7 +27,7 @@ func (w Workloads) RenewalOf(service string) string {
 	}
 	for leader := range strings.FieldsSeq(d.Annotations[names.AnnotationLeaders]) {
 		for _, pod := range podsOf(w.upcoming(), ServiceOf(steading.Container{Service: steading.Service{Name: leader}})) {
-			// Both times are by the clock of the one node.
+			// Both times come from the same node's clock.
 			if started := pod.Status.StartTime; started != nil && started.After(since) {
 				renewal, since = string(pod.UID), started.Time
 			}
@@ -41,8 +42,8 @@ func (w Workloads) needsRenewal() bool {
 	})
 }
 
-// commandBegan returns a time by which a pod's command had begun, after its wait for others. It is zero if that is not known. A held pod
-// and a simulated one wait for nobody.
+// commandBegan returns a time by which a pod's command had started, after waiting for its dependencies. It returns zero if that is unknown,
+// and for held and simulated pods, which do not wait for dependencies.
 func commandBegan(pods []corev1.Pod) time.Time {
 	for _, pod := range pods {
 		for _, c := range pod.Status.ContainerStatuses {

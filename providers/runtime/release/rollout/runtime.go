@@ -13,10 +13,10 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/imagefacts"
 )
 
-// Facts returns what the runtime's Deployment and its pods know of the image.
+// Facts returns the image facts recorded by the runtime's Deployment and its pods.
 func (w Workloads) Facts() imagefacts.Facts { return w.FactsOf("") }
 
-// FactsOf is the same for a service.
+// FactsOf is like [Workloads.Facts], for a service.
 func (w Workloads) FactsOf(service string) imagefacts.Facts {
 	d := w.deploymentOf(service)
 	if d == nil {
@@ -25,7 +25,7 @@ func (w Workloads) FactsOf(service string) imagefacts.Facts {
 	return imagefacts.Of(d.Annotations).With(w.missingVolumes(service))
 }
 
-// missingVolumes returns the VOLUMEs that keep the pod of a service, or for "" the runtime's, from starting.
+// missingVolumes returns the unmounted VOLUMEs that prevent a service's pod from starting. An empty service selects the runtime.
 func (w Workloads) missingVolumes(service string) []string {
 	var all []string
 	for _, pod := range podsOf(w.upcoming(), service) {
@@ -35,7 +35,7 @@ func (w Workloads) missingVolumes(service string) []string {
 	return all
 }
 
-// unmountedVolumes asks for another deployment if a pod has found VOLUMEs that its Deployment does not know.
+// unmountedVolumes requests another deployment if a pod has found VOLUMEs that its Deployment does not mount.
 func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool) {
 	found := false
 	for _, d := range w.deployments {
@@ -48,7 +48,7 @@ func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool
 	return Progress{Reason: steading.ReasonRollingOut, Message: waiting}, found
 }
 
-// uncheckedRuntime detects a runtime that runs, and has not ended its set-up or does not pass its ready check.
+// uncheckedRuntime detects a running runtime that has not finished its setup or does not pass its readiness check.
 func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 	for _, pod := range w.upcoming() {
 		i := slices.IndexFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.Name == names.RuntimeContainer })
@@ -63,14 +63,14 @@ func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 		if !hasBegun {
 			continue
 		}
-		// Most servers pass within moments, and a state in between would only delay Ready.
+		// Most servers pass the check almost immediately, and reporting an intermediate state would only delay Ready.
 		const moments = 2 * time.Second
 		ran, within := now.Sub(began), w.setup
 		if w.check != nil {
 			within += time.Duration(w.check.WithinSeconds) * time.Second
 		}
 		switch {
-		case ran >= moments && w.check == nil: // The agent ends a step that takes too long.
+		case ran >= moments && w.check == nil: // The agent enforces each step's timeout.
 			return Progress{Reason: steading.ReasonSettingUp, Message: "running the set-up steps"}, true
 		case ran >= moments && ran < within && w.setup > 0:
 			message := fmt.Sprintf("waiting for the set-up steps, and then for the ready check (%s)", describe(*w.check))
@@ -89,7 +89,7 @@ func (w Workloads) uncheckedRuntime(_ string, now time.Time) (Progress, bool) {
 	return Progress{}, false
 }
 
-// describe leaves out a command's arguments, which may be long.
+// describe formats a readiness check for a message. It omits a command's arguments, which may be long.
 func describe(check steading.ReadyCheck) string {
 	switch {
 	case len(check.Command) > 0:

@@ -20,7 +20,7 @@ const (
 	DefaultPatience = pods.NodePatience
 	// schedulingQuiet is how long an unschedulable pod goes unreported, since brief waits are common.
 	schedulingQuiet = 3 * time.Second
-	// volumeQuiet replaces both for a pod that waits for a volume, where a new node would not help.
+	// volumeQuiet replaces schedulingQuiet or the scheduling timeout for a pod that waits for a volume, where a new node would not help.
 	volumeQuiet = time.Minute
 	// autoscalerAgain is how often the events of a waiting pod are read. They are not watched.
 	autoscalerAgain = 20 * time.Second
@@ -35,7 +35,7 @@ func scheduling(pod corev1.Pod) corev1.PodCondition {
 	return corev1.PodCondition{}
 }
 
-// unscheduled is a pod that no node takes, or nil.
+// unscheduled returns an unschedulable pod, or nil.
 func (w Workloads) unscheduled() *corev1.Pod {
 	for _, pod := range w.upcoming() {
 		if c := scheduling(pod); c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable {
@@ -45,7 +45,7 @@ func (w Workloads) unscheduled() *corev1.Pod {
 	return nil
 }
 
-// scheduled is when the last pod that had to wait got its node.
+// scheduled returns when the last pod that had to wait for a node was scheduled.
 func (w Workloads) scheduled() (last time.Time) {
 	for _, pod := range w.upcoming() {
 		c := scheduling(pod)
@@ -81,13 +81,13 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 	return r, true
 }
 
-// afterthoughts are what the scheduler adds to the cause, about the ways in which it could not make room.
+// afterthoughts matches the details about deallocation and preemption that the scheduler appends to the cause.
 var afterthoughts = regexp.MustCompile(` (no new claims to deallocate|preemption: ).*`)
 
 var missingClaim = regexp.MustCompile(`persistentvolumeclaim "[^"]*" not found`)
 
-// askAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The existing nodes prove nothing, because a
-// larger one may be added.
+// askAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The sizes of the existing nodes are not
+// conclusive, because a larger node may be added.
 func (w Workloads) askAutoscaler(r Progress, read EventReader) (Progress, error) {
 	events, err := read(w.unscheduled().UID)
 	r.Recheck = min(r.Recheck, autoscalerAgain)

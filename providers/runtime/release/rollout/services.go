@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A standing is a service's status, and what that means for the rollout if it has failed or may fail.
+// A standing is a service's status, together with its effect on the rollout if the service has failed or may fail.
 type standing struct {
 	steading.ServiceStatus
 	progress Progress
@@ -30,7 +30,7 @@ func (s *standing) fail(r Progress) standing {
 	return *s
 }
 
-// Services returns the status of each service, without its part of the size.
+// Services returns the status of each service, without its resource share.
 func (w Workloads) Services(now time.Time) (all []steading.ServiceStatus) {
 	for _, s := range w.standings(now) {
 		all = append(all, s.ServiceStatus)
@@ -43,7 +43,7 @@ func (w Workloads) standings(now time.Time) []standing {
 	for i, s := range w.services {
 		all[i] = w.standingOf(s, w.deploymentOf(s.Name), podsOf(upcoming, s.Name), now)
 	}
-	// A pod tells only that it is being prepared. The others show what for.
+	// A pod's status shows only that it is being prepared. The other services' states show what it is waiting for.
 	for i, s := range w.services {
 		var awaited []string
 		for _, d := range s.DependsOn {
@@ -65,7 +65,7 @@ func (w Workloads) standings(now time.Time) []standing {
 	return all
 }
 
-// deploymentOf returns the Deployment of a service, or for "" the runtime's. It may be nil.
+// deploymentOf returns the Deployment of a service, or of the runtime if service is "". It may return nil.
 func (w Workloads) deploymentOf(service string) *appsv1.Deployment {
 	if i := slices.IndexFunc(w.deployments, func(d appsv1.Deployment) bool { return d.Labels[names.LabelService] == service }); i >= 0 {
 		return &w.deployments[i]
@@ -73,7 +73,7 @@ func (w Workloads) deploymentOf(service string) *appsv1.Deployment {
 	return nil
 }
 
-// podsOf returns the pods of a service, or for "" those of no service.
+// podsOf returns the pods of a service. If service is "", it returns the pods that belong to no service.
 func podsOf(all []corev1.Pod, service string) []corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(all), func(p corev1.Pod) bool { return p.Labels[names.LabelService] != service })
 }
@@ -89,7 +89,7 @@ func (w Workloads) standingOf(s steading.Service, d *appsv1.Deployment, own []co
 		st.State = steading.ServiceStopped
 	case d.Status.ObservedGeneration < d.Generation || len(own) == 0:
 	default:
-		// A pod that was evicted stays beside its successor.
+		// Use the newest pod, because an evicted pod remains next to its replacement.
 		return st.by(w, s, slices.MaxFunc(own, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) }), now)
 	}
 	return st

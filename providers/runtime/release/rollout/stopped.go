@@ -10,19 +10,19 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// stopping reports whether a service that is stopped by itself still has a pod.
+// stopping reports whether an individually stopped service still has a pod.
 func (w Workloads) stopping(service string) bool {
 	return slices.Contains(w.stopped, service) && slices.ContainsFunc(podsOf(w.pods, service), alive)
 }
 
-// alive reports whether a pod may still have a process. A stop does not wait for the removal of one that has ended: that takes the kubelet
-// another second, and nobody removes an evicted pod.
+// alive reports whether a pod may still have a process. A stop does not wait for the removal of a terminated pod: that takes the kubelet
+// another second, and evicted pods are not removed at all.
 func alive(p corev1.Pod) bool {
 	return p.Status.Phase != corev1.PodFailed && p.Status.Phase != corev1.PodSucceeded
 }
 
-// needsStopped reports whether a Deployment depends on a service that is stopped. It may then wait or fail for good, which is what was
-// asked for. So it holds no rollout up, and the environment can still be ready and become idle.
+// needsStopped reports whether a Deployment depends on a stopped service. It may then wait or fail indefinitely, which is the expected
+// result of that stop. It therefore does not block the rollout, and the environment can still be ready and become idle.
 func (w Workloads) needsStopped(d *appsv1.Deployment) bool {
 	needs := strings.Fields(d.Annotations[names.AnnotationNeeds])
 	return slices.ContainsFunc(w.stopped, func(service string) bool {

@@ -14,8 +14,8 @@ import (
 // volumesQuiet is how long a volume may take before its events are read.
 const volumesQuiet = 20 * time.Second
 
-// ExplainVolumes names a volume that cannot be made, attached or mounted, which only events tell. It changes no more than the message,
-// since Kubernetes tries again, and often with success.
+// ExplainVolumes reports a volume that cannot be provisioned, attached or mounted, which only events show. It changes only the message,
+// since Kubernetes retries, often successfully.
 func (w Workloads) ExplainVolumes(r Progress, claims []corev1.PersistentVolumeClaim, now time.Time, read EventReader) (Progress, error) {
 	if r.Done || r.Missing || r.Reason != steading.ReasonRollingOut && r.Reason != steading.ReasonUnschedulable {
 		return r, nil
@@ -51,7 +51,7 @@ func hasSandbox(pod corev1.Pod) bool {
 	})
 }
 
-// mounts is true of every claim for a cached pod, which has no volumes in its spec.
+// mounts reports whether a pod mounts a claim. It always returns true for a cached pod, whose spec has no volumes.
 func mounts(pod corev1.Pod, claim string) bool {
 	return len(pod.Spec.Volumes) == 0 || slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool {
 		return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim

@@ -32,15 +32,15 @@ type Workloads struct {
 	check *steading.ReadyCheck
 	// services are those of the release.
 	services []steading.Service
-	// stopped are those of them that are to have no pod while the others run.
+	// stopped lists the services that are stopped individually while the others run.
 	stopped []string
-	// setup is the longest that the runtime's set-up steps may take together.
+	// setup is the sum of the timeouts of the runtime's setup steps.
 	setup time.Duration
 	// ChangeBegan is when the request was first deployed, by the cluster's clock. If it is zero, all pods count as new.
 	ChangeBegan time.Time
 	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
 	Patience time.Duration
-	// NoNode says why a pod is unschedulable, in place of the scheduler's message. It may be empty.
+	// NoNode, if set, replaces the scheduler's message for an unschedulable pod.
 	NoNode string
 }
 
@@ -152,7 +152,7 @@ func (w Workloads) upcoming() []corev1.Pod {
 	return out
 }
 
-// serving returns a running pod of the current rollout that is no service's, or nil.
+// serving returns a running pod of the current rollout that does not belong to a service, or nil.
 func (w Workloads) serving() *corev1.Pod {
 	for _, pod := range podsOf(w.upcoming(), "") {
 		if pod.Status.Phase == corev1.PodRunning {

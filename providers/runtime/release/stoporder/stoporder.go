@@ -1,5 +1,5 @@
-// Package stoporder stops the containers of a stack in the reverse of their start order, as docker compose does. An application can
-// then still write to its database while it shuts down. Containers that do not depend on each other stop side by side.
+// Package stoporder stops the containers of a stack in the reverse of their start order, as docker compose does. An application can then
+// still write to its database while it shuts down. Containers that do not depend on each other stop concurrently.
 package stoporder
 
 import (
@@ -20,9 +20,9 @@ import (
 )
 
 const (
-	// Timeout bounds the whole order. What still runs then is stopped at once.
+	// Timeout limits the whole ordered stop. Containers that are still running afterwards are stopped all at once.
 	Timeout = 2 * time.Minute
-	// margin is how long a pod may outlast its grace period before its node is taken for lost.
+	// margin is how long a pod may exceed its grace period before its node is considered lost.
 	margin = 5 * time.Second
 	// tick is the pause between two reads of the cache.
 	tick = 50 * time.Millisecond
@@ -31,7 +31,7 @@ const (
 // A Stack is the runtime and the services of a Release.
 type Stack struct {
 	Release v1alpha1.ReleaseParameters
-	// Cache has the pods.
+	// Cache is used to read the pods.
 	Cache client.Reader
 	// Deployer scales the Deployments.
 	Deployer client.Writer
@@ -43,7 +43,8 @@ func Matters(p v1alpha1.ReleaseParameters) bool {
 	return p.Power == steading.PowerStopped && slices.ContainsFunc(all, func(c steading.Container) bool { return isNeeded(c, all, all) })
 }
 
-// StopDependents returns once no container runs that depends on another one. The caller then stops the rest.
+// StopDependents scales down dependent containers, and returns once no running container depends on another. The caller then stops the
+// rest.
 func (s Stack) StopDependents(ctx context.Context) error {
 	all, scaled := s.Release.Workspace.Containers(), map[string]bool{}
 	for deadline := time.Now().Add(Timeout); time.Now().Before(deadline); {
@@ -73,8 +74,8 @@ func (s Stack) StopDependents(ctx context.Context) error {
 	return nil
 }
 
-// isNeeded reports whether one of the running containers depends on c, directly or through others. A one-off service has done its work,
-// so it neither needs another nor is needed.
+// isNeeded reports whether one of the running containers depends on c, directly or transitively. A one-off service has already finished, so
+// it counts neither as a dependent nor as a dependency.
 func isNeeded(c steading.Container, running, all []steading.Container) bool {
 	return !c.Once && slices.ContainsFunc(running, func(other steading.Container) bool {
 		return !other.Once && other.Name != c.Name && dependenciesOf(other, all)[c.Name]
@@ -93,7 +94,8 @@ func dependenciesOf(c steading.Container, all []steading.Container) map[string]b
 	return found
 }
 
-// running returns the containers whose processes have yet to end. The kubelet takes another second or two to remove their pods.
+// running returns the containers whose processes have not exited. It does not wait for the removal of their pods, which takes the kubelet
+// another second or two.
 func (s Stack) running(ctx context.Context, all []steading.Container) ([]steading.Container, error) {
 	pods := &corev1.PodList{}
 	err := s.Cache.List(ctx, pods, client.InNamespace(s.Release.Namespace), client.MatchingLabels{"app.kubernetes.io/instance": s.Release.ReleaseName})

@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A node runs one pod for each service. A pod that is scaled down ends after a second, unless it is stuck.
+// A node simulates one pod for each service. A pod that is scaled down terminates after a second, unless it is stuck.
 type node struct {
 	client.Client
 	services []steading.Service

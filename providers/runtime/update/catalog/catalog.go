@@ -1,5 +1,5 @@
-// Package catalog asks registries for tags and digests on behalf of all environments. Each question is asked once in an [Interval],
-// however many want the answer, and a registry that limits requests is left alone for as long as it says.
+// Package catalog caches registry lookups of tags and digests for all environments. Each lookup is sent at most once per [Interval],
+// however many environments need it. A registry that rate-limits requests is not queried for the period that it specifies.
 package catalog
 
 import (
@@ -21,20 +21,21 @@ import (
 )
 
 const (
-	// Interval is how long an answer holds.
+	// Interval is how long a result is cached.
 	Interval = 15 * time.Minute
-	// afterFailure is how long a failure holds.
+	// afterFailure is how long a failure is cached.
 	afterFailure = 2 * time.Minute
-	// longestLimit bounds what a registry can ask for.
+	// longestLimit is the maximum Retry-After period that is honored.
 	longestLimit = 24 * time.Hour
 )
 
-// A Catalog remembers answers. Only those who ask with the same credentials share them, so no tenant learns what only another can read.
+// A Catalog caches lookup results. Only callers with the same credentials share results, so that no tenant sees data that only another
+// tenant can read.
 type Catalog struct {
 	clock clock.PassiveClock
 
 	mu sync.Mutex
-	// answers has an *answer for each question, and limits a time.Time for each caller.
+	// answers maps each question to an *answer. limits maps each caller to the time.Time at which its rate limit ends.
 	answers, limits *cache.Expiring
 }
 
@@ -43,38 +44,39 @@ func New(c clock.Clock) *Catalog {
 	return &Catalog{clock: c, answers: cache.NewExpiringWithClock(c), limits: cache.NewExpiringWithClock(c)}
 }
 
-// A caller is a registry and the digest of the credentials for it, which is what registries count requests by.
+// A caller is a registry host and the digest of the credentials for it, which is the unit to which registries apply rate limits.
 type caller struct {
 	host        string
 	credentials [sha256.Size]byte
 }
 
-// A question asks for a tag's digest, or without a tag for all tags. With a digest in the tag's place it asks about that chart.
+// A question is the cache key of a lookup. It requests a tag's digest, or all tags if tag is empty. If tag is a digest, it requests the
+// compatibility of that chart.
 type question struct {
 	caller
 	repository, tag string
 }
 
 type answer struct {
-	// turn is held while the registry is asked, so that the others wait for this answer.
+	// turn is held while the registry is queried, so that concurrent callers wait for the result.
 	turn      chan struct{}
 	values    []string
 	err       error
 	at, until time.Time
 }
 
-// A Reader asks about one repository.
+// A Reader looks up tags and digests in one repository.
 type Reader struct {
 	Catalog    *Catalog
 	Client     oci.Client
 	Repository string
-	// Since is the earliest time at which an answer may have been asked for. Zero: any answer that holds will do.
+	// Since is the earliest lookup time that is acceptable for a cached result. If it is zero, any unexpired result is accepted.
 	Since time.Time
 
 	until time.Time
 }
 
-// Until returns when the first of the answers that were read ends. It is zero if none was read.
+// Until returns the earliest expiry of the results that were read, or zero if none was read.
 func (r *Reader) Until() time.Time { return r.until }
 
 // Tags returns the repository's tags. The slice is shared and must not be modified.
@@ -82,7 +84,7 @@ func (r *Reader) Tags(ctx context.Context) ([]string, error) {
 	return r.read(ctx, "", func(c oci.Client) ([]string, error) { return c.Tags(ctx, r.Repository) })
 }
 
-// Digest returns what a tag stands for. It is asked by HEAD, which Docker Hub does not count as a pull.
+// Digest returns the digest of a tag. It uses a HEAD request, which Docker Hub does not count as a pull.
 func (r *Reader) Digest(ctx context.Context, tag string) (string, error) {
 	values, err := r.read(ctx, tag, func(c oci.Client) ([]string, error) {
 		digest, err := c.Digest(ctx, r.Repository+":"+tag)
@@ -94,7 +96,7 @@ func (r *Reader) Digest(ctx context.Context, tag string) (string, error) {
 	return values[0], nil
 }
 
-// Fits reports whether the chart with this digest runs on this Steading.
+// Fits reports whether the chart with this digest is compatible with this version of Steading.
 func (r *Reader) Fits(ctx context.Context, digest string) (bool, error) {
 	obstacles, err := r.read(ctx, digest, func(c oci.Client) ([]string, error) {
 		archive, err := c.PullChart(ctx, r.Repository, digest)
@@ -139,7 +141,7 @@ func (r *Reader) caller() caller {
 	host, path, _ := strings.Cut(r.Repository, "/")
 	hash := sha256.New()
 	for _, login := range r.Client.Credentials.For(host, path) {
-		_, _ = fmt.Fprintf(hash, "%q%q", login.Username, login.Password) // A hash takes every write.
+		_, _ = fmt.Fprintf(hash, "%q%q", login.Username, login.Password) // Writing to a hash never fails.
 	}
 	return caller{host: host, credentials: [sha256.Size]byte(hash.Sum(nil))}
 }
@@ -150,7 +152,7 @@ func (r *Reader) endsAt(t time.Time) {
 	}
 }
 
-// answerTo returns the place of a question's answer. One that nobody reads any more is forgotten.
+// answerTo returns the cache entry for a question, creating it if necessary. Entries that are no longer read expire.
 func (c *Catalog) answerTo(q question) *answer {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -169,7 +171,8 @@ func (c *Catalog) limit(of caller) (until time.Time, limited bool) {
 	return until, limited
 }
 
-// setLimit reads Retry-After, which is seconds or a date. Without it, the registry is left alone for an interval.
+// setLimit records a rate limit from a Retry-After header, which contains seconds or a date. Without a valid header, the limit lasts one
+// [Interval].
 func (c *Catalog) setLimit(of caller, retryAfter string) {
 	now, wait := c.clock.Now(), Interval
 	if seconds, err := strconv.ParseUint(retryAfter, 10, 32); err == nil {

@@ -1,10 +1,10 @@
-// Package decide says which builds an environment should run, and takes an update through its steps. It does no I/O.
+// Package decide chooses the builds that an environment should run, and advances an update through its steps. It does no I/O.
 //
 //	Waiting ──▶ Exporting ──▶ Trying ──▶ done
 //	                            └─ failed ──▶ Stopping ──▶ Restoring ──▶ back
 //
-// The way back stops the environment. The old version then never starts on data that the new one has migrated, and no rollback of
-// Helm can put the new one on the data that was restored.
+// Reverting a failed update stops the environment first. The old version therefore never starts on data that the new version has migrated,
+// and no Helm rollback can run the new version on the restored data.
 package decide
 
 import (
@@ -18,24 +18,24 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// Facts are what is known beside the Updater itself.
+// Facts are the inputs of a decision other than the Updater itself.
 type Facts struct {
 	Now time.Time
-	// Offers of the registries, by the target's name. A target without a repository has none.
+	// Offers are the registries' results, by target name. A target without a repository has none.
 	Offers map[string]Offer
 	// Backups is whether the platform can export the environment.
 	Backups bool
-	// Transfer is how far the export or the restore of the attempt's step is.
+	// Transfer is the progress of the export or restore for the attempt's current step.
 	Transfer Transfer
 }
 
-// An Offer is what a target's repository has.
+// An Offer describes the builds that are available in a target's repository.
 type Offer struct {
-	// Digest for which the version that runs stands now.
+	// Digest is the digest that the running version's tag currently resolves to.
 	Digest string
-	// Newest build in the range, which may be the one that runs.
+	// Newest is the newest build in the range, which may be the running build.
 	Newest steading.Build
-	// Problem says why the rest is not known.
+	// Problem is the reason why the other fields could not be determined.
 	Problem string
 }
 
@@ -43,11 +43,11 @@ type Offer struct {
 type Transfer struct {
 	State   TransferState
 	Message string
-	// Safety names the export with what a restore has replaced.
+	// Safety names the export that contains the data which a restore replaced.
 	Safety string
 }
 
-// TransferState is how far a transfer is.
+// TransferState is the progress of a transfer.
 type TransferState int
 
 // States of a transfer.
@@ -55,11 +55,11 @@ const (
 	UnderWay TransferState = iota
 	Complete
 	Failed
-	// NoData ends an export that had nothing to copy.
+	// NoData is the final state of an export that had nothing to copy.
 	NoData
 )
 
-// Next returns an Updater's next status, and the time at which it may change although the facts do not. That time may be zero.
+// Next returns an Updater's next status, and the time at which the status may change even if the facts do not. That time may be zero.
 func Next(p v1alpha1.UpdaterParameters, before v1alpha1.UpdaterObservation, f Facts) (v1alpha1.UpdaterObservation, time.Time) {
 	d := &decision{p: p, st: *before.DeepCopy(), Facts: f}
 	if r := p.Report; r != nil && r.Step == before.StepID() {
@@ -82,7 +82,7 @@ type decision struct {
 	Facts
 	p  v1alpha1.UpdaterParameters
 	st v1alpha1.UpdaterObservation
-	// report is about the step that the attempt had before this decision, or zero.
+	// report is the report on the attempt's step before this decision, or the zero value.
 	report v1alpha1.UpdateReport
 	again  time.Time
 }
@@ -91,7 +91,7 @@ func (d *decision) part(t v1alpha1.UpdateTarget) *v1alpha1.UpdatedPart {
 	return d.st.Part(t.Name(), t.Claimed)
 }
 
-// reached reports whether a time has come, and otherwise asks for a decision then.
+// reached reports whether a time has passed. If not, it schedules another decision for that time.
 func (d *decision) reached(t time.Time) bool {
 	if t.After(d.Now) && (d.again.IsZero() || t.Before(d.again)) {
 		d.again = t
@@ -99,8 +99,8 @@ func (d *decision) reached(t time.Time) bool {
 	return !t.After(d.Now)
 }
 
-// takeOffers keeps a part for each target, and notes what is available. The claim wins: once it names something else, the part
-// begins anew, and an attempt on it ends unless the data is on its way back.
+// takeOffers maintains a part in the status for each target, and records the available builds. The claim takes precedence: if it specifies
+// a different version, the part is reset, and an attempt on it is canceled unless the attempt is being reverted.
 func (d *decision) takeOffers() {
 	var parts []v1alpha1.UpdatedPart
 	attempted := false
@@ -125,7 +125,7 @@ func (d *decision) takeOffers() {
 }
 
 func (d *decision) takeOffer(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart, offer Offer) {
-	if offer.Digest != "" { // An image that only the node has cannot be named by a digest.
+	if offer.Digest != "" { // An image that exists only on the node cannot be pinned by digest.
 		part.Digest = cmp.Or(part.Digest, t.Ran, offer.Digest)
 	}
 	if offer.Problem == "" {
@@ -143,7 +143,7 @@ func (d *decision) takeOffer(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart
 	}
 }
 
-// Requests reports whether there is a request that has not been answered. It needs offers that are newer than itself.
+// Requests reports whether there is an unhandled update request. Handling it requires offers that are newer than the request.
 func Requests(p v1alpha1.UpdaterParameters, st v1alpha1.UpdaterObservation) bool {
 	return p.Request != "" && p.Request != st.Request
 }
@@ -153,7 +153,7 @@ func (d *decision) attempts(t v1alpha1.UpdateTarget) bool {
 	return d.st.Attempt != nil && d.st.Attempt.Name() == t.Name()
 }
 
-// choose lets the first update that is due wait for the environment. One that was requested comes before the others.
+// choose starts an attempt, in step Waiting, for the first update that is due. Explicitly requested updates take priority.
 func (d *decision) choose() {
 	due := slices.DeleteFunc(slices.Clone(d.p.Targets), func(t v1alpha1.UpdateTarget) bool { _, due := d.due(t); return !due })
 	if len(due) == 0 {
@@ -175,7 +175,7 @@ func (d *decision) due(t v1alpha1.UpdateTarget) (until time.Time, _ bool) {
 		return time.Time{}, false
 	case part.Requested:
 		return time.Time{}, true
-	case d.Offers[t.Name()].Problem != "": // The build could not be pulled either, and would take the blame.
+	case d.Offers[t.Name()].Problem != "": // The pull would fail too, and the build would be blamed.
 		return time.Time{}, false
 	case t.Policy.Window == nil:
 		return time.Time{}, t.Policy.When == steading.UpdateImmediately

@@ -17,7 +17,7 @@ var (
 	newest = steading.Build{Version: "1.4.2", Digest: "sha256:ccc"}
 )
 
-// A world has one runtime whose registry offers a newer build. It begins on a Saturday at noon.
+// A world is a test fixture with one runtime whose registry offers a newer build. Its clock starts on a Saturday at noon.
 type world struct {
 	t     *testing.T
 	p     v1alpha1.UpdaterParameters
@@ -36,7 +36,8 @@ func newWorld(t *testing.T, when steading.UpdateTime) *world {
 	}
 }
 
-// decide also checks that nothing moves on without a new fact: a report holds for one step, and an idle Updater is not written.
+// decide runs a decision. It also checks that nothing advances without new facts: a report applies to only one step, and an idle Updater is
+// not written.
 func (w *world) decide() *world {
 	w.t.Helper()
 	w.st, _ = Next(w.p, w.st, w.f)
@@ -72,7 +73,7 @@ func (w *world) request(value string) *world {
 	return w.decide()
 }
 
-// trying goes through the export.
+// trying advances the attempt through the export to step Trying.
 func (w *world) trying() *world {
 	w.t.Helper()
 	return w.decide().report(v1alpha1.OutcomeServes).want(v1alpha1.StepExporting, old).transfer(Complete).want(v1alpha1.StepTrying, newer)
@@ -138,7 +139,7 @@ func TestAFailedUpdateGoesBackWithItsDataAndIsNotTriedAgain(t *testing.T) {
 
 func TestOnlyWhatWasTouchedIsRestored(t *testing.T) {
 	newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeRefused).want("", old).says(steading.UpdateFailed, "was refused")
-	// Nothing is heard of the cluster.
+	// The cluster sends no reports.
 	newWorld(t, steading.UpdateImmediately).trying().after(48*time.Hour).want(v1alpha1.StepTrying, newer)
 	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailing).after(timeout - time.Second)
 	w.report(v1alpha1.OutcomeServes).after(steady).want("", newer)

@@ -38,8 +38,8 @@ func Newest(source v1alpha1.UpdateSource, current, within string, tags []string)
 
 var imageTag = regexp.MustCompile(`^(v?)([0-9]+(?:\.[0-9]+){0,2})([-_.].*)?$`)
 
-// imageVersion splits a tag into its numbers and its form. What follows the numbers is a variant, as in 16.2-alpine, and a tag
-// with fewer numbers is one that moves. So only tags of one form replace each other, as Renovate has it.
+// imageVersion splits a tag into its version and its format. Text after the numbers is a variant, as in 16.2-alpine, and a tag with fewer
+// numbers is a moving tag. Only tags of the same format therefore replace each other, as in Renovate.
 func imageVersion(tag string) (_ *semver.Version, form string) {
 	parts := imageTag.FindStringSubmatch(tag)
 	if parts == nil {
@@ -49,7 +49,7 @@ func imageVersion(tag string) (_ *semver.Version, form string) {
 	return v, fmt.Sprint(parts[1], strings.Count(parts[2], "."), parts[3])
 }
 
-// chartVersion reads a tag as Helm does, which writes "+" as "_". All versions of a chart have one form.
+// chartVersion parses a tag as Helm does, which replaces "+" with "_" in tags. All versions of a chart have the same format.
 func chartVersion(tag string) (_ *semver.Version, form string) {
 	v, _ := semver.NewVersion(strings.ReplaceAll(tag, "_", "+")) // Nil for a signature's tag.
 	return v, ""

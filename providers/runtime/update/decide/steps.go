@@ -13,23 +13,26 @@ import (
 )
 
 const (
-	// steady is how long a new build has to serve, so that one that crashes at once does not pass.
+	// steady is how long a new build has to be ready, so that a build that crashes immediately is not accepted.
 	steady = 10 * time.Second
-	// steadyUnderCheck holds for a component or a service if a container has a ready check: the kubelet needs three probes to see that fail.
+	// steadyUnderCheck replaces steady for a component or a service if a container has a readiness check, because the kubelet needs three
+	// probes to detect a failure.
 	steadyUnderCheck = 45 * time.Second
-	// timeout is how long a new build may fail to work. A Release gives up sooner, and keeps the failed container's log.
+	// timeout is how long a new build may be failing before it is reverted. A Release rolls back sooner, and saves the failed container's
+	// log.
 	timeout = 90 * time.Second
 	// exportAgain is how long after a failed export the update is due again.
 	exportAgain = time.Hour
 )
 
-// advance takes the attempt at most one step further, so that each step is in the status before anything is done for it.
+// advance moves the attempt forward by at most one step, so that each step is recorded in the status before it is acted on.
 func (d *decision) advance() {
 	a := d.st.Attempt
 	if a == nil {
 		return
 	}
-	// On the way back, the claim may have dropped the target or left nothing to update. Then nothing is remembered of the failure.
+	// While the attempt is being reverted, the claim may have dropped the target or left nothing to update. The failure is then not
+	// recorded.
 	t, part := v1alpha1.UpdateTarget{}, &v1alpha1.UpdatedPart{}
 	if i := slices.IndexFunc(d.p.Targets, d.attempts); i >= 0 {
 		t = d.p.Targets[i]
@@ -59,8 +62,8 @@ type step struct {
 	part   *v1alpha1.UpdatedPart
 }
 
-// wait begins with an environment that works, since a failure could not be blamed on the update otherwise. A request also begins
-// with one that does not: the update may be what mends it.
+// wait starts the update once the environment is healthy, since a failure could not be attributed to the update otherwise. A requested
+// update also starts if the environment is running but unhealthy, because the update may fix it.
 func (s step) wait() {
 	until, due := s.due(s.target)
 	runs := s.report.Outcome != "" && s.report.Outcome != v1alpha1.OutcomeStopped
@@ -92,7 +95,8 @@ func (s step) export() {
 	}
 }
 
-// try has no deadline of its own. While the environment cannot be seen, it may well serve, and a restore would take its work away.
+// try evaluates the reports on the new build. It has no deadline of its own: an environment that cannot be observed may well be serving,
+// and a restore would discard its new data.
 func (s step) try() {
 	if s.report.Outcome != v1alpha1.OutcomeServes {
 		s.ServesSince = nil
@@ -128,7 +132,8 @@ func (s step) steady() time.Duration {
 	return steady
 }
 
-// timeout is the check's own on a machine, which reports it as failing from the start.
+// timeout returns how long a new build may be failing. On a machine it is the readiness check's own timeout, because a machine reports the
+// check as failing from the start.
 func (s step) timeout() time.Duration {
 	if s.p.OnMachine && s.p.ReadyWithinSeconds > 0 {
 		return time.Duration(s.p.ReadyWithinSeconds) * time.Second
@@ -169,13 +174,14 @@ func (s step) back(data string) {
 	s.fail(fmt.Sprintf("%s failed: %s. %s is back, %s", s.To, s.Why, s.part.Build, data))
 }
 
-// fail ends the attempt, and keeps its build from being tried again.
+// fail ends the attempt, and prevents its build from being retried.
 func (s step) fail(message string) {
 	s.part.Failure = &v1alpha1.UpdateFailure{Build: s.To, Settings: s.target.Settings, Message: message}
 	s.part.Requested, s.st.Attempt = false, nil
 }
 
-// doing says what the attempt does. It leaves a transfer's progress out: each change of the message runs the composition.
+// doing returns the status message for the attempt's current step. It omits a transfer's progress, because each change of the message runs
+// the composition.
 func (d *decision) doing(part *v1alpha1.UpdatedPart) string {
 	switch a := d.st.Attempt; a.Step {
 	case v1alpha1.StepExporting:

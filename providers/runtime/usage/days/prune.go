@@ -15,9 +15,10 @@ import (
 )
 
 const (
-	// pruneEvery is the time between two looks for old events.
+	// pruneEvery is the interval between two checks for old events.
 	pruneEvery = time.Hour
-	// pruneAtOnce bounds the deletions of one reconcile, so that the first pruning leaves requests for other controllers.
+	// pruneAtOnce limits the deletions in one reconcile, so that the first pruning does not use up the API request rate of other
+	// controllers.
 	pruneAtOnce = 200
 )
 
@@ -40,8 +41,8 @@ func (r *Reconciler) prune(ctx context.Context, s *sources) (reconcile.Result, e
 	return reconcile.Result{RequeueAfter: pruneEvery}, nil
 }
 
-// prunable returns the events before a time, oldest first. A living environment keeps its last Provisioned, from which its Deleted is
-// made, and the events of the same second, without which it would count differently.
+// prunable returns the events before a time, oldest first. An existing environment retains its last Provisioned event, from which its
+// Deleted event is derived. It also retains the events of the same second, without which its usage would be counted differently.
 func (s *sources) prunable(before time.Time) (old []*v1alpha1.UsageEvent) {
 	provisioned := map[types.UID]int64{}
 	for i := range s.events.Items {

@@ -21,28 +21,29 @@ import (
 // fresh is how long after its creation an event may still be uncounted, although a later day exists.
 const fresh = time.Hour
 
-// keepRunners is how long a runner's sample stays. After a crash provider-forgejo creates it again, and has to find that it exists.
+// keepRunners is how long a runner's sample is retained. After a crash, provider-forgejo tries to create the sample again, and must find
+// that it already exists.
 const keepRunners = time.Hour
 
-// A Reconciler keeps the days of the tenants of one name.
+// A Reconciler maintains the UsageDays of all tenants that have had a given name.
 type Reconciler struct {
 	Client client.Client
-	// Uncached reads days. A year of them would not fit into a cache, and only the last are needed.
+	// Uncached reads UsageDays. A year of them would not fit into a cache, and only the most recent are needed.
 	Uncached client.Reader
 	Clock    clock.PassiveClock
 }
 
-// sources are what a tenant's days derive from. They belong to the cache, and must not be changed.
+// sources are the objects from which a tenant's UsageDays are computed. They belong to the cache, and must not be changed.
 type sources struct {
-	// tenant is nil if none has the name now.
+	// tenant is nil if no Tenant currently has the name.
 	tenant  *steading.Tenant
 	events  v1alpha1.UsageEventList
 	samples v1alpha1.UsageSampleList
-	// living has the composites that have a Placement.
+	// living contains the UIDs of the composites that have a Placement.
 	living map[types.UID]bool
 }
 
-// Reconcile deletes a sample or an event only after its day is written.
+// Reconcile updates a tenant's UsageDays. It deletes a sample or an event only after its UsageDay is written.
 func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	s, err := r.read(ctx, req.Name)
 	if err != nil {
@@ -62,7 +63,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return next, err
 }
 
-// deleteSamples deletes the samples, which are counted, and reports whether it has kept any.
+// deleteSamples deletes the samples, which have been counted, and reports whether it retained any.
 func (r *Reconciler) deleteSamples(ctx context.Context, s *sources) (kept bool, _ error) {
 	for i := range s.samples.Items {
 		sample := &s.samples.Items[i]
@@ -79,7 +80,7 @@ func (r *Reconciler) deleteSamples(ctx context.Context, s *sources) (kept bool, 
 
 func (r *Reconciler) read(ctx context.Context, tenant string) (*sources, error) {
 	s, placements := &sources{living: map[types.UID]bool{}}, &v1alpha1.PlacementList{}
-	// Events come first: an environment has its Placement before it has one.
+	// List events before Placements: an environment's Placement exists before its first event.
 	for _, list := range []client.ObjectList{&s.events, &s.samples, placements} {
 		err := r.Client.List(ctx, list, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}, client.UnsafeDisableDeepCopy)
 		if err != nil {

@@ -48,7 +48,8 @@ func eventAt(after time.Duration, transition v1alpha1.Transition) *v1alpha1.Usag
 	}}
 }
 
-// newWorld has an environment that has run for 60 hours in 40 days, and its events as a released version wrote them.
+// newWorld returns a fixture with an environment that has run for 60 hours in 40 days, and with its events as a released version wrote
+// them.
 func newWorld(t *testing.T, keep steading.Period) *world {
 	t.Helper()
 	s := runtime.NewScheme()
@@ -100,7 +101,7 @@ func (w *world) reconcile(t *testing.T, first ...client.Object) {
 	}
 }
 
-// want expects the running hours and the samples, for operators and for owners.
+// want checks the running hours and the samples, in both the operators' and the owners' UsageDays.
 func (w *world) want(t *testing.T, hours float64, samples int64) {
 	t.Helper()
 	for _, namespace := range []string{names.SystemNamespace, "tenant-acme"} {

@@ -1,5 +1,5 @@
-// Package days keeps the UsageDays of each tenant: it counts usage events and samples into them, copies them into the tenant's
-// namespace for its owners, and then prunes what it has counted. While no event or sample comes, it writes nothing.
+// Package days maintains each tenant's UsageDays. It aggregates usage events and samples into them, copies them into the tenant's namespace
+// for its owners, and then prunes the counted events and samples. It writes nothing while there are no new events or samples.
 package days
 
 import (
@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// gather is how long an event waits for others, so that a tenant's environments that stop together cost few writes.
+// gather is the delay for batching events, so that a tenant's environments that stop together cause few writes.
 const gather = time.Second
 
 // Setup adds the controller to the manager. Its requests name a tenant, which need not exist any more.
@@ -38,7 +38,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 	}}.Setup(mgr, o)
 }
 
-// tenantsToPrune returns the tenants that have events, if the config prunes.
+// tenantsToPrune returns the tenants that have events, if the config enables pruning.
 func (r *Reconciler) tenantsToPrune(ctx context.Context, changed client.Object) (all []reconcile.Request) {
 	if config, ok := changed.(*v1alpha1.ClusterProviderConfig); !ok || config.Spec.KeepUsageEvents == "" {
 		return nil

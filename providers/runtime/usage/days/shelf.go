@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/usage"
 )
 
-// A shelf is a tenant's last days in one namespace.
+// A shelf holds a tenant's most recent UsageDays in one namespace.
 type shelf struct {
 	namespace string
 	days      []v1alpha1.UsageDay
@@ -51,8 +51,8 @@ func (s shelf) completeUntil(tenant types.UID, since time.Time) time.Time {
 	return since
 }
 
-// write creates the new days before it changes the others. So the newest day stays marked as that until all later ones exist, and the
-// work resumes there after a crash.
+// write creates the new UsageDays before it updates the existing ones. The previously newest day thus stays marked as the newest until all
+// later days exist, and the work resumes there after a crash.
 func (r *Reconciler) write(ctx context.Context, s shelf, days []v1alpha1.UsageDay) error {
 	var changed []*v1alpha1.UsageDay
 	for _, want := range days {
@@ -81,7 +81,7 @@ func (r *Reconciler) write(ctx context.Context, s shelf, days []v1alpha1.UsageDa
 	return nil
 }
 
-// namespaceGone reports whether a write failed because the tenant's namespace is deleted, or not there yet.
+// namespaceGone reports whether a write failed because the tenant's namespace is deleted, or does not exist yet.
 func namespaceGone(err error) bool {
 	return kerrors.IsNotFound(err) || kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause)
 }

@@ -1,5 +1,5 @@
-// Package podmetrics measures the environments on clusters that serve metrics.k8s.io. It asks as each environment's own deployer, so
-// the provider needs no further right on any cluster.
+// Package podmetrics measures the resource usage of environments on clusters that serve metrics.k8s.io. It queries as each environment's
+// own deployer, so the provider needs no additional permission on any cluster.
 package podmetrics
 
 import (
@@ -38,7 +38,7 @@ type meter struct {
 	clusters   *clusterclient.Set
 }
 
-// measure asks all clusters at once, so that a slow one delays no other.
+// measure queries all clusters concurrently, so that a slow cluster does not delay the others.
 func (m meter) measure(ctx context.Context) ([]sampling.Figure, error) {
 	placements := &v1alpha1.PlacementList{}
 	if err := m.placements.List(ctx, placements, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy); err != nil {
@@ -73,7 +73,7 @@ func (m meter) measure(ctx context.Context) ([]sampling.Figure, error) {
 	return all, errors.Join(failures...)
 }
 
-// measureCluster returns the figures that it got, and the last failure.
+// measureCluster returns the measurements that succeeded, and the last failure.
 func (m meter) measureCluster(ctx context.Context, name string, wanted []sampling.Figure) (figures []sampling.Figure, failure error) {
 	c, err := m.clusters.Get(ctx, name)
 	if err != nil {
@@ -106,7 +106,7 @@ type podMetrics struct {
 	} `json:"containers"`
 }
 
-// measureNamespace makes no request for a namespace in which nothing runs.
+// measureNamespace returns the usage of a namespace's pods. It makes no request if no pod is running.
 func measureNamespace(ctx context.Context, c *clusterclient.Cluster, namespace string) (_ v1alpha1.Use, ok bool, _ error) {
 	pods := &corev1.PodList{}
 	if err := c.Cache.List(ctx, pods, client.InNamespace(namespace)); err != nil {
@@ -144,7 +144,8 @@ func read(ctx context.Context, c *clusterclient.Cluster, namespace string) ([]po
 	return list.Items, err
 }
 
-// sum fails if a running pod has no figures. The API silently leaves out the pods of a node that did not answer.
+// sum adds up the pods' usage. It fails if a running pod has no metrics, because the API silently omits the pods of a node that did not
+// respond.
 func sum(running []corev1.Pod, measured []podMetrics) (v1alpha1.Use, error) {
 	var use v1alpha1.Use
 	has := map[string]bool{}
