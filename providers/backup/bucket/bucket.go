@@ -1,4 +1,5 @@
-// Package bucket keeps bundles in an S3 bucket. It holds the credential, and gives units URLs that are good for one object each.
+// Package bucket stores bundles in an S3 bucket. It holds the bucket's credential, and gives backup pods (units) presigned URLs that are
+// each valid for one object.
 package bucket
 
 import (
@@ -25,7 +26,7 @@ import (
 // maxSkew is a third of the clock skew that S3 allows, so that the operator is warned before URLs fail.
 const maxSkew = 5 * time.Minute
 
-// Config says where a bucket is.
+// Config holds the location and credential of a bucket.
 type Config struct {
 	// Endpoint is a URL without a path. UnitEndpoint is the same server as pods reach it, if that differs.
 	Endpoint, UnitEndpoint string
@@ -34,12 +35,12 @@ type Config struct {
 	// Prefix is the folder in the bucket that all keys are relative to.
 	Bucket, Prefix                             string
 	AccessKeyID, SecretAccessKey, SessionToken string
-	// PodIdentity takes the credential from the process's identity, in place of the three above.
+	// PodIdentity selects the process's identity as the credential, instead of AccessKeyID, SecretAccessKey and SessionToken.
 	PodIdentity bool
-	// MaxParts of one upload. The default depends on the endpoint.
+	// MaxParts is the maximum number of parts in one upload. The default depends on the endpoint.
 	MaxParts int64
 	Lock     Lock
-	// CA has certificates in PEM that are trusted in place of the system's.
+	// CA holds PEM certificates that are trusted instead of the system's.
 	CA []byte
 	// VirtualHosted puts the bucket's name into the host, not into the path.
 	VirtualHosted bool
@@ -61,7 +62,7 @@ type Bucket struct {
 	ca            []byte
 }
 
-// New checks the config. It does not talk to the store.
+// New validates the config and returns a Bucket. It does not contact the S3 server.
 func New(c Config) (*Bucket, error) {
 	if !c.PodIdentity && (c.AccessKeyID == "" || c.SecretAccessKey == "") {
 		return nil, errors.New("the store needs an access key ID and a secret access key")
@@ -117,11 +118,11 @@ func (b *Bucket) client(endpoint, region string) (*minio.Client, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot use the store's endpoint: %w", err)
 	}
-	client.SetS3EnableDualstack(false) // It would change the host that network policies allow.
+	client.SetS3EnableDualstack(false) // Dual-stack would change the host that network policies allow.
 	return client, nil
 }
 
-// Check that the bucket is there, the clocks agree, and the credential may list it, read from it and upload to it.
+// Check verifies that the bucket exists, that the clocks agree, and that the credential can list, read and upload objects.
 func (b *Bucket) Check(ctx context.Context) error {
 	var err error
 	for object := range b.core.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.prefix, MaxKeys: 1}) {
@@ -144,7 +145,7 @@ func (b *Bucket) Get(ctx context.Context, key string) (io.ReadCloser, error) {
 	return body, b.explain(err, "read", key)
 }
 
-// Put stores an object. It sends MD5 as the only checksum: all stores take it, and those with object lock demand one.
+// Put stores an object. It sends MD5 as the only checksum: all S3 servers accept MD5, and those with Object Lock require a checksum.
 func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) error {
 	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, size, minio.PutObjectOptions{
 		SendContentMd5: true, DisableContentSha256: true, Mode: minio.RetentionMode(b.lock.Mode), RetainUntilDate: b.lock.until(),
@@ -161,7 +162,7 @@ func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
 		}
 		keys = append(keys, strings.TrimPrefix(object.Key, b.prefix))
 	}
-	return keys, ctx.Err() // The iterator reports no error when ctx ends.
+	return keys, ctx.Err() // The iterator reports no error when ctx is canceled.
 }
 
 // Delete succeeds for a key that is not there.
@@ -180,7 +181,7 @@ func (b *Bucket) folder(dir string) string {
 	return b.prefix + strings.TrimSuffix(dir, "/") + "/"
 }
 
-// ErrAnswered is in the errors that the store itself gave, as opposed to those of the network.
+// ErrAnswered is wrapped by errors that the S3 server returned, as opposed to network errors.
 var ErrAnswered = errors.New("the store answers")
 
 var advice = map[string]string{ //nolint:gosec // Advice about credentials, and none of them.
@@ -209,7 +210,7 @@ func (b *Bucket) explain(err error, verb, what string) error {
 	return fmt.Errorf("cannot %s %s in bucket %s: %w", verb, what, b.name, err)
 }
 
-// clockTransport notes how far the store's clock is from ours.
+// clockTransport records the skew between the S3 server's clock and the local clock.
 type clockTransport struct {
 	next http.RoundTripper
 	skew atomic.Int64

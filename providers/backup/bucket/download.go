@@ -24,7 +24,8 @@ func (b *Bucket) PutStream(ctx context.Context, key string, r io.Reader, about i
 	return b.explain(err, "write", key)
 }
 
-// PresignGetAnywhere returns URLs that read one object: by the server's own address, and by the one for pods if that differs.
+// PresignGetAnywhere returns presigned URLs for reading one object: one for the server's main endpoint, and one for the endpoint for pods
+// if that differs.
 func (b *Bucket) PresignGetAnywhere(ctx context.Context, key string, ttl time.Duration) (all []string, _ error) {
 	for _, client := range slices.CompactFunc([]*minio.Client{b.core.Client, b.presigner}, sameEndpoint) {
 		u, err := client.PresignedGetObject(ctx, b.name, b.prefix+key, ttl, nil)

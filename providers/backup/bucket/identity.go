@@ -19,15 +19,16 @@ import (
 
 const (
 	identityTimeout = 20 * time.Second
-	// askAgain is the least time between two requests for a credential.
+	// askAgain is the minimum interval between two requests for a credential.
 	askAgain = 30 * time.Second
 )
 
 var errNoIdentity = errors.New("podIdentity is set, and there is no identity: give provider-backup's ServiceAccount a role and restart its pods; " +
 	"outside a pod, set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
 
-// An identity gets credentials from where the variables of AWS's tools point. Unlike their default chain it never asks the node's
-// metadata service, whose role is not the provider's. The Credentials that wrap it serialize its calls.
+// An identity fetches credentials as configured by the standard AWS environment variables. Unlike the AWS default credential chain, it
+// never queries the node's metadata service, because the node's role is not the provider's. The Credentials that wrap it serialize its
+// calls.
 type identity struct {
 	region string
 	// store is the transport that trusts the store's CA, and public the one that trusts the system's.
@@ -37,10 +38,11 @@ type identity struct {
 	renewAt time.Time
 }
 
-// IsExpired is true from half of a credential's life on. URLs end with their credential, and running steps need time to get new ones.
+// IsExpired reports whether half of the credential's lifetime has passed. Presigned URLs expire with their credential, and running steps
+// need time to get new URLs.
 func (i *identity) IsExpired() bool { return !time.Now().Before(i.renewAt) }
 
-// Retrieve keeps a credential that still works while no new one can be had.
+// Retrieve fetches a new credential. If that fails, it returns the current credential for as long as that is valid.
 func (i *identity) Retrieve() (credentials.Value, error) {
 	next, err := i.fetch()
 	switch {
@@ -76,7 +78,7 @@ func (i *identity) fetch() (credentials.Value, error) {
 	}
 }
 
-// assumeRole trades the ServiceAccount's token for a role's credential, as IRSA does.
+// assumeRole exchanges the ServiceAccount's token for a role's credential, as IRSA does.
 func (i *identity) assumeRole() (credentials.Value, error) {
 	token, err := tokenIn("AWS_WEB_IDENTITY_TOKEN_FILE")
 	if err != nil {
@@ -104,7 +106,7 @@ func stsIn(region string) string {
 	return "https://sts." + region + ".amazonaws.com"
 }
 
-// askAgent asks the agent of EKS Pod Identity, which runs on the node and so is reached without a proxy.
+// askAgent requests a credential from the EKS Pod Identity agent. The agent runs on the node, so no proxy is used.
 func askAgent() (value credentials.Value, _ error) {
 	token, err := tokenIn("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")
 	if err != nil {
@@ -136,7 +138,7 @@ func askAgent() (value credentials.Value, _ error) {
 	}, nil
 }
 
-// tokenIn reads the file that a variable names. The kubelet replaces it before the token ends.
+// tokenIn reads the token file that an environment variable names. The kubelet replaces the file before the token expires.
 func tokenIn(variable string) (string, error) {
 	token, err := os.ReadFile(os.Getenv(variable)) //nolint:gosec // The operator's variable.
 	if err != nil {

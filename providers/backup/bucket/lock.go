@@ -24,7 +24,8 @@ func (l Lock) until() time.Time {
 	return time.Now().Add(l.Period).UTC().Truncate(time.Second)
 }
 
-// lockObject locks an object that was uploaded in parts. Asking for that at the beginning would make AWS demand signed checksums.
+// lockObject sets the retention of an object after a multipart upload. Requesting retention at the start of the upload would cause AWS to
+// require signed checksums.
 func (b *Bucket) lockObject(ctx context.Context, key string) error {
 	if b.lock.Mode == "" {
 		return nil
@@ -33,7 +34,7 @@ func (b *Bucket) lockObject(ctx context.Context, key string) error {
 	return b.explain(b.core.PutObjectRetention(ctx, b.name, b.prefix+key, retention), "lock", key)
 }
 
-// checkLock expects a bucket in which objects can be locked, if they are to be.
+// checkLock returns an error if a lock is configured and the bucket does not have Object Lock enabled.
 func (b *Bucket) checkLock(ctx context.Context) error {
 	if b.lock.Mode == "" {
 		return nil

@@ -12,16 +12,16 @@ import (
 
 const pageSize = 1000
 
-// ErrUploadLost says that an upload can never be completed. The dump has to run again, with a new upload.
+// ErrUploadLost indicates that an upload can never be completed. The dump must run again, with a new upload.
 var ErrUploadLost = errors.New("the store does not hold what was uploaded")
 
-// Begin an upload in parts, and return its ID.
+// Begin starts a multipart upload and returns its ID.
 func (b *Bucket) Begin(ctx context.Context, key string) (string, error) {
 	id, err := b.core.NewMultipartUpload(ctx, b.name, b.prefix+key, minio.PutObjectOptions{})
 	return id, b.explain(err, "begin", key)
 }
 
-// Complete an upload whose parts add up to size. Its URLs stop working. A second call succeeds too.
+// Complete finishes a multipart upload whose parts add up to size, which invalidates the upload's URLs. It is idempotent.
 func (b *Bucket) Complete(ctx context.Context, key, uploadID string, size int64) error {
 	parts, stored, err := b.parts(ctx, key, uploadID)
 	if gone(err) {
@@ -64,7 +64,7 @@ func (b *Bucket) parts(ctx context.Context, key, uploadID string) (parts []minio
 	}
 }
 
-// Abort an upload, which frees its parts. It succeeds for one that has ended.
+// Abort cancels a multipart upload, which frees its parts. It also succeeds if the upload no longer exists.
 func (b *Bucket) Abort(ctx context.Context, key, uploadID string) error {
 	if err := b.core.AbortMultipartUpload(ctx, b.name, b.prefix+key, uploadID); !gone(err) {
 		return b.explain(err, "abort the upload of", key)
@@ -72,8 +72,8 @@ func (b *Bucket) Abort(ctx context.Context, key, uploadID string) error {
 	return nil
 }
 
-// AbortAbandoned aborts the uploads of age files below a folder that began before a time, and returns their number. Stores bill
-// for their parts, and show them in no list of objects.
+// AbortAbandoned aborts the uploads of age files below a folder that began before the given time, and returns their number. S3 services
+// charge for the parts of such uploads, but do not show them in object listings.
 func (b *Bucket) AbortAbandoned(ctx context.Context, dir string, before time.Time) (int, error) {
 	var abandoned []minio.ObjectMultipartInfo
 	var err error

@@ -30,7 +30,8 @@ func partsAt(endpoint string) int64 {
 	return maxParts
 }
 
-// plan divides the room for the dump of a volume into equal parts, which some stores demand. A dump can be larger than its volume.
+// plan returns the part size and part count for uploading the dump of a volume. The parts are of equal size, which some S3 servers require.
+// It adds headroom, because a dump can be larger than its volume.
 func plan(volume, allowed int64) (partSize, parts int64) {
 	volume = min(max(volume, 0), maxObject)
 	room := min(volume+volume/4+2<<30, maxObject)
@@ -38,13 +39,14 @@ func plan(volume, allowed int64) (partSize, parts int64) {
 	return partSize, min((room+partSize-1)/partSize, allowed)
 }
 
-// PresignParts returns URLs for the parts of one upload. They have room for a quarter more than maxBytes, and 2 GiB.
+// PresignParts returns presigned URLs for the parts of one upload. Their total capacity is maxBytes plus 25%, plus 2 GiB.
 func (b *Bucket) PresignParts(ctx context.Context, key, uploadID string, maxBytes int64, ttl time.Duration) (*wire.Upload, error) {
 	partSize, parts := plan(maxBytes, b.maxParts)
 	return b.presignParts(ctx, key, uploadID, partSize, parts, ttl)
 }
 
-// BeginTrial begins an upload with one small part, by which a unit tries the bucket. [Bucket.AbortUploads] ends it.
+// BeginTrial starts an upload with one small part, which a unit uses to test its access to the bucket. [Bucket.AbortUploads] aborts the
+// upload.
 func (b *Bucket) BeginTrial(ctx context.Context, dir string, ttl time.Duration) (*wire.Upload, error) {
 	key := dir + "/" + trialKey
 	id, err := b.Begin(ctx, key)
@@ -63,7 +65,7 @@ func (b *Bucket) presignParts(ctx context.Context, key, uploadID string, partSiz
 	return upload, b.sign(ctx, upload, key, uploadID, ttl)
 }
 
-// sign gives each part of an upload its URL.
+// sign sets the presigned URL of each part of an upload.
 func (b *Bucket) sign(ctx context.Context, upload *wire.Upload, key, uploadID string, ttl time.Duration) error {
 	for i := 0; i < len(upload.Parts); i++ {
 		query := url.Values{"uploadId": {uploadID}, "partNumber": {strconv.Itoa(i + 1)}}
@@ -72,7 +74,7 @@ func (b *Bucket) sign(ctx context.Context, upload *wire.Upload, key, uploadID st
 			return fmt.Errorf("cannot sign a URL for %s: %w", key, err)
 		}
 		u.RawQuery, upload.Parts[i] = splitQuery(u.RawQuery)
-		if i > 0 && upload.URL != u.String() { // The credential was renewed meanwhile, and the parts share its token.
+		if i > 0 && upload.URL != u.String() { // The credential was renewed. Start over, since all parts share its token.
 			i = -1
 		}
 		upload.URL = u.String()
@@ -80,7 +82,7 @@ func (b *Bucket) sign(ctx context.Context, upload *wire.Upload, key, uploadID st
 	return nil
 }
 
-// splitQuery separates what all parts share from what can differ between them.
+// splitQuery splits a query string into the parameters that all parts share and those that can differ between parts.
 func splitQuery(query string) (shared, own string) {
 	var same, differing []string
 	for pair := range strings.SplitSeq(query, "&") {

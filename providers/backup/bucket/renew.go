@@ -11,7 +11,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
-// Signer names the credential that signs URLs now. URLs of an earlier one end when it does, however long they were signed for.
+// Signer returns the access key ID that currently signs URLs. URLs signed with an earlier credential expire with that credential,
+// regardless of their own TTL.
 func (b *Bucket) Signer() (string, error) {
 	value, err := b.credentials.GetWithContext(nil)
 	return value.AccessKeyID, err
@@ -41,8 +42,8 @@ func (b *Bucket) Renew(ctx context.Context, o wire.Order, ttl time.Duration) err
 	return nil
 }
 
-// AbortUploads aborts those of an order that are not complete. MinIO lists no uploads by folder, so [Bucket.AbortAbandoned] would
-// not find them there.
+// AbortUploads aborts the incomplete uploads of an order. MinIO cannot list uploads by folder, so [Bucket.AbortAbandoned] would not find
+// them on MinIO.
 func (b *Bucket) AbortUploads(ctx context.Context, o wire.Order) (failed error) {
 	uploads, _ := o.Links()
 	for _, u := range uploads {

@@ -31,7 +31,7 @@ func (s Set) Put(ctx context.Context, key string, r io.Reader, size int64) error
 	return s[0].Put(ctx, key, r, size)
 }
 
-// List fails unless all buckets answer. A bundle that is only out of reach must not pass for one that is gone.
+// List returns the keys from all buckets. It fails if any bucket fails, so that an unreachable bundle is not mistaken for a deleted one.
 func (s Set) List(ctx context.Context, dir string) (keys []string, _ error) {
 	for _, b := range s {
 		own, err := b.List(ctx, dir)
@@ -49,7 +49,7 @@ func (s Set) Delete(ctx context.Context, key string) error {
 	for _, b := range s {
 		has := true
 		var err error
-		if len(s) > 1 { // A bucket with versioning would keep a marker for an object that it never had.
+		if len(s) > 1 { // A versioned bucket would store a delete marker even for a missing object.
 			has, err = b.has(ctx, key)
 		}
 		if has {
@@ -72,7 +72,7 @@ func (s Set) Holder(ctx context.Context, key string) (*Bucket, error) {
 	return s[len(s)-1], nil
 }
 
-// SignerOf returns the bucket whose URLs an order has, or else the first. All files of a bundle are in one bucket.
+// SignerOf returns the bucket that signed an order's URLs, or else the first bucket. All files of a bundle are in one bucket.
 func (s Set) SignerOf(o wire.Order) *Bucket {
 	uploads, downloads := o.Links()
 	if len(uploads) > 0 || len(downloads) == 0 {
@@ -98,7 +98,7 @@ func (b *Bucket) has(ctx context.Context, key string) (bool, error) {
 	return err == nil, err
 }
 
-// signed reports whether a URL leads into the bucket.
+// signed reports whether a URL points into the bucket.
 func (b *Bucket) signed(link string) bool {
 	u, err := url.Parse(link)
 	if err != nil {

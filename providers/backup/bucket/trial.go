@@ -20,22 +20,22 @@ import (
 )
 
 const (
-	// trialKey is never completed, so no object has it.
+	// trialKey is the key of the test upload. The upload is never completed, so no object has this key.
 	trialKey = "preflight.age"
-	// trialLife is how long a passed trial counts.
+	// trialLife is how long the result of a successful test upload is cached.
 	trialLife = 10 * time.Minute
 )
 
-// A trial is what the last upload of a single part has shown.
+// A trial is the cached result of the last single-part test upload.
 type trial struct {
 	mu     sync.Mutex
 	passed time.Time
-	// md5 is true if the store takes parts only with their checksum.
+	// md5 is true if the S3 server requires a checksum for each part.
 	md5 bool
 }
 
-// needsMD5 uploads a part as a unit does, and reports whether the store demands a checksum for it. Trying needs no right to read the
-// bucket's settings, and also finds a right that is missing.
+// needsMD5 uploads a test part in the same way as a unit, and reports whether the S3 server requires a checksum for it. A test upload needs
+// no permission to read the bucket's settings, and also detects missing permissions.
 func (b *Bucket) needsMD5(ctx context.Context) (bool, error) {
 	b.trial.mu.Lock()
 	defer b.trial.mu.Unlock()
@@ -94,11 +94,12 @@ func (b *Bucket) putPart(ctx context.Context, id string, withMD5 bool) error {
 		return nil
 	}
 	answer := minio.ErrorResponse{StatusCode: response.StatusCode, Code: response.Status}
-	_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's answer has no code.
+	_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's response has no error code.
 	return answer
 }
 
-// tryMissing expects that a missing object can be told from a refused one. AWS tells only those who may list the whole bucket.
+// tryMissing verifies that a missing object can be distinguished from denied access. AWS reveals the difference only to callers that may
+// list the whole bucket.
 func (b *Bucket) tryMissing(ctx context.Context) error {
 	body, err := b.Get(ctx, trialKey)
 	switch {

@@ -66,7 +66,7 @@ func check(err error) {
 
 func newKeys() *Keys { return must(ParseKeys(must(GenerateKeys()))) }
 
-// archive has one file of several of age's chunks.
+// archive returns an archive with one file that spans several age chunks.
 func archive(name string) []byte {
 	var out bytes.Buffer
 	compressed := gzip.NewWriter(&out)
@@ -290,7 +290,7 @@ func FuzzManifest(f *testing.F) {
 	})
 }
 
-// FuzzFile overwrites a piece of a bundle's file, which must then be refused or hold what it held.
+// FuzzFile overwrites part of a bundle file. The file must then be rejected, or yield its original content.
 func FuzzFile(f *testing.F) {
 	fixture := newFixture()
 	var file bytes.Buffer

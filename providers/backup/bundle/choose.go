@@ -8,17 +8,18 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// ErrSkip from an [Opener] says that a bundle is not for the caller.
+// ErrSkip is returned by an [Opener] to skip a bundle that is not meant for the caller.
 var ErrSkip = errors.New("the bundle is somebody else's")
 
 // An Opener opens a bundle by its ID.
 type Opener func(id string) (*Bundle, error)
 
-// Choose is the one rule for every restore that names no backup. It takes the environment's newest bundle that has all its files and
-// no defect. If there is none, it takes the newest with a broken database. It never takes a safety copy, or a bundle that lacks data.
+// Choose selects the bundle for every restore that does not name a backup. It returns the environment's newest bundle that has all its
+// files and no defect. If there is none, it returns the newest bundle with a broken database. It never selects a safety copy, or a bundle
+// with missing data.
 //
-// PassedOver has a sentence for each newer bundle. The error has the reason BundleNotFound if no bundle will do. Any other refusal,
-// such as that of a signature, ends the search: an older bundle must not hide a wrong key or a forgery.
+// passedOver contains a sentence for each newer bundle that was skipped. The error has the reason BundleNotFound if no bundle qualifies.
+// Any other rejection, such as a bad signature, stops the search, so that an older bundle does not hide a wrong key or a forgery.
 func Choose(ctx context.Context, s Source, tenant, environment string, open Opener) (_ *Bundle, passedOver []string, _ error) {
 	files, err := ListFiles(ctx, s, tenant)
 	if err != nil {

@@ -12,9 +12,8 @@ import (
 	"filippo.io/age"
 )
 
-// Copy writes the bundle elsewhere, encrypted to the given recipients and signed with the keys that opened it. So a bundle moves
-// between platforms while their private keys stay. The copy holds its bases itself, and gets its manifest only if every artifact
-// was intact.
+// Copy writes the bundle to a sink, encrypted to the given recipients and signed with the keys that opened it. This moves a bundle between
+// platforms without moving their private keys. The copy includes its bases. Its manifest is written only if every artifact was intact.
 func (b *Bundle) Copy(ctx context.Context, to Sink, recipients []string) error {
 	m := b.detached()
 	m.Recipients, m.Needs, m.Private, m.LockedIdentity = recipients, nil, false, b.copyIdentity
@@ -32,7 +31,8 @@ func (b *Bundle) Copy(ctx context.Context, to Sink, recipients []string) error {
 	return writeManifest(ctx, to, b.keys, m)
 }
 
-// copyArtifact sets the path, the size and the digests of the copy in a. An index is of no use elsewhere.
+// copyArtifact copies one artifact, and updates a with the path, size and digests of the copy. It drops the index, which the destination
+// cannot use.
 func (b *Bundle) copyArtifact(ctx context.Context, to Sink, recipients []string, a *Artifact, path string) error {
 	key := Key(b.ID, path)
 	bound, err := bind(key, recipients)

@@ -6,7 +6,8 @@ import (
 	"path"
 )
 
-// damagedSuffix ends the name of a mark. Damage shows only when a file is read, and the mark lets a [Listing] show it from then on.
+// damagedSuffix is the suffix of a marker file for a damaged file. Damage is only detected when a file is read, and the marker makes it
+// visible in every later [Listing].
 const damagedSuffix = ".damaged"
 
 // A damagedError names the file at which [Bundle.Verify] has failed.
@@ -17,8 +18,8 @@ type damagedError struct {
 
 func (e damagedError) Unwrap() error { return e.error }
 
-// MarkDamage marks the file that an error of [Bundle.Verify] calls damaged, if there is one. A bucket that takes no mark must not hide
-// that error, so this returns none.
+// MarkDamage writes a marker for the file that an error from [Bundle.Verify] reports as damaged, if any. It returns no error, so that a
+// failure to write the marker does not hide the verification error.
 func MarkDamage(ctx context.Context, s Storage, verifying error) {
 	damaged, ok := errors.AsType[damagedError](verifying)
 	if !ok {
@@ -30,7 +31,7 @@ func MarkDamage(ctx context.Context, s Storage, verifying error) {
 	}
 }
 
-// UnmarkDamage removes the marks of a bundle that was verified. A mark that stays does no harm to the restore that follows.
+// UnmarkDamage removes the damage markers of a verified bundle. A leftover marker does not affect the restore that follows.
 func (b *Bundle) UnmarkDamage(ctx context.Context, s Storage) {
 	for _, id := range append(b.needs(), b.ID) {
 		files, _ := ListFiles(ctx, s, id)

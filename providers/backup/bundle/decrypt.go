@@ -10,8 +10,8 @@ import (
 	"filippo.io/age"
 )
 
-// Decrypt returns the content of an age file. Each chunk is authenticated before it is returned. The reader gives io.EOF only if
-// the whole file had the size and the digest. Errors of r stay as they are, and all others are [BundleDamaged].
+// Decrypt returns a reader for the content of an age file. Each chunk is authenticated before it is returned. The reader returns io.EOF
+// only if the whole file matched size and digest. Errors from r are passed through, and all others are [BundleDamaged].
 func Decrypt(r io.Reader, fileKey []byte, size int64, digest string) (io.Reader, error) {
 	file := &pinnedReader{r: r, size: size, digest: digest, hash: sha256.New()}
 	plain, err := age.Decrypt(file, age.NewInjectedFileKeyIdentity(fileKey))

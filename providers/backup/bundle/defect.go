@@ -9,11 +9,12 @@ import (
 const (
 	// SafetyAnnotation marks the manifest of a safety copy.
 	SafetyAnnotation = "safety"
-	// LacksData ends the message of an omitted dump if the bundle has no volume in its place. Stored manifests have these words.
+	// LacksData is the end of an omitted dump's message if the bundle does not contain the volume instead. Stored manifests contain this
+	// exact text.
 	LacksData = "the bundle lacks its data"
 )
 
-// A Defect is a store that a bundle should have, and has not.
+// A Defect describes a store that is missing from a bundle but should have been included.
 type Defect struct {
 	Omission
 	// Partial is true if the store's data is missing. Otherwise the bundle has the files of a broken database in place of its dump.
@@ -22,7 +23,7 @@ type Defect struct {
 
 func (d Defect) String() string { return "it has no " + d.Name + ": " + d.Message }
 
-// Defect returns the worst defect, or nil. What backups never include is no defect.
+// Defect returns the most severe defect, or nil. Data that backups never include does not count as a defect.
 func (m Manifest) Defect() (worst *Defect) {
 	for _, o := range m.NotIncluded {
 		broken := o.Reason == string(steading.ReasonServerBroken)
@@ -41,5 +42,5 @@ func (o Omission) OfMissingVolume() bool {
 	return o.Reason == string(steading.ReasonVolumeLost) || o.Reason == string(steading.ReasonVolumeDeleting)
 }
 
-// IsSafetyCopy reports whether a restore made the bundle before it replaced the data.
+// IsSafetyCopy reports whether a restore created the bundle before it replaced the data.
 func (m Manifest) IsSafetyCopy() bool { return m.Annotations[SafetyAnnotation] != "" }

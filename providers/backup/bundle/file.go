@@ -34,7 +34,7 @@ func (f fileSink) Put(_ context.Context, key string, r io.Reader, size int64) er
 	return err
 }
 
-// OpenFile is [Open] for what [Bundle.WriteFile] has written. The order of the archive's members does not matter.
+// OpenFile is like [Open] for a file written by [Bundle.WriteFile]. The order of the archive's members does not matter.
 func OpenFile(ctx context.Context, r io.ReaderAt, size int64, keys *Keys) (*Bundle, error) {
 	members, err := index(io.NewSectionReader(r, 0, size))
 	if err != nil {

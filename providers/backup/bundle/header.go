@@ -9,8 +9,9 @@ import (
 	"filippo.io/age"
 )
 
-// An age header names its file's key in the bucket, in a stanza that age ignores and the header's MAC covers. Without it, somebody
-// could upload a foreign header as an artifact of their own, and receive its file key in a restore.
+// bindingStanza is the type of the age header stanza that records the file's object key in the bucket. age ignores the stanza, but the
+// header's MAC covers it. Without it, an attacker could upload another file's header as their own artifact, and receive its file key in a
+// restore.
 const bindingStanza = "steading.dev/object"
 
 const maxHeader = 64 << 10
@@ -41,7 +42,7 @@ func bind(key string, recipients []string) ([]age.Recipient, error) {
 	return all, nil
 }
 
-// Encrypt returns a writer for the age file that will have a key in the bucket. Close completes the file.
+// Encrypt returns a writer for an age file that is bound to the given object key in the bucket. Close completes the file.
 func Encrypt(w io.Writer, key string, recipients []string) (io.WriteCloser, error) {
 	all, err := bind(key, recipients)
 	if err != nil {

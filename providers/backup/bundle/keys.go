@@ -16,11 +16,11 @@ import (
 
 // The entries of a Secret with keys.
 const (
-	// IdentityEntry has age identities, one a line. The first is the current one, and the others open older bundles.
+	// IdentityEntry holds age identities, one per line. The first is the current identity, and the others open older bundles.
 	IdentityEntry = "identity"
 	// SigningKeyEntry has an Ed25519 key as PKCS #8 in PEM.
 	SigningKeyEntry = "signing-key"
-	// TrustedKeysEntry has further public keys whose signatures count, in base64, one a line. It is optional.
+	// TrustedKeysEntry holds additional public keys whose signatures are trusted, in base64, one per line. It is optional.
 	TrustedKeysEntry = "trusted-keys"
 )
 
@@ -54,7 +54,7 @@ func GenerateKeys() (map[string][]byte, error) {
 	}, nil
 }
 
-// ParseKeys reads the entries of a Secret. Its errors quote nothing of them.
+// ParseKeys parses the entries of a Secret. Its errors never quote the entries.
 func ParseKeys(entries map[string][]byte) (*Keys, error) {
 	identities, err := age.ParseIdentities(bytes.NewReader(entries[IdentityEntry]))
 	if err != nil {
@@ -89,7 +89,7 @@ func (k *Keys) Trust(publicKey string) error {
 	return nil
 }
 
-// PublicKey of the signer, in base64.
+// PublicKey returns the signer's public key in base64.
 func (k *Keys) PublicKey() string { return base64.StdEncoding.EncodeToString(k.public()) }
 
 func (k *Keys) public() ed25519.PublicKey {
@@ -100,7 +100,7 @@ func (k *Keys) public() ed25519.PublicKey {
 	return key
 }
 
-// Recipient of the current identity.
+// Recipient returns the age recipient of the current identity.
 func (k *Keys) Recipient() string {
 	for _, identity := range k.Identities {
 		switch identity := identity.(type) {
@@ -113,7 +113,8 @@ func (k *Keys) Recipient() string {
 	return ""
 }
 
-// ParseRecipients refuses a list that no file can be encrypted to. Its errors quote nothing, since people paste identities by mistake.
+// ParseRecipients parses age recipients, and rejects a list that cannot be used for encryption. Its errors do not quote the input, since
+// users sometimes paste private keys by mistake.
 func ParseRecipients(texts []string) ([]age.Recipient, error) {
 	if len(texts) == 0 || len(texts) > maxRecipients {
 		return nil, fmt.Errorf("a bundle needs 1 to %d recipients, and has %d", maxRecipients, len(texts))

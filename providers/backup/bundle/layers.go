@@ -13,17 +13,17 @@ import (
 	"github.com/klauspost/compress/gzip"
 )
 
-// BasePath is where a bundle holds the base of its own artifact.
+// BasePath returns the path of an artifact's base when the base is stored in the same bundle.
 func BasePath(artifact string) string {
 	return strings.TrimSuffix(artifact, archiveSuffix) + "_base" + archiveSuffix
 }
 
-// IndexPath is where a bundle holds the index of a volume's full copy.
+// IndexPath returns the path of the index of a volume's full copy.
 func IndexPath(artifact string) string {
 	return strings.TrimSuffix(artifact, archiveSuffix) + ".index.age"
 }
 
-// Layers are the files of an artifact in the order in which they are restored: its base, if it has one, and itself.
+// Layers returns the files of an artifact in restore order: its base, if any, and then the artifact itself.
 func (a Artifact) Layers() []Artifact {
 	if a.Base == nil {
 		return []Artifact{a}
@@ -31,13 +31,13 @@ func (a Artifact) Layers() []Artifact {
 	return []Artifact{*a.Base, a}
 }
 
-// name is for messages.
+// name returns the artifact's name for use in messages.
 func (a Artifact) name() string { return path.Join(a.Bundle, a.Path) }
 
 // KeyOf returns the key of an artifact, a base or an index in the bucket.
 func (m Manifest) KeyOf(a Artifact) string { return Key(cmp.Or(a.Bundle, m.ID), a.Path) }
 
-// FullCopy returns the full copy that an artifact is or refers to, in the form in which another bundle refers to it.
+// FullCopy returns the full copy behind an artifact (its base, or else the artifact itself), as a reference that another bundle can use.
 func (m Manifest) FullCopy(a Artifact) Artifact {
 	full := a.Layers()[0]
 	if full.Bundle == "" {
@@ -50,7 +50,7 @@ func (m Manifest) FullCopy(a Artifact) Artifact {
 	return full
 }
 
-// WholeSize estimates the bytes that the bundle would take with one full copy of each volume, and nothing else.
+// WholeSize estimates the size in bytes that the bundle would have with one full copy of each volume and no incremental data.
 func (m Manifest) WholeSize() (size int64) {
 	for _, a := range m.Artifacts {
 		var stored, data int64
@@ -139,7 +139,8 @@ func tenantOf(id string) string {
 	return tenant
 }
 
-// Content returns one layer of an artifact, decrypted and decompressed. It gives io.EOF only if the whole file was intact.
+// Content returns a reader for one layer of an artifact, decrypted and decompressed. The reader returns io.EOF only if the whole file was
+// intact.
 func (b *Bundle) Content(ctx context.Context, layer Artifact) (io.ReadCloser, error) {
 	fileKey, err := b.FileKey(ctx, layer)
 	if err != nil {
@@ -169,8 +170,8 @@ func (k *Keys) UnsealedFileKey(ctx context.Context, s Source, key string) ([]byt
 	return fileKey, err
 }
 
-// Remove is [Delete] for a bundle that others may refer to. It refuses while a complete one does. It needs no keys, so it also
-// protects bundles that this platform cannot open.
+// Remove is like [Delete], but fails if another complete bundle refers to this one. It needs no keys, so it also protects bundles that this
+// platform cannot open.
 func Remove(ctx context.Context, s Storage, id string) error {
 	entries, err := List(ctx, s, tenantOf(id))
 	if err != nil {

@@ -10,13 +10,13 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A Listing has the keys below a folder of the bucket, in order.
+// A Listing holds the sorted keys below a folder of the bucket.
 type Listing []string
 
 // An Entry is a bundle in a bucket.
 type Entry struct {
 	ID string
-	// Complete means that it has a manifest. Otherwise a write or a deletion is running, or was interrupted.
+	// Complete is true if the bundle has a manifest. Otherwise a write or a deletion is in progress, or was interrupted.
 	Complete bool
 }
 
@@ -30,7 +30,7 @@ func ListFiles(ctx context.Context, s Source, dir string) (Listing, error) {
 	return keys, nil
 }
 
-// List the bundles below a folder, ordered by ID.
+// List returns the bundles below a folder, ordered by ID.
 func List(ctx context.Context, s Source, dir string) ([]Entry, error) {
 	files, err := ListFiles(ctx, s, dir)
 	return files.entries(), err
@@ -60,8 +60,8 @@ func (l Listing) Of(environment string) (ids []string) {
 	return ids
 }
 
-// Open opens a bundle, and refuses it as [Lost] if a file that a restore needs is missing or is marked as damaged. That includes the
-// files of the bundles that it builds on, so the listing has to be that of the tenant's folder.
+// Open opens a bundle. It returns an error that satisfies [Lost] if a file that a restore needs is missing or marked as damaged. This
+// includes the files of base bundles, so the listing must cover the tenant's whole folder.
 func (l Listing) Open(id string, open Opener) (*Bundle, error) {
 	if i, _ := slices.BinarySearch(l, id+"/"); i == len(l) || !strings.HasPrefix(l[i], id+"/") {
 		return nil, refuse(BundleNotFound, "its files have left the bucket")

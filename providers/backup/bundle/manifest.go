@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// SchemaVersion is the newest format. A bundle has it only if a reader of format 1 would restore one of its volumes wrongly.
+// SchemaVersion is the newest format version. A bundle uses it only if a reader of format 1 would restore one of its volumes incorrectly.
 const SchemaVersion = 2
 
-// SignalFile tells a unit that the environment is paused. It is deleted once the unit has ended.
+// SignalFile signals to a unit that the environment is paused. It is deleted after the unit has exited.
 const SignalFile = "pause-signal"
 
 const (
@@ -34,7 +34,7 @@ const (
 	maxPath      = 500
 )
 
-// Info says whose bundle it is. The bucket also holds it in the clear, for people who look for a bundle.
+// Info identifies a bundle and its owner. It is also stored unencrypted in the bucket, so that users can find a bundle.
 type Info struct {
 	SchemaVersion int `json:"schemaVersion"`
 	// ID is the bundle's folder in the bucket.
@@ -47,7 +47,7 @@ type Info struct {
 	Scheduled      bool      `json:"scheduled,omitempty"`
 	CreatedAt      time.Time `json:"createdAt"`
 	Recipients     []string  `json:"recipients"`
-	// Private says that the platform is not among them. It opens the manifest only.
+	// Private is true if the platform is not among the Recipients. The platform can then decrypt only the manifest.
 	Private bool `json:"private,omitempty"`
 	// Needs are the other bundles that hold bases of this one.
 	Needs []string `json:"needs,omitempty"`
@@ -57,19 +57,20 @@ type Info struct {
 type Manifest struct {
 	Info
 	PlatformVersion string `json:"platformVersion,omitempty"`
-	// DataAt is the moment that the bundle holds, if that is known.
+	// DataAt is the point in time that the data represents, if known.
 	DataAt time.Time `json:"dataAt,omitzero"`
 	// LockedIdentity is the private key of a recipient, as an age file that a passphrase opens.
 	LockedIdentity string `json:"lockedIdentity,omitempty"`
-	// Claim is the environment's claim as it was.
+	// Claim is the environment's claim at the time of the backup.
 	Claim json.RawMessage `json:"claim,omitempty"`
-	// TenantSpec is the spec of the Tenant as it was. Bundles before v0.5.0 have none.
+	// TenantSpec is the Tenant's spec at the time of the backup. Bundles before v0.5.0 have none.
 	TenantSpec json.RawMessage `json:"tenantSpec,omitempty"`
-	// Programs have written the data. Bundles before v0.4.0 have none, and no URL.
+	// Programs lists the charts and images that wrote the data. Bundles before v0.4.0 have neither Programs nor URL.
 	Programs []Program `json:"programs,omitempty"`
-	// URL is the environment's first address.
+	// URL is the environment's first URL.
 	URL string `json:"url,omitempty"`
-	// ExternalBuckets are those that the environment has declared, as HOST/BUCKET/PREFIX/, whether the bundle has their objects or not.
+	// ExternalBuckets lists the buckets that the environment declared, as HOST/BUCKET/PREFIX/, whether or not the bundle contains their
+	// objects.
 	ExternalBuckets []string `json:"externalBuckets,omitempty"`
 
 	Artifacts   []Artifact        `json:"artifacts"`
@@ -77,11 +78,11 @@ type Manifest struct {
 	Annotations map[string]string `json:"annotations,omitempty"`
 }
 
-// A Program is what a component or a container runs.
+// A Program identifies the chart or image that a component or container runs.
 type Program struct {
 	// Name of the component or the service, or devops for the runtime.
 	Name string `json:"name"`
-	// Chart or Image is its last name, without repository and version. The default runtime has neither.
+	// Chart or Image is the base name, without repository and version. The default runtime has neither.
 	Chart string `json:"chart,omitempty"`
 	Image string `json:"image,omitempty"`
 	// Version is the chart's, or the image's tag. It is empty if it is not known.
@@ -108,27 +109,28 @@ type Artifact struct {
 	SHA256       string `json:"sha256"`
 	HeaderSHA256 string `json:"headerSha256"`
 
-	// Base is the full copy of a volume, of which this file has the difference.
+	// Base is the full copy of the volume that this incremental file applies to.
 	Base *Artifact `json:"base,omitempty"`
-	// Bundle holds a base that is not in the manifest's own, and CreatedAt is when that bundle was begun.
+	// Bundle is the ID of the bundle that holds this base, if that is not the manifest's own bundle. CreatedAt is when that bundle was
+	// started.
 	Bundle    string    `json:"bundle,omitempty"`
 	CreatedAt time.Time `json:"createdAt,omitzero"`
-	// Index lets later exports tell what has changed since a full copy. No restore needs it.
+	// Index lets later exports detect changes since a full copy. Restores do not need it.
 	Index *Artifact `json:"index,omitempty"`
-	// Amended says that the archive ends with what changed while it was written.
+	// Amended is true if the changes made while the archive was being written are appended to it.
 	Amended bool `json:"amended,omitempty"`
 	// WholeDataSize is about the DataSize that a single full copy of the volume would have.
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
 }
 
-// An Omission is a part of the environment that the bundle lacks.
+// An Omission is a part of the environment that is not included in the bundle.
 type Omission struct {
 	Name    string `json:"name"`
 	Reason  string `json:"reason"`
 	Message string `json:"message,omitempty"`
 }
 
-// Size of the bundle's own files in bytes, as they are stored.
+// Size returns the stored size of the bundle's own files in bytes.
 func (m Manifest) Size() int64 {
 	var size int64
 	for _, a := range m.ownFiles() {
@@ -137,16 +139,16 @@ func (m Manifest) Size() int64 {
 	return size
 }
 
-// Key of a bundle's file in the bucket.
+// Key returns the object key of a bundle's file in the bucket.
 func Key(id, path string) string { return id + "/" + path }
 
-// Path of a store's artifact. The component is empty for what belongs to the environment itself.
+// Path returns the path of a store's artifact. component is empty for data that belongs to the environment itself.
 func Path(kind, component, name string) string {
 	if component != "" {
 		name = component + "_" + name // No name in Kubernetes has an underscore.
 	}
 	t := stores.TraitsOf(kind)
-	if kind == "secrets" { // An artifact, but no store.
+	if kind == "secrets" { // Secrets are an artifact, but not a store.
 		t.Suffix = ".json.age"
 	}
 	return cmp.Or(t.Folder, kind) + "/" + name + cmp.Or(t.Suffix, archiveSuffix)

@@ -16,7 +16,7 @@ type Bundle struct {
 	Manifest
 	source Source
 	keys   *Keys
-	// copyIdentity is the locked key that goes with a copy.
+	// copyIdentity is the passphrase-protected private key to include in copies.
 	copyIdentity string
 }
 
@@ -132,7 +132,7 @@ func (b *Bundle) ReadArtifact(ctx context.Context, a Artifact) ([]byte, error) {
 	return plain, nil
 }
 
-// stream gives an artifact's decrypted content to a function, and checks the file to its end.
+// stream passes an artifact's decrypted content to use, and then verifies the rest of the file.
 func (b *Bundle) stream(ctx context.Context, a Artifact, use func(io.Reader) error) error {
 	fileKey, err := b.FileKey(ctx, a)
 	if err != nil {
@@ -149,7 +149,7 @@ func (b *Bundle) stream(ctx context.Context, a Artifact, use func(io.Reader) err
 	}
 	err = use(plain)
 	if err == nil || ReasonOf(err) != "" {
-		// Content looks invalid when the file is damaged or the connection breaks, so the file's own error comes first.
+		// A damaged file or a broken connection also causes invalid content, so the read error takes precedence.
 		if _, broken := io.Copy(io.Discard, plain); broken != nil {
 			err = broken
 		}

@@ -11,10 +11,10 @@ import (
 	"filippo.io/age"
 )
 
-// lockedIdentityFile has no suffix .age, which is for artifacts.
+// lockedIdentityFile does not end in .age, because that suffix identifies artifacts.
 const lockedIdentityFile = "identity.locked"
 
-// With returns the bundle with further private keys.
+// With returns a copy of the bundle that also uses the given private keys.
 func (b *Bundle) With(identities []age.Identity) *Bundle {
 	with, keys := *b, *b.keys
 	keys.Identities = slices.Concat(keys.Identities, identities)
@@ -22,7 +22,8 @@ func (b *Bundle) With(identities []age.Identity) *Bundle {
 	return &with
 }
 
-// AddToCopies has copies of the bundle hold the locked private key of one of their recipients.
+// AddToCopies sets the passphrase-protected private key to include in copies of the bundle. The key belongs to one of the copies'
+// recipients.
 func (b *Bundle) AddToCopies(lockedIdentity string) { b.copyIdentity = lockedIdentity }
 
 // Opens returns an error unless the keys open the bundle's data.
@@ -34,8 +35,8 @@ func (b *Bundle) Opens(ctx context.Context) error {
 	return err
 }
 
-// manifestRecipients adds the platform to those of a private bundle, so that it can list, check and expire it. Post-quantum keys do not
-// mix with others, so the platform alone is left then.
+// manifestRecipients returns the recipients of the manifest. For a private bundle it adds the platform, so that the platform can list,
+// check and expire the bundle. Post-quantum keys cannot be mixed with other keys; in that case the platform is the only recipient.
 func manifestRecipients(m Manifest, keys *Keys) []string {
 	if !m.Private {
 		return m.Recipients
@@ -65,7 +66,7 @@ func headerToPin(ctx context.Context, s Source, keys *Keys, m Manifest, a Artifa
 	return header, nil
 }
 
-// verifyDigest reads an artifact back without opening it.
+// verifyDigest checks an artifact's size and digest without decrypting it.
 func (b *Bundle) verifyDigest(ctx context.Context, a Artifact) error {
 	file, err := get(ctx, b.source, b.KeyOf(a))
 	if err != nil {

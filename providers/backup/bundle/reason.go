@@ -5,7 +5,7 @@ import (
 	"fmt"
 )
 
-// A Reason says why a bundle is refused.
+// A Reason identifies why a bundle is rejected.
 type Reason string
 
 // These reasons are permanent: a retry with the same bundle and keys fails the same way.
@@ -21,7 +21,7 @@ const (
 	AnotherTenant    Reason = "AnotherTenant"
 )
 
-// BundleNeeded refuses to remove a bundle that another refers to.
+// BundleNeeded indicates that a bundle cannot be removed because another bundle refers to it.
 const BundleNeeded Reason = "BundleNeeded"
 
 type refusedError struct {
@@ -35,7 +35,7 @@ func refuse(reason Reason, format string, args ...any) error {
 	return &refusedError{reason, fmt.Sprintf(format, args...)}
 }
 
-// ReasonOf returns why a bundle was refused. It is empty for other errors, such as those of the network.
+// ReasonOf returns the reason why a bundle was rejected. It is empty for other errors, such as network errors.
 func ReasonOf(err error) Reason {
 	if refused, ok := errors.AsType[*refusedError](err); ok {
 		return refused.reason
@@ -43,7 +43,7 @@ func ReasonOf(err error) Reason {
 	return ""
 }
 
-// Lost reports whether a bundle was refused because the bucket does not have its files as they were written.
+// Lost reports whether a bundle was rejected because its files are missing from the bucket or are damaged.
 func Lost(err error) bool {
 	reason := ReasonOf(err)
 	return reason == BundleNotFound || reason == BundleIncomplete || reason == BundleDamaged

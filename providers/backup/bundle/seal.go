@@ -16,8 +16,8 @@ func PutArtifact(ctx context.Context, s Sink, id string, a Artifact, recipients 
 	return a, put(ctx, s, Key(id, a.Path), file)
 }
 
-// Seal completes a bundle whose artifacts are stored. It pins their headers, which the keys have to open. A bundle that is
-// sealed already stays as it is.
+// Seal completes a bundle whose artifacts are stored. It records the digests of their headers, which the keys must be able to decrypt. A
+// bundle that is already sealed is left unchanged.
 func Seal(ctx context.Context, s Storage, keys *Keys, m Manifest) error {
 	m = m.detached()
 	m.SchemaVersion, m.Needs = m.version(), m.needs()

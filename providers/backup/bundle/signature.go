@@ -17,7 +17,7 @@ type signature struct {
 	Signature []byte `json:"signature"`
 }
 
-// signed returns the bytes to sign for a manifest. The first line keeps the signature from being valid for anything else.
+// signed returns the bytes to sign for a manifest. The prefix prevents the signature from being valid for anything else.
 func signed(manifest []byte) []byte {
 	return append([]byte("steading bundle manifest v1\n"), manifest...)
 }

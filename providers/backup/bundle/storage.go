@@ -80,7 +80,7 @@ func get(ctx context.Context, s Source, key string) (io.ReadCloser, error) {
 	return r, err
 }
 
-// read a file up to a limit.
+// read returns at most limit bytes of a file.
 func read(ctx context.Context, s Source, key string, limit int64) ([]byte, error) {
 	r, err := get(ctx, s, key)
 	if err != nil {

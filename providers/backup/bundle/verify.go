@@ -70,7 +70,7 @@ func checkArchive(archive *tar.Reader) error {
 	}
 }
 
-// CheckMember refuses a member of an archive whose path, or whose hard link's target, is absolute or has "..".
+// CheckMember rejects an archive member whose path or hard link target is absolute or contains "..".
 func CheckMember(member *tar.Header) error {
 	paths := []string{member.Name}
 	if member.Typeflag == tar.TypeLink {

@@ -33,10 +33,10 @@ type Catalogs struct {
 	Client client.Client
 
 	mu sync.Mutex
-	// connections has those of each tenant.
+	// connections holds the bucket connections by tenant.
 	connections map[string][]connection
 
-	// rights let the provider read an owner's key. Reading is held meanwhile.
+	// rights grants the provider temporary permission to read an owner's key. The reading mutex is held during that time.
 	rights  tenantrefs.Rights
 	reading sync.Mutex
 }
@@ -45,7 +45,7 @@ type Catalogs struct {
 type Catalog struct {
 	// Config has the tenant's own Destination, if it has one.
 	Config v1alpha1.ProviderConfigSpec
-	// Bucket takes new bundles. Buckets are that one, and those in which earlier bundles may be.
+	// Bucket receives new bundles. Buckets contains Bucket, and the buckets that may hold earlier bundles.
 	Bucket  *bucket.Bucket
 	Buckets bucket.Set
 	Keys    *bundle.Keys
@@ -54,21 +54,22 @@ type Catalog struct {
 	Settings steading.TenantBackup
 	// TenantSpec goes into new bundles, so that the Tenant can be created again.
 	TenantSpec steading.TenantSpec
-	// Encryption has the keys that an owner has chosen for new bundles, and Key names the one that an owner has lent. Both may be nil.
+	// Encryption holds the keys that an owner has chosen for new bundles. Key refers to the Secret with a private key that an owner has
+	// provided. Both may be nil.
 	Encryption *v1alpha1.Encryption
 	Key        *steading.LocalSecretReference
-	// Target is set if bundles are looked for by nothing but the name of the environment that they are restored into.
+	// Target is the environment to restore into. It is set if bundles are selected only by that environment's name.
 	Target *steading.Environment
 
 	client   client.Reader
 	catalogs *Catalogs
 	// adopted is the UID of another tenant whose bundles the operator has given to this one.
 	adopted string
-	// earlier are the destinations of the further Buckets.
+	// earlier holds the destinations of Buckets[1:].
 	earlier []v1alpha1.Destination
 }
 
-// Open reads the config and the keys. It does not talk to the bucket.
+// Open reads the config and the keys, and returns the tenant's catalog. It does not contact the bucket.
 func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	config, home, claim := &v1alpha1.ClusterProviderConfig{}, &runtimev1.Home{}, &steading.Tenant{}
 	if cs.Client.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, config) != nil {
@@ -108,15 +109,15 @@ func (cs *Catalogs) Open(ctx context.Context, tenant string) (*Catalog, error) {
 	return c, nil
 }
 
-// Current returns the catalog of the one bucket that takes new bundles. A new bundle refers to none in another bucket, and does not wait
-// for one that is down.
+// Current returns a catalog limited to the bucket that receives new bundles. A new bundle never refers to a bundle in another bucket, and
+// is not blocked when another bucket is down.
 func (c *Catalog) Current() *Catalog {
 	current := *c
 	current.Buckets = c.Buckets[:1]
 	return &current
 }
 
-// BucketConfig joins a destination and its credential.
+// BucketConfig builds a bucket config from a destination and its credential.
 func BucketConfig(d v1alpha1.Destination, credential *corev1.Secret) bucket.Config {
 	entry := func(key string) string { return strings.TrimSpace(string(credential.Data[key])) }
 	var lock bucket.Lock
@@ -135,7 +136,8 @@ type connection struct {
 	bucket *bucket.Bucket
 }
 
-// connect keeps the connections that any tenant has with the same config, and forgets those that this tenant no longer uses.
+// connect returns the buckets for configs. It reuses any tenant's connection with the same config, and drops the connections that this
+// tenant no longer uses.
 func (cs *Catalogs) connect(tenant string, configs []bucket.Config) (set bucket.Set, _ error) {
 	cs.mu.Lock()
 	defer cs.mu.Unlock()
@@ -168,7 +170,7 @@ func (cs *Catalogs) bucketFor(tenant string, config bucket.Config) (*bucket.Buck
 	return bucket.New(config)
 }
 
-// Recipients of the tenant's new bundles. The platform is among them, unless there are [Catalog.OwnKeys].
+// Recipients returns the recipients of the tenant's new bundles. They include the platform, unless there are [Catalog.OwnKeys].
 func (c *Catalog) Recipients() []string {
 	if own := c.OwnKeys(); own != nil {
 		return own.Recipients
@@ -186,10 +188,10 @@ func (c *Catalog) Check(ctx context.Context) error {
 	return c.Bucket.Check(ctx)
 }
 
-// Port at which units reach the bucket.
+// Port returns the port at which units reach the bucket.
 func (c *Catalog) Port() int32 { return portOf(c.Config.Destination) }
 
-// EarlierStores are where units reach the further buckets.
+// EarlierStores returns the ports and networks at which units reach the earlier buckets.
 func (c *Catalog) EarlierStores() (all []runtimev1.StoreAddress) {
 	for _, d := range c.earlier {
 		all = append(all, runtimev1.StoreAddress{Port: portOf(d), Networks: d.UnitNetworks})

@@ -25,12 +25,12 @@ const (
 	ChartSecrets = "charts"
 )
 
-// StoreOf returns the store that an artifact was made from.
+// StoreOf returns the store that an artifact was created from.
 func StoreOf(a bundle.Artifact) runtimev1.StoreReference {
 	return runtimev1.StoreReference{Component: a.Component, Name: a.Name, Kind: a.Kind}
 }
 
-// AsOf returns the moment that a bundle holds, or else when it was begun.
+// AsOf returns the point in time of a bundle's data, or else the time when the bundle was started.
 func AsOf(m bundle.Manifest) time.Time {
 	if m.DataAt.IsZero() {
 		return m.CreatedAt
@@ -38,9 +38,9 @@ func AsOf(m bundle.Manifest) time.Time {
 	return m.DataAt
 }
 
-// Describe writes what a sealed bundle holds into the status of an export.
+// Describe fills in the status of an export from the manifest of a sealed bundle.
 func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
-	claim, _ := yaml.JSONToYAML(m.Claim) // It was parsed as JSON with its manifest.
+	claim, _ := yaml.JSONToYAML(m.Claim) // The claim was already parsed as JSON with its manifest.
 	e.Name, e.UID, e.Scheduled, e.Size, e.Claim = m.Environment, types.UID(m.EnvironmentUID), m.Scheduled, m.Size(), string(claim)
 	e.Bundle, e.StartedAt = m.ID, new(metav1.NewTime(m.CreatedAt))
 	Judge(m, e)
@@ -68,7 +68,7 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	}
 }
 
-// Judge writes into the status of an export whether its bundle is good. All files of the bundle have to be in the bucket.
+// Judge sets the phase and defect in an export's status from its manifest. It assumes that all files of the bundle are in the bucket.
 func Judge(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	e.Phase, e.Reason, e.Message, e.Defect = v1alpha1.Complete, "", "", nil
 	switch d := m.Defect(); {
@@ -80,7 +80,7 @@ func Judge(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	}
 }
 
-// Reject fails an export whose bundle cannot bring all data back.
+// Reject marks an export as failed because its bundle cannot restore all data.
 func Reject(e *v1alpha1.EnvironmentExport, reason, message string) {
 	e.Defect = &v1alpha1.Defect{Reason: xpv2.ConditionReason(reason), Message: message}
 	e.Phase, e.Reason, e.Message = v1alpha1.Failed, e.Defect.Reason, message

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// DownloadOf is the key in the bucket of the file that a request asks for.
+// DownloadOf returns the object key of the download file for a request.
 func (c *Catalog) DownloadOf(q *v1alpha1.BundleRequest) string {
 	return path.Join(names.Downloads(c.Tenant.Tenant), string(q.UID)+".tar")
 }

@@ -14,10 +14,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// ExpiresAnnotation has the time at which a bundle is deleted, in RFC 3339. In the manifest it outlives the TenantExport.
+// ExpiresAnnotation holds the time at which a bundle is deleted, in RFC 3339. It is stored in the manifest, so that it outlives the
+// TenantExport.
 const ExpiresAnnotation = "expires"
 
-// expiries returns when the bundles of an export that has ended expire. It returns none if one of them stays.
+// expiries returns the expiry times of a finished export's bundles. It returns nil if any of the bundles does not expire.
 func expiries(export *v1alpha1.TenantExport) (all []time.Time) {
 	for _, e := range export.Status.Environments {
 		switch {
@@ -30,7 +31,7 @@ func expiries(export *v1alpha1.TenantExport) (all []time.Time) {
 	return all
 }
 
-// expire deletes each export whose last bundle has expired, with its bundles. It returns the time until it has to look again.
+// expire deletes each export whose last bundle has expired, with its bundles. It returns the delay until the next check.
 func (s syncer) expire(ctx context.Context, c *Catalog) (again time.Duration, _ error) {
 	exports := &v1alpha1.TenantExportList{}
 	err := s.Client.List(ctx, exports, client.InNamespace(names.TenantNamespace(c.Tenant.Tenant)))
@@ -49,7 +50,7 @@ func (s syncer) expire(ctx context.Context, c *Catalog) (again time.Duration, _ 
 	return again, errors.Wrap(err, "cannot delete an expired bundle")
 }
 
-// remove leaves an export for a later look while a restore reads from it, or another bundle refers to it.
+// remove deletes an export and its bundles. It postpones the deletion while a restore reads from a bundle, or another bundle refers to one.
 func (s syncer) remove(ctx context.Context, c *Catalog, export *v1alpha1.TenantExport) error {
 	for _, e := range export.Status.Environments {
 		if !e.Sealed() {

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// ErrNoKey says that the Secret with an owner's key cannot be used.
+// ErrNoKey indicates that the Secret with an owner's key cannot be used.
 var ErrNoKey = errors.New("cannot use from.keySecretRef")
 
 // OwnKeys returns the only keys that new bundles are encrypted to, or nil if the platform's is among them.
@@ -34,7 +34,7 @@ func (c *Catalog) OwnKeys() *v1alpha1.Encryption {
 	return c.Encryption
 }
 
-// unlock gives a private bundle the key that an owner has lent. The key is read each time, so deleting its Secret takes it back.
+// unlock adds the key that an owner has provided to a private bundle. The key is read on every call, so deleting its Secret revokes access.
 func (c *Catalog) unlock(ctx context.Context, b *bundle.Bundle) (*bundle.Bundle, error) {
 	if !b.Private || c.Key == nil {
 		return b, nil
@@ -47,7 +47,7 @@ func (c *Catalog) unlock(ctx context.Context, b *bundle.Bundle) (*bundle.Bundle,
 		return nil, err
 	}
 	identities, err := age.ParseIdentities(bytes.NewReader(secret.Data[names.IdentityKey]))
-	if err != nil { // Its text would quote the Secret.
+	if err != nil { // The error text would quote the Secret.
 		return nil, fmt.Errorf("%w: entry %s of Secret %s has no age private key", ErrNoKey, names.IdentityKey, c.Key.Name)
 	}
 	return b.With(identities), nil
@@ -58,11 +58,11 @@ func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, n
 	cs.reading.Lock()
 	defer cs.reading.Unlock()
 	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
-	// No environment has a dot in its name.
+	// This name cannot collide with an environment's, because those contain no dot.
 	right := tenantrefs.Right(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
 	err := cs.rights.Give(ctx, right, tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
 	if err == nil {
-		// The API server may see the deletion of the last call's binding before this one.
+		// Retry on Forbidden: the API server may have seen the deletion of the previous call's binding, but not yet the new binding.
 		timeout := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}
 		err = retry.OnError(timeout, kerrors.IsForbidden, func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
 	}

@@ -29,17 +29,17 @@ const (
 	maxEntries = 100_000
 )
 
-// ErrNoPath says that a selection names nothing in a bundle.
+// ErrNoPath indicates that a selection matches nothing in a bundle.
 var ErrNoPath = errors.New("no such path")
 
-// A noPathError is [ErrNoPath] in its own words.
+// A noPathError matches [ErrNoPath], but has its own message.
 type noPathError struct{ error }
 
 func (noPathError) Is(target error) bool { return target == ErrNoPath }
 
 func noPath(format string, args ...any) error { return noPathError{fmt.Errorf(format, args...)} }
 
-// Depth says how much of what is below a path is listed.
+// Depth selects how many levels below a path are listed.
 type Depth int
 
 // Depths of a listing.
@@ -54,21 +54,21 @@ type Location struct {
 	Bundle   *bundle.Bundle
 	Artifact bundle.Artifact
 	Place
-	// Entries are the file, or what is in the folder. Their paths are as an owner writes them.
+	// Entries holds the file, or the contents of the folder. Their paths are in the form that an owner would type.
 	Entries []volume.Entry
 }
 
 // A Place is a path on a volume.
 type Place struct {
-	// Path from the volume's top, and Shown as an owner writes it.
+	// Path is relative to the volume's root. Shown is the path as an owner would type it.
 	Path, Shown string
-	// Mounted is true for the folder that the container has as its mount.
+	// Mounted is true if the path is the container's mount point.
 	Mounted bool
 }
 
-// Locate finds a path in a bundle, or without an export in the newest that has it: a file may have been deleted before the last backup.
-// The defect of another store is no reason to take an older file. Locate reads the whole volume of each bundle that it tries, and
-// checks its digest.
+// Locate finds a path in the bundle of an export. If from names no export, it uses the newest bundle that contains the path, because a file
+// may have been deleted before the last backup. A defect in another store does not cause it to use an older bundle. Locate reads the whole
+// volume of each bundle that it tries, and checks its digest.
 func (c *Catalog) Locate(ctx context.Context, from steading.BackupSource, s v1alpha1.Selection, depth Depth) (*Location, error) {
 	newest, err := c.newSearch(from).newest(ctx)
 	if err != nil {
@@ -152,7 +152,7 @@ func locate(ctx context.Context, b *bundle.Bundle, s v1alpha1.Selection, depth D
 	return nil, noPath("backup %s has no %.300s", b.Export, places[0].Shown)
 }
 
-// below returns what follows a folder in a clean path.
+// below returns the clean path name relative to folder, and whether name is inside folder.
 func below(folder, name string) (rest string, ok bool) {
 	if folder == "." {
 		return name, name != "."
@@ -160,7 +160,7 @@ func below(folder, name string) (rest string, ok bool) {
 	return strings.CutPrefix(name, strings.TrimSuffix(folder, "/")+"/")
 }
 
-// reaches reports whether a name is on the way to a path, or below it within the depth.
+// reaches reports whether name is the wanted path, one of its ancestors, or a descendant within depth.
 func reaches(wanted, name string, depth Depth) bool {
 	if rest, ok := below(wanted, name); ok {
 		return depth == Descendants || depth == Children && !strings.Contains(rest, "/")
@@ -210,7 +210,8 @@ func volumeOf(m bundle.Manifest, s v1alpha1.Selection) (bundle.Artifact, error) 
 	}
 }
 
-// PlacesOf returns where on its volume a path may be. Outside the home, each folder above it may be a VOLUME of the image.
+// PlacesOf returns the possible locations of a path on its volume. For a path outside the home, each parent folder may be a VOLUME of the
+// image.
 func PlacesOf(m bundle.Manifest, s v1alpha1.Selection) ([]Place, error) {
 	if cmp.Or(s.Component, names.RuntimeContainer) != names.RuntimeContainer || cmp.Or(s.Volume, "home") != "home" {
 		inside := path.Join(".", path.Clean("/"+s.Path))

@@ -14,13 +14,13 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// ErrAnotherPerson says that a bundle is the tenant's, but not open to the member who would get its data.
+// ErrAnotherPerson indicates that a bundle belongs to the tenant, but the member who would receive its data may not access it.
 var ErrAnotherPerson = errors.New("the backup is somebody else's")
 
 // reasonNotShared is the reason of an omission that depends on the requester.
 const reasonNotShared = "NotShared"
 
-// PeopleOf returns those whom the claim in a signed manifest names. A bundle that names nobody is the owners'.
+// PeopleOf returns the users named by the claim in a signed manifest. A bundle that names no user belongs to the tenant's owners.
 func PeopleOf(m bundle.Manifest) steading.People {
 	var claim struct {
 		Spec steading.People `json:"spec"`
@@ -31,7 +31,7 @@ func PeopleOf(m bundle.Manifest) steading.People {
 	return claim.Spec
 }
 
-// bundleFor opens a bundle, and returns what [Catalog.Disclose] allows of it.
+// bundleFor opens a bundle, and returns the part of it that [Catalog.Disclose] allows.
 func (c *Catalog) bundleFor(ctx context.Context, who *steading.Requester, id string) (*bundle.Bundle, error) {
 	b, err := c.Bundle(ctx, id)
 	if err != nil {
@@ -70,8 +70,8 @@ func SecretsWithheld(m bundle.Manifest) bool {
 	return slices.ContainsFunc(m.NotIncluded, func(o bundle.Omission) bool { return o.Reason == reasonNotShared })
 }
 
-// permission returns Work or Copy. The bundle's person always has Work. A colleague has the lesser of their permission at the time of
-// the backup and their current one.
+// permission returns MayWork or MayCopy. The user who owns the bundle always has MayWork. Any other member has the lesser of their
+// permission at the time of the backup and their current permission.
 func (c *Catalog) permission(ctx context.Context, m bundle.Manifest, who steading.Requester) (steading.Permission, error) {
 	then := PeopleOf(m)
 	if !then.LetsCopy(who.User, who.Groups) {
@@ -96,7 +96,7 @@ func (c *Catalog) permission(ctx context.Context, m bundle.Manifest, who steadin
 	return steading.MayCopy, nil
 }
 
-// checkNamesake keeps an owner from giving a member the data of an earlier environment, whose name that member has taken.
+// checkNamesake prevents an owner from giving a member the data of an earlier environment whose name that member has reused.
 func checkNamesake(m bundle.Manifest, target *steading.Environment) error {
 	if target == nil {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bucket"
 )
 
-// PlatformBucket connects to the platform's own destination, for what belongs to no tenant. It does not talk to the bucket.
+// PlatformBucket returns the bucket of the platform's own destination, for data that belongs to no tenant. It does not contact the bucket.
 func (cs *Catalogs) PlatformBucket(ctx context.Context, d v1alpha1.Destination) (*bucket.Bucket, error) {
 	credential := &corev1.Secret{}
 	if !d.PodIdentity {

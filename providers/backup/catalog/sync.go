@@ -31,7 +31,7 @@ import (
 // syncInterval is the time between two listings of a tenant's folder.
 const syncInterval = time.Hour
 
-// Setup adds the controller that gives bundles a TenantExport, and clears away what broken exports have left.
+// Setup adds the controller that creates missing TenantExports for bundles, and cleans up after failed exports.
 func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
 	uncached := mgr.GetAPIReader()
 	cs.rights = tenantrefs.Rights{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
@@ -53,7 +53,7 @@ func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
 	}}.Setup(mgr, o)
 }
 
-// ToTenant maps an object in a tenant's namespace to what is named after the tenant.
+// ToTenant maps an object in a tenant's namespace to a request with the tenant's name.
 func ToTenant(_ context.Context, obj client.Object) []reconcile.Request {
 	tenant, _ := names.TenantOf(obj.GetNamespace())
 	return kit.Requests(tenant)
@@ -113,7 +113,7 @@ func (s syncer) sync(ctx context.Context, c *Catalog) error {
 	return errors.Join(err, aborting)
 }
 
-// adopt gives a bundle of the tenant a TenantExport.
+// adopt creates a TenantExport for a bundle of the tenant.
 func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 	b, err := c.Bundle(ctx, id)
 	if reason := bundle.ReasonOf(err); reason != "" {
@@ -155,7 +155,8 @@ func (s syncer) adopt(ctx context.Context, c *Catalog, id string) error {
 	return errors.Wrapf(s.Client.Status().Update(ctx, export), "cannot describe bundle %s", id)
 }
 
-// foundName has a suffix, so that the export's own name stays free for the manifest that it came from.
+// foundName returns the name of the TenantExport for a bundle found in the bucket. The name has a suffix, so that the original name remains
+// available to the manifest that created the export.
 func foundName(id string) string {
 	export, _, _ := names.BundleOf(id)
 	return fmt.Sprintf("%s.%.4x", strings.TrimRight(fmt.Sprintf("%.90s", export), ".-"), sha256.Sum256([]byte(id)))

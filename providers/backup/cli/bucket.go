@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// each opens the bundles below a folder. It passes refusals to visit, and stops at any other error.
+// each calls visit for each bundle below a folder. It passes the error of a rejected bundle to visit, and stops at any other error.
 func (c *session) each(ctx context.Context, dir string, visit func(e bundle.Entry, b *bundle.Bundle, refused error)) error {
 	d, err := c.destination(ctx)
 	if err != nil {

@@ -1,5 +1,5 @@
-// Package cli has the operator's commands for keys, for bundles as files, and for a lost control plane: docs/operate/recovery.md.
-// They are kubectl steading bundles, and the program steading-backup.
+// Package cli implements the operator's commands for managing keys, exporting and importing bundles as files, and recovering a lost control
+// plane. See docs/operate/recovery.md. The commands are available as kubectl steading bundles and as the steading-backup binary.
 package cli
 
 import (
@@ -13,7 +13,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// Command returns the parent of the commands. Those that need the platform call config.
+// Command returns the parent command. Subcommands that need the platform call config.
 func Command(config func() (*rest.Config, error)) *cobra.Command {
 	c := &session{config: config}
 	parent := &cobra.Command{
@@ -57,7 +57,7 @@ type runner interface {
 	run(ctx context.Context, c *session) error
 }
 
-// command stores a command's arguments in into, and runs it. The first required ones have to be given.
+// command returns a command that stores its positional arguments in into, and then runs r. required is the minimum number of arguments.
 func (c *session) command(r runner, use, short string, required int, into ...*string) *cobra.Command {
 	return &cobra.Command{Use: use, Short: short, RunE: func(cmd *cobra.Command, args []string) error {
 		if len(args) < required || len(args) > len(into) {

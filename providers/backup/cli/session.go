@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recovery"
 )
 
-// A session is what all commands share: where the bucket's address and the keys come from, and where the output goes.
+// A session holds the state that all commands share: the source of the bucket's endpoint and keys, and the output writer.
 type session struct {
 	KitFile, Identity, Endpoint string
 
@@ -67,7 +67,7 @@ func (c *session) destination(ctx context.Context) (_ *recovery.Destination, err
 	return recovery.OpenDestination(ctx, from, c.Endpoint)
 }
 
-// writeNew overwrites no file, and leaves none after a failure.
+// writeNew creates a file and fills it with write. It never overwrites a file, and removes the new file on failure.
 func writeNew(path string, write func(io.Writer) error) error {
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600) //nolint:gosec // The user chooses the path.
 	if err != nil {

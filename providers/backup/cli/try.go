@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recovery"
 )
 
-// Errors of [TryBucket] that need not be faults.
+// Errors of [TryBucket] that do not necessarily indicate a problem.
 var (
 	ErrNotSetUp    = recovery.ErrNoDestination
 	ErrNotFromHere = errors.New("this computer cannot try the bucket")
@@ -31,7 +31,7 @@ func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
 	defer cancel()
-	// No tenant has this name, so the answer is short.
+	// No tenant has this name, so the response is small.
 	if _, err = d.Bucket.List(ctx, "no-tenant"); err != nil && !errors.Is(err, bucket.ErrAnswered) {
 		return fmt.Errorf("%w: %w", ErrNotFromHere, err)
 	}

@@ -22,14 +22,15 @@ func ofClaim(_ context.Context, claim client.Object) []reconcile.Request {
 	return kit.Requests(names.Environment(tenant, claim.GetName()))
 }
 
-// skips reads the claim itself: Crossplane no longer copies the annotations of a deleted claim to its composite.
+// skips reports whether the claim has the annotation that skips the final export. It reads the claim itself, because Crossplane does not
+// copy the annotations of a deleted claim to its composite.
 func skips(claim client.Object) bool {
 	return claim.GetAnnotations()[names.AnnotationSkipFinalExport] == "true"
 }
 
 func skipChanged(before, now client.Object) bool { return skips(before) != skips(now) }
 
-// observeDeletion keeps the FinalExport of a deleted claim until the last backup is made or given up.
+// observeDeletion retains the FinalExport of a deleted claim until the last backup is complete or abandoned.
 func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.FinalExport) (kit.State, error) {
 	claim, err := e.claims.Metadata(ctx, claimOf(mg))
 	switch {
@@ -58,7 +59,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.FinalExport
 	}
 }
 
-// Delete starts the last backup, or its next try. The bundle outlives the FinalExport.
+// Delete starts or retries the last backup. The bundle outlives the FinalExport.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.FinalExport) error {
 	if !e.due {
 		return nil
@@ -69,7 +70,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.FinalExport) error {
 	return nil
 }
 
-// blocked puts the way out before the cause, which may be long enough to be cut.
+// blocked reports that the deletion is blocked. The message puts the remedy before the cause, because a long cause may be truncated.
 func (e *external) blocked(ctx context.Context, mg *v1alpha1.FinalExport, cause string) error {
 	id := mg.Spec.ForProvider.Identity
 	message := fmt.Sprintf("the deletion waits for the last backup (to go on without one, run kubectl steading delete %s/%s --skip-backup): %s",

@@ -40,7 +40,7 @@ func idleWorld(t *testing.T, line *lossy.Line) *world {
 	return w
 }
 
-// deleteClaim does what Crossplane and the garbage collector do.
+// deleteClaim simulates how Crossplane and the garbage collector delete a claim.
 func (w *world) deleteClaim() {
 	w.Helper()
 	e := w.claim()

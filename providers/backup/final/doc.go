@@ -1,8 +1,8 @@
-// Package final is the controller of FinalExports. It creates a TenantExport when a deletion waits for one, tries again after a failure,
-// and says when the deletion may go on.
+// Package final implements the FinalExport controller. It creates a TenantExport when a deletion needs a last backup, retries after a
+// failure, and reports when the deletion may proceed.
 //
-// A removed component or an expiry waits until the FinalExport is ready. A deleted claim waits until the FinalExport is gone, since no
-// function runs for it that could ask for anything.
+// The removal of a component, or an expiry, waits until the FinalExport is ready. A deleted claim waits until the FinalExport is gone,
+// because the composition function does not run for a deleted claim and so cannot request a backup.
 //
 // An environment with keepDeleted has an idle FinalExport from the start, because nothing can be composed during a deletion. The
 // FinalExport is deleted with its claim, and takes the last backup before its finalizer is removed. Until then, the Boundary and the

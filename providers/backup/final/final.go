@@ -27,7 +27,7 @@ import (
 // Bounds of the time between a failure and the next export, which may pause the environment again.
 const firstRetry, lastRetry = time.Minute, 2 * time.Hour
 
-// afterLoss is that time if a volume is lost. Only a person can mend that, and each try leaves a full bundle of the other volumes.
+// afterLoss is the retry delay when a volume is lost. That needs a manual fix, and each attempt leaves a full bundle of the other volumes.
 const afterLoss = 24 * time.Hour
 
 // Setup adds the controller.
@@ -42,7 +42,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 	}.Setup(mgr, o)
 }
 
-// Connector returns what reconciles a FinalExport.
+// Connector returns the function that creates the external client for a FinalExport.
 func Connector(c client.Client, uncached client.Reader, o kit.Options) func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
 	return func(context.Context, *v1alpha1.FinalExport) (kit.External[*v1alpha1.FinalExport], error) {
 		return &external{client: c, uncached: uncached, claims: o.Claims, now: o.Clock.Now()}, nil
@@ -53,7 +53,7 @@ func claimOf(mg *v1alpha1.FinalExport) kit.Claim {
 	return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim)
 }
 
-// served maps a TenantExport to the FinalExport that made it.
+// served maps a TenantExport to the FinalExport that created it.
 func served(_ context.Context, obj client.Object) []reconcile.Request {
 	export, ok := obj.(*v1alpha1.TenantExport)
 	if !ok || export.Spec.Trigger != v1alpha1.TriggerDeletion || len(export.Spec.Environments) != 1 {
@@ -66,23 +66,24 @@ func served(_ context.Context, obj client.Object) []reconcile.Request {
 type external struct {
 	kit.Requeue
 	client client.Client
-	// uncached keeps an export that was just created from being created twice.
+	// uncached bypasses the cache, so that a newly created export is not created twice.
 	uncached client.Reader
 	claims   *kit.ClaimReporter
 	now      time.Time
-	// replaced are the failed exports that a newer one has followed.
+	// replaced holds the failed exports that a newer export has superseded.
 	replaced []v1alpha1.TenantExport
 	// due is true if Apply has an export to delete or to create.
 	due bool
 }
 
-// A verdict says how far the export is that a deletion waits for. The zero verdict lets the deletion go on.
+// A verdict is the state of the export that a deletion waits for. The zero value allows the deletion to proceed.
 type verdict struct {
 	reason  xpv2.ConditionReason
 	message string
 }
 
-// labelOf changes with the spec, and with the deletion: an export that began before either lacks the last writes.
+// labelOf returns the label that selects the FinalExport's current exports. It changes with the spec and on deletion, because an export
+// that began before either event is missing the latest writes.
 func labelOf(mg *v1alpha1.FinalExport) map[string]string {
 	if meta.WasDeleted(mg) {
 		return map[string]string{names.LabelFinalExport: string(mg.UID) + "-deleted"}
@@ -90,7 +91,7 @@ func labelOf(mg *v1alpha1.FinalExport) map[string]string {
 	return map[string]string{names.LabelFinalExport: fmt.Sprint(mg.UID, "-", mg.Generation)}
 }
 
-// Observe sets Ready once nothing has to wait.
+// Observe sets Ready once the deletion no longer has to wait for an export.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.FinalExport) (kit.State, error) {
 	switch {
 	case meta.WasDeleted(mg):
@@ -114,7 +115,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.FinalExport) (kit.S
 	return kit.CurrentIf(!e.due), nil
 }
 
-// follow judges the newest export, and notes what Apply has to do.
+// follow evaluates the newest export, and records the work for Apply.
 func (e *external) follow(ctx context.Context, mg *v1alpha1.FinalExport) (verdict, error) {
 	l := &v1alpha1.TenantExportList{}
 	if err := e.uncached.List(ctx, l, client.InNamespace(mg.Spec.ForProvider.Claim.Namespace), client.MatchingLabels(labelOf(mg))); err != nil {
@@ -160,7 +161,7 @@ func (e *external) judge(seen *v1alpha1.FinalExportObservation, export *v1alpha1
 		return verdict{steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and is tried again: %s", export.Name, p.Message)}
 	case p.Reason == steading.ReasonNoDestination:
 		return verdict{steading.ReasonExportFailed, p.Message}
-	default: // Each change of the message would run the composition, so the export's own progress stays out of it.
+	default: // Omit the export's progress, because each change of the message would run the composition.
 		return verdict{steading.ReasonExporting, "TenantExport " + export.Name + " is under way"}
 	}
 }

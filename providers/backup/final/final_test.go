@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// A world has the FinalExport of environment dev. The test ends its exports.
+// A world is the test fixture with the FinalExport of environment dev. The test itself finishes the exports.
 type world struct {
 	*testing.T
 	api  *apiserver.Server
@@ -55,7 +55,7 @@ func (w *world) must(err error) {
 	}
 }
 
-// after lets time pass, reconciles until nothing changes, and returns the exports, the newest last.
+// after advances the clock, reconciles until nothing changes, and returns the exports, newest last.
 func (w *world) after(d time.Duration) []v1alpha1.TenantExport {
 	w.Helper()
 	w.api.Clock.Step(d)
@@ -76,7 +76,7 @@ func (w *world) after(d time.Duration) []v1alpha1.TenantExport {
 	return exports.Items
 }
 
-// report gives the newest export its progress.
+// report sets the progress of the newest export.
 func (w *world) report(p v1alpha1.Progress) {
 	w.Helper()
 	all := w.after(0)

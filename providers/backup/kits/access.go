@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// borrowing lets the provider into one tenant's namespace at a time, for as long as it reads there. It skips a tenant that has no
-// namespace of its own, and so nothing to save.
+// borrowing returns a recovery.Access that grants the provider access to one tenant's namespace at a time, for the duration of the read. It
+// skips a tenant that has no namespace of its own, and therefore nothing to save.
 func borrowing(rights tenantrefs.Rights) recovery.Access {
 	return func(ctx context.Context, tenant string, read func() error) error {
 		home := &runtimev1.Home{}
@@ -33,7 +33,7 @@ func borrowing(rights tenantrefs.Rights) recovery.Access {
 		switch {
 		case kerrors.IsNotFound(err), kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause), kerrors.IsForbidden(err) && !kit.IsReady(home):
 			return nil
-		case err == nil: // Each API server of a cluster learns of the binding by itself.
+		case err == nil: // Retry, because each API server observes the new binding independently.
 			err = clientretry.OnError(wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}, kerrors.IsForbidden, read)
 		}
 		return errors.Wrapf(cmp.Or(err, rights.Take(ctx, right)), "cannot save tenant %s", tenant)

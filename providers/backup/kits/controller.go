@@ -1,6 +1,6 @@
-// Package kits saves the platform's own state. It writes a recovery kit into the bucket on a schedule, and deletes old ones.
+// Package kits backs up the platform's own state. It writes a recovery kit to the bucket on a schedule, and deletes old kits.
 //
-// The bucket is the source of truth: a kit's key has its time, and the status only repeats what a listing has found.
+// The bucket is the source of truth: a kit's key contains its timestamp, and the status only reflects the bucket listing.
 package kits
 
 import (
@@ -26,9 +26,9 @@ import (
 )
 
 const (
-	// recheck is the longest time between two listings, so that a kit which has left the bucket is replaced.
+	// recheck is the maximum interval between two listings, so that a kit that was removed from the bucket is replaced.
 	recheck = time.Hour
-	// retry is the time after a failure. It is long, since each try reads all of the platform.
+	// retry is the delay after a failure. It is long, because each attempt reads the whole platform's state.
 	retry   = 5 * time.Minute
 	timeout = 15 * time.Minute
 )

@@ -39,14 +39,15 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// A world is a platform that writes a kit every six hours, and keeps the last two and one for each of two days. It begins at midnight.
+// A world is a test platform that writes a kit every six hours, and retains the last two kits and two daily kits. Its clock starts at
+// midnight.
 type world struct {
 	*testing.T
 	api      *apiserver.Server
 	bucket   *s3memory.Bucket
 	config   *v1alpha1.ClusterProviderConfig
 	identity *age.X25519Identity
-	// full makes the bucket refuse writes.
+	// full causes the bucket to reject writes.
 	full bool
 }
 
@@ -88,7 +89,7 @@ func (w *world) collect(ctx context.Context) (*recovery.Kit, error) {
 	return k, err
 }
 
-// after reconciles once some time has passed. Each reconcile is that of a new process.
+// after advances the clock and reconciles. Each reconcile simulates a new process.
 func (w *world) after(d time.Duration) (*v1alpha1.RecoveryKitStatus, time.Duration) {
 	w.api.Clock.Step(d)
 	s := saver{client: w.api, catalogs: &catalog.Catalogs{Client: w.api}, clock: w.api.Clock, collect: w.collect}
@@ -98,7 +99,7 @@ func (w *world) after(d time.Duration) (*v1alpha1.RecoveryKitStatus, time.Durati
 	return w.config.Status.RecoveryKit, result.RequeueAfter
 }
 
-// want expects kits of these times since the start.
+// want expects the kits that were written at these offsets from the start.
 func (w *world) want(times ...time.Duration) {
 	w.Helper()
 	var want []string
@@ -110,7 +111,7 @@ func (w *world) want(times ...time.Duration) {
 	}
 }
 
-// wantMeasured expects the metrics to have these times since the start.
+// wantMeasured expects the metrics to report these offsets from the start.
 func (w *world) wantMeasured(last, next time.Duration) {
 	w.Helper()
 	var gotLast, gotNext dto.Metric

@@ -20,7 +20,7 @@ var (
 
 func init() { metrics.Registry.MustRegister(lastSuccess, due) }
 
-// measure takes nil if no kits are scheduled.
+// measure updates the metrics from status, which is nil if no kits are scheduled.
 func measure(status *v1alpha1.RecoveryKitStatus) {
 	s := ptr.Deref(status, v1alpha1.RecoveryKitStatus{})
 	lastSuccess.Set(seconds(s.LastSuccess))

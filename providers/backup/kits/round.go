@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recovery"
 )
 
-// A round is one reconcile of a config that asks for kits.
+// A round is one reconcile of a config that enables recovery kits.
 type round struct {
 	saver
 	config *v1alpha1.ClusterProviderConfig
@@ -48,13 +48,14 @@ func (r round) run(ctx context.Context) error {
 		r.status.Recipients = r.config.Spec.RecoveryKit.Recipients
 		r.describe(written, schedule)
 	}
-	if r.inherited() { // A platform that has saved nothing deletes nothing.
+	if r.inherited() { // Delete nothing until this platform has written its own kit.
 		return nil
 	}
 	return r.expire(ctx, b, written)
 }
 
-// list returns the times of the kits in the bucket, the oldest first. A kit from the future is ignored, or it would keep others from being due.
+// list returns the timestamps of the kits in the bucket, oldest first. It ignores kits with a future timestamp, which would prevent new
+// kits from becoming due.
 func (r round) list(ctx context.Context, b *bucket.Bucket) (written []time.Time, _ error) {
 	keys, err := b.List(ctx, names.Kits)
 	for _, key := range slices.Sorted(slices.Values(keys)) {
@@ -65,7 +66,7 @@ func (r round) list(ctx context.Context, b *bucket.Bucket) (written []time.Time,
 	return written, err
 }
 
-// describe notes the newest kit in the status, and when the next one is due.
+// describe records the newest kit, and when the next kit is due, in the status.
 func (r round) describe(written []time.Time, schedule *policy.Schedule) {
 	s := r.status
 	known := s.Newest
@@ -76,12 +77,12 @@ func (r round) describe(written []time.Time, schedule *policy.Schedule) {
 		s.Newest = names.Kit(last)
 		s.LastSuccess = new(metav1.NewTime(last))
 	}
-	if s.Newest < known { // The kit that the recipients could open is gone.
+	if s.Newest < known { // The kit that was encrypted to s.Recipients is gone.
 		s.Recipients = nil
 	}
 	switch {
 	case r.inherited():
-		// A rebuilt platform is empty until its recovery has run, and a kit of that must not become the newest.
+		// A rebuilt platform is empty until its recovery has run. A kit of the empty platform must not become the newest kit.
 		s.Next = new(metav1.NewTime(schedule.Next(r.config.CreationTimestamp.Add(recoveryTime))))
 	case s.LastSuccess != nil && slices.Equal(s.Recipients, r.config.Spec.RecoveryKit.Recipients):
 		s.Next = new(metav1.NewTime(schedule.Next(s.LastSuccess.Time)))
@@ -90,10 +91,10 @@ func (r round) describe(written []time.Time, schedule *policy.Schedule) {
 	}
 }
 
-// recoveryTime is how long a rebuilt platform writes no kit.
+// recoveryTime is how long a rebuilt platform waits before it writes a kit.
 const recoveryTime = time.Hour
 
-// inherited reports whether the newest kit is older than the config, and so of an earlier platform.
+// inherited reports whether the newest kit is older than the config, and therefore belongs to an earlier platform.
 func (r round) inherited() bool {
 	return r.status.LastSuccess != nil && r.status.LastSuccess.Before(&r.config.CreationTimestamp)
 }
@@ -103,7 +104,7 @@ func (r round) write(ctx context.Context, b *bucket.Bucket) error {
 	if err != nil {
 		return err
 	}
-	// A kit without the keys of the bundles would be of no use.
+	// A kit is useless without the keys of the bundles.
 	d, err := recovery.OpenDestination(ctx, k, "")
 	if err != nil {
 		return err
@@ -121,7 +122,7 @@ func (r round) write(ctx context.Context, b *bucket.Bucket) error {
 
 func (r round) expire(ctx context.Context, b *bucket.Bucket, written []time.Time) error {
 	var all []policy.Backup
-	for _, at := range slices.CompactFunc(written, time.Time.Equal) { // A kit replaces one of the same second.
+	for _, at := range slices.CompactFunc(written, time.Time.Equal) { // Kits written in the same second share a key.
 		all = append(all, policy.Backup{ID: names.Kit(at), Time: at, Scheduled: true, Verified: true})
 	}
 	k := ptr.Deref(r.config.Spec.RecoveryKit.Keep, steading.Retention{})

@@ -60,7 +60,7 @@ func (a *aheadReader) Read(b []byte) (int, error) {
 	return n, nil
 }
 
-// failure returns the source's error, once Read has come to it.
+// failure returns the source's error, once Read has reached it.
 func (a *aheadReader) failure() error {
 	if a.current.err == io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
 		return nil

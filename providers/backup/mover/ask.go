@@ -15,10 +15,10 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recipe"
 )
 
-// askTimeout is short, since a server that is asked was ready a moment ago.
+// askTimeout is short, because the server that an [Ask] order queries was ready a moment ago.
 const askTimeout = 30 * time.Second
 
-// reach tries the bucket as the steps after it will use it.
+// reach tests access to the bucket in the same way as the later steps use it.
 func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
 	b, upload := bucket{transport, cmp.Or(u.Patience, askTimeout)}, u.Order.Upload
 	if upload == nil {
@@ -32,7 +32,7 @@ func (u *Mover) reach(ctx context.Context, transport http.RoundTripper) error {
 	return cmp.Or(err, parts.Close())
 }
 
-// login waits for the store's server, and checks what the action needs of it.
+// login waits for the store's server, and checks the action's preconditions.
 func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Duration) error {
 	if u.Order.Action == Ask {
 		patience = min(patience, askTimeout)
@@ -53,7 +53,7 @@ func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Durati
 	return nil
 }
 
-// fit shows the recipe the beginning of the artifact. It needs no server.
+// fit lets the recipe inspect the beginning of the artifact, to check that it can be restored. It needs no server.
 func (u *Mover) fit(ctx context.Context, r recipe.Recipe, b bucket) error {
 	inspector, ok := r.(recipe.Inspector)
 	if !ok {

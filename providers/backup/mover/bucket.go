@@ -13,13 +13,13 @@ import (
 	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
-// A bucket is reached by signed URLs. Redirects are not followed.
+// A bucket is a client for presigned URLs. It does not follow redirects.
 type bucket struct {
 	transport http.RoundTripper
 	patience  time.Duration
 }
 
-// answerError leaves out the store's message, which can quote the signed request.
+// answerError is an error response from the S3 server. It omits the server's message, which can quote the signed request.
 type answerError struct {
 	status int
 	Code   string `xml:"Code"`
@@ -37,10 +37,10 @@ func (e answerError) Error() string {
 	}
 }
 
-// passing reports whether another try may succeed.
+// passing reports whether the error is transient, so that a retry may succeed.
 func (e answerError) passing() bool {
 	return e.status >= http.StatusInternalServerError && !wire.Full(e.status, e.Code) || e.status == http.StatusTooManyRequests ||
-		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout" || e.Code == "ExpiredToken" // New URLs may be on their way.
+		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout" || e.Code == "ExpiredToken" // Renewed URLs may arrive soon.
 }
 
 func (b bucket) put(ctx context.Context, url string, part *io.SectionReader, header http.Header) error {
@@ -51,7 +51,7 @@ func (b bucket) put(ctx context.Context, url string, part *io.SectionReader, hea
 	return response.Body.Close()
 }
 
-// get an object of a known size from an offset on.
+// get reads an object of a known size, starting at offset.
 func (b bucket) get(ctx context.Context, url string, offset, size int64) (io.ReadCloser, error) {
 	header := http.Header{}
 	if offset > 0 {
@@ -83,7 +83,7 @@ func (b bucket) reach(ctx context.Context, url string) error {
 	return response.Body.Close()
 }
 
-// do sends a request until it succeeds, is refused, or patience ends.
+// do retries a request until it succeeds, fails permanently, or times out.
 func (b bucket) do(ctx context.Context, method, url string, header http.Header, body *io.SectionReader) (*http.Response, error) {
 	var response *http.Response
 	err := retry(ctx, b.patience, func() (bool, error) {
@@ -103,7 +103,7 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 			return false, nil
 		}
 		answer := answerError{status: response.StatusCode}
-		_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's answer has no code.
+		_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's response has no error code.
 		_ = response.Body.Close()
 		return answer.passing(), failedError{StoreRefused, answer}
 	})

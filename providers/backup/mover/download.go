@@ -7,10 +7,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
-// maxBreaks is how often in a row a connection may break without giving a byte.
+// maxBreaks is the number of consecutive times that a connection may break without delivering a byte.
 const maxBreaks = 5
 
-// A download resumes where a connection broke. Stores close connections that idle while a database builds an index.
+// A download is a reader that resumes after a broken connection. S3 servers close connections that are idle while a database builds an
+// index.
 type download struct {
 	open   func(offset int64) (io.ReadCloser, error)
 	body   io.ReadCloser

@@ -15,13 +15,15 @@ import (
 
 const (
 	reportEvery = 2 * time.Second
-	// stageEvery is short, since the environment may be frozen until a new stage is seen.
+	// stageEvery is the polling interval for stage changes. It is short, because the environment may stay frozen until a new stage is
+	// reported.
 	stageEvery = 20 * time.Millisecond
-	// memoryLimit leaves room for the program's code within 128 MiB. Most of the heap is buffers, so little garbage is allowed on top.
+	// memoryLimit leaves room for the binary's code within 128 MiB. Most of the heap is buffers, so gcPercent allows little garbage on top
+	// of it.
 	memoryLimit, gcPercent = 108 << 20, 30
 )
 
-// Main runs the mover's command line, without the program's name, and returns the exit code.
+// Main runs the mover's command line and returns the exit code. args excludes the binary's name.
 func Main(args []string) int {
 	var err error
 	switch {
@@ -46,7 +48,7 @@ func Main(args []string) int {
 	return 0
 }
 
-// install copies this program, so that a container of another image can run it.
+// install copies this binary, so that a container with another image can run it.
 func install(destination string) error {
 	self, err := os.Open("/proc/self/exe")
 	if err != nil {

@@ -22,14 +22,14 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Mover carries out one order.
+// A Mover executes one order.
 type Mover struct {
 	Order Order
-	// Env has the variables of the component's container.
+	// Env holds the environment variables of the component's container.
 	Env []string
-	// Patience is how long a server or the bucket may be away. The default is two minutes, and 30 seconds for [Reach].
+	// Patience is how long to retry while a server or the bucket is unavailable. The default is two minutes, or 30 seconds for [Reach].
 	Patience time.Duration
-	// Reread returns the order's latest revision, whose URLs replace those that have ended. Optional.
+	// Reread returns the order's latest revision, whose URLs replace expired ones. Optional.
 	Reread func() (Order, error)
 
 	dataSize, size counter
@@ -41,12 +41,12 @@ type Mover struct {
 	ownersLost     bool
 }
 
-// Progress may be called while the unit runs.
+// Progress returns the current progress. It is safe to call during [Mover.Run].
 func (u *Mover) Progress() Report {
 	return Report{DataSize: u.dataSize.Load(), Size: u.size.Load(), Changed: u.changed.Load(), Stage: *cmp.Or(u.stage.Load(), new(Stage))}
 }
 
-// Run the order to its end.
+// Run executes the order and returns the final report.
 func (u *Mover) Run(ctx context.Context) Report {
 	err := u.run(ctx)
 	report := u.Progress()
@@ -81,7 +81,7 @@ func (u *Mover) run(ctx context.Context) error {
 	if o.Action == Fit {
 		return u.fit(ctx, r, b)
 	}
-	if o.Turn != nil { // Before the login, whose connection may not last that long.
+	if o.Turn != nil { // Wait before logging in, since the connection might not last that long.
 		if _, err := u.await(ctx, b, o.Turn.URL, Waiting, Others); err != nil {
 			return err
 		}
@@ -117,10 +117,10 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 }
 
-// fix reports that the pause may end.
+// fix reports that the dump's point in time is fixed, so the pause may end.
 func (u *Mover) fix() { u.stage.Store(new(Fixed)) }
 
-// dump uploads the artifact. Compressing and encrypting go on while write works.
+// dump uploads the artifact. Compression and encryption run concurrently with write.
 func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, io.Writer) error) (err error) {
 	u.digest, err = u.upload(ctx, b, *u.Order.Upload, u.Order.Key, &u.size, func(encrypted io.Writer) error {
 		ctx, cancel := context.WithCancel(ctx)
@@ -133,7 +133,7 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 				u.fix()
 				err = buffered.Flush()
 			} else {
-				err = fmt.Errorf("%w", err) // A plain io.EOF would pass for the dump's end.
+				err = fmt.Errorf("%w", err) // A bare io.EOF would look like the end of the dump.
 			}
 			in.CloseWithError(err)
 		})
@@ -149,7 +149,7 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 	return err
 }
 
-// upload encrypts what write writes, and returns the digest of the age file.
+// upload encrypts and uploads the output of write, and returns the digest of the age file.
 func (u *Mover) upload(ctx context.Context, b bucket, to Upload, key string, size *counter, write func(io.Writer) error) (string, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	parts := newUploader(to, func(url string, part *io.SectionReader, header http.Header) error {
@@ -185,13 +185,13 @@ func (u *Mover) restore(ctx context.Context, r recipe.Recipe, b bucket) error {
 	return cmp.Or(data.Close(), err)
 }
 
-// An artifact is fetched, decrypted and decompressed while its reader works.
+// An artifact is a reader that downloads, decrypts and decompresses in the background.
 type artifact struct {
 	io.Reader
 	close func() error
 }
 
-// Close returns the file's own error, if the reader has come to it.
+// Close returns the file's own error, if the reader has reached it.
 func (a artifact) Close() error { return a.close() }
 
 func (u *Mover) open(ctx context.Context, b bucket, d *Download) (io.ReadCloser, error) {
@@ -230,7 +230,7 @@ func (c *counter) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// retry calls try for as long as it asks for a retry, up to patience.
+// retry calls try until it returns again == false, or the timeout given by patience expires.
 func retry(ctx context.Context, patience time.Duration, try func() (again bool, err error)) error {
 	again, err := try()
 	deadline := time.Now().Add(patience)

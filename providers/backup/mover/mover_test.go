@@ -61,7 +61,7 @@ func (s fileStore) roundTrip(t *testing.T, d *bundles.Destination, run bundles.R
 	}
 }
 
-// changing runs an order after a change.
+// changing returns a runner that modifies each order before running it.
 func changing(change func(*mover.Order), run bundles.Runner) bundles.Runner {
 	return func(ctx context.Context, o mover.Order) mover.Report {
 		change(&o)
@@ -82,7 +82,7 @@ func TestTheProgramStaysBelow128MiB(t *testing.T) {
 	program := must(bundles.BuildProgram(t.Context(), dir))
 	newFileStore(t, 0).roundTrip(t, d, program.Run)
 	s := newFileStore(t, 80<<20)
-	// The largest parts that wait in memory, and parts that wait in files.
+	// Test the largest parts that are buffered in memory, and parts that are buffered in files.
 	for _, size := range []int64{8 << 20, 35 << 20} {
 		s.roundTrip(t, d, withParts(size, program.Run))
 	}

@@ -1,7 +1,7 @@
 // Package mover streams one store of an environment to the bucket, or back.
 //
-// A unit runs where the environment's owners can look into it. So its [Order] holds only what concerns one artifact: public
-// recipients and URLs for a dump, or a URL and a file key for a restore. It answers with lines of [Report].
+// It runs in a backup pod (a unit), which the environment's owners can inspect. An [Order] therefore holds only the data for one artifact:
+// public recipients and URLs for a dump, or a URL and a file key for a restore. The unit prints each [Report] as one line.
 package mover
 
 import (
@@ -25,13 +25,13 @@ const (
 	Dump Action = "Dump"
 	// Restore replaces the store's data. It may be repeated after a failure.
 	Restore Action = "Restore"
-	// Check asks the component whether it works.
+	// Check verifies that the component works.
 	Check Action = "Check"
-	// Reach tries the bucket: it sends one part of the Upload, or else asks for Download.URL, whose object need not exist.
+	// Reach tests access to the bucket: it uploads one part of the Upload, or else requests Download.URL, whose object need not exist.
 	Reach Action = "Reach"
-	// Ask finds out whether the store's server can be dumped.
+	// Ask checks whether the store's server can be dumped.
 	Ask Action = "Ask"
-	// Fit finds out whether the component's image can restore the Download.
+	// Fit checks whether the component's image can restore the Download.
 	Fit Action = "Fit"
 	// Empty removes all files of a volume.
 	Empty Action = "Empty"
@@ -39,7 +39,7 @@ const (
 
 const maxOrder = 8 << 20
 
-// An Order tells a unit what to do. It is a secret.
+// An Order describes the work of a unit. It must be treated as a secret.
 type Order struct {
 	Action Action       `json:"action"`
 	Store  stores.Store `json:"store"`
@@ -56,57 +56,58 @@ type Order struct {
 	Recipients []string  `json:"recipients,omitempty"`
 	Upload     *Upload   `json:"upload,omitempty"`
 	Download   *Download `json:"download,omitempty"`
-	// Base is the full copy of a volume, of which Download has the difference.
+	// Base is the full copy of the volume that the incremental Download applies to.
 	Base *Download `json:"base,omitempty"`
-	// Passes makes the dump of a volume more than one full copy at rest.
+	// Passes enables live or incremental dumps of a volume, instead of a single full copy at rest.
 	Passes *Passes `json:"passes,omitempty"`
-	// Turn is an object that says [Others] when a dump may begin, so that its pod can start before the pause.
+	// Turn is a signal object that contains [Others] once the dump may begin. It lets the dump's pod start before the pause.
 	Turn *Download `json:"turn,omitempty"`
-	// Only restores one path of a volume, and leaves the rest.
+	// Only limits a restore to one path of a volume, and leaves the rest unchanged.
 	Only *Only `json:"only,omitempty"`
 }
 
 // Only is a file or folder to restore.
 type Only struct {
-	// Path from the volume's top.
+	// Path is relative to the volume's root.
 	Path string `json:"path"`
-	// Overwrite replaces what is there. Otherwise the old version is put beside it.
+	// Overwrite replaces the existing file or folder. Otherwise the backed-up version is restored next to it.
 	Overwrite bool `json:"overwrite,omitempty"`
 }
 
-// Passes say how to copy a volume that may be in use, or of which an earlier copy exists.
+// Passes configures the dump of a volume that may be in use, or that has an earlier copy.
 type Passes struct {
-	// Since is the index of a full copy. The artifact is the difference from it, if that is worthwhile or Insist is set.
+	// Since is the index of a full copy. The artifact is an incremental copy against it, if that is worthwhile or Insist is set.
 	Since  *Download `json:"since,omitempty"`
 	Insist bool      `json:"insist,omitempty"`
-	// Index takes the index, if the artifact is a full copy. IndexKey is its key in the bucket.
+	// Index is the upload for the index, if the artifact is a full copy. IndexKey is the index's key in the bucket.
 	Index    *Upload `json:"index,omitempty"`
 	IndexKey string  `json:"indexKey,omitempty"`
-	// Ahead only copies the volume while it is in use, as the base of a later dump. Nothing is uploaded if Since will do.
+	// Ahead only copies the volume while it is in use, as the base of a later dump. Nothing is uploaded if Since is a suitable base.
 	Ahead bool `json:"ahead,omitempty"`
-	// Signal is the URL of an object that says [Frozen] or [Stopped] once the environment is paused. The unit copies the volume while it
-	// is in use, and then waits for that. Without Ahead and Signal, the volume is at rest.
+	// Signal is the URL of an object that contains [Frozen] or [Stopped] once the environment is paused. The unit copies the volume while
+	// it is in use, and then waits for the signal. If neither Ahead nor Signal is set, the volume is at rest.
 	Signal string `json:"signal,omitempty"`
 }
 
-// What a signal says.
+// Contents of a signal object.
 const (
 	Frozen  = "Frozen"
 	Stopped = "Stopped"
-	// Others follows them once the home has its moment.
+	// Others follows Frozen or Stopped once the home's point in time is fixed. The other dumps may then begin.
 	Others = "Others"
 )
 
-// An Upload takes one artifact in parts of equal size.
+// An Upload receives one artifact in parts of equal size.
 type Upload = wire.Upload
 
-// A Download gives one artifact, with the size and digest from its manifest.
+// A Download provides one artifact, with the size and digest from its manifest.
 type Download struct {
 	URL     string `json:"url"`
 	FileKey []byte `json:"fileKey,omitempty"`
 	Size    int64  `json:"size,omitempty"`
 	SHA256  string `json:"sha256,omitempty"`
-	// Amended marks an archive of several passes. A unit that cannot restore one refuses the unknown field, before it changes anything.
+	// Amended marks an archive of several passes. A unit that cannot restore such an archive rejects this unknown field before it changes
+	// anything.
 	Amended bool `json:"amended,omitempty"`
 }
 

@@ -28,7 +28,7 @@ func (o Order) Links() (uploads []*Upload, downloads []*string) {
 	return uploads, downloads
 }
 
-// linkFor returns the order's URL for the object and the part that another URL names, or nil.
+// linkFor returns the order's URL for the same object and part as old, or nil.
 func (o Order) linkFor(old *url.URL) *url.URL {
 	uploads, downloads := o.Links()
 	if number, err := strconv.Atoi(old.Query().Get("partNumber")); err == nil {
@@ -49,15 +49,15 @@ func (o Order) linkFor(old *url.URL) *url.URL {
 
 var errRenewed = errors.New("the signed URL has ended")
 
-// renewing sends requests to the URLs of the order's latest revision. URLs end with the credential that signed them, so a long step
-// outlives its first ones.
+// renewing is a transport that sends requests to the URLs of the order's latest revision. URLs expire with the credential that signed them,
+// so a long step outlives its original URLs.
 type renewing struct {
 	next   http.RoundTripper
 	reread func() (Order, error)
 	latest atomic.Pointer[Order]
 }
 
-// RoundTrip turns a refusal into an error that is tried again, if the order has another URL by now.
+// RoundTrip turns a rejected request into a retryable error if the order now has a different URL for it.
 func (t *renewing) RoundTrip(r *http.Request) (*http.Response, error) {
 	if latest := t.latest.Load(); latest != nil {
 		if link := latest.linkFor(r.URL); link != nil {

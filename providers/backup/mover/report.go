@@ -28,9 +28,9 @@ var reasons = []string{"", StoreUnreachable, StoreRefused, TooLarge, LoginFailed
 // maxMessage keeps a report within the 4096 bytes of a termination message, however JSON escapes it.
 const maxMessage = 600
 
-// A Report says how far a unit is. With neither Done nor a Reason, it still runs.
+// A Report describes a unit's progress. If neither Done nor Reason is set, the unit is still running.
 type Report struct {
-	// Done says that the unit has succeeded.
+	// Done is true if the unit has succeeded.
 	Done bool `json:"done"`
 	// DataSize counts bytes before compression, and Size those of the age file.
 	DataSize int64 `json:"dataSize"`
@@ -39,35 +39,35 @@ type Report struct {
 	SHA256  string `json:"sha256,omitempty"`
 	Reason  string `json:"reason,omitempty"`
 	Message string `json:"message,omitempty"`
-	// Changed says that a restore has begun, so the old data may be gone.
+	// Changed is true if a restore has begun, so the old data may be gone.
 	Changed bool `json:"changed,omitempty"`
-	// Damaged says that the server's own data is why it failed, so it may work with empty volumes.
+	// Damaged is true if the server's own data caused the failure, so a retry with empty volumes may succeed.
 	Damaged bool `json:"damaged,omitempty"`
-	// Stage is how far a dump is with its pause.
+	// Stage is the dump's progress with respect to the pause.
 	Stage Stage `json:"stage,omitempty"`
 	// Volume describes the finished dump of a volume with [Passes].
 	Volume VolumeReport `json:"volume,omitzero"`
-	// OwnersLost says that a restore could not give files their owners.
+	// OwnersLost is true if a restore could not set the ownership of files.
 	OwnersLost bool `json:"ownersLost,omitempty"`
-	// Suffix ends the name of a path that was restored beside the present one.
+	// Suffix was appended to the name of a path that was restored next to the existing one.
 	Suffix string `json:"suffix,omitempty"`
 }
 
-// A Stage says what a dump needs of the environment.
+// A Stage describes what a dump needs from the environment.
 type Stage string
 
 const (
-	// Waiting needs the pause now.
+	// Waiting means that the dump needs the environment to be paused now.
 	Waiting Stage = "Waiting"
-	// Restless needs the runtime to stop, since files change although it is frozen.
+	// Restless means that the runtime must stop, because files change even though it is frozen.
 	Restless Stage = "Restless"
-	// Untracked needs the runtime to stop, since the file system does not show every change.
+	// Untracked means that the runtime must stop, because the file system does not reveal every change.
 	Untracked Stage = "Untracked"
-	// Fixed needs the pause no longer.
+	// Fixed means that the dump no longer needs the pause.
 	Fixed Stage = "Fixed"
 )
 
-// A VolumeReport says what kind of archive a volume has become.
+// A VolumeReport describes the archive that was created from a volume.
 type VolumeReport struct {
 	// Difference is true if the archive needs the full copy that the order named, and Amended if it has several passes.
 	Difference bool `json:"difference,omitempty"`

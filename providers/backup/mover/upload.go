@@ -13,9 +13,9 @@ import (
 )
 
 const (
-	// Larger parts wait in temporary files. They are encrypted by then.
+	// Larger parts are buffered in temporary files. They are already encrypted at that point.
 	maxPartInMemory = 8 << 20
-	// turns is the number of buffers, and so of parts that are under way at a time.
+	// turns is the number of buffers, and therefore of parts in flight at a time.
 	turns = wire.Turns
 )
 
@@ -96,7 +96,7 @@ func (u *uploader) send() {
 	}()
 }
 
-// wait until a buffer is free.
+// wait blocks until the buffer with the given index is free.
 func (u *uploader) wait(turn int) error {
 	if u.sending[turn] == nil {
 		return nil

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	// signalEvery is the time between two looks at the signal. The environment may stand still for that long in vain.
+	// signalEvery is the polling interval for the signal. It can extend the environment's pause by that much.
 	signalEvery = 50 * time.Millisecond
 	// A live pass that takes longer than catchUp is followed by another, so that less is left for the pause.
 	catchUp = 3 * time.Second
-	// A frozen volume that keeps changing gets maxRounds, as long as each copies less than cheapRound.
+	// A frozen volume that keeps changing gets up to maxRounds passes, as long as each copies fewer than cheapRound bytes.
 	maxRounds, cheapRound = 4, 64 << 20
 )
 
@@ -79,7 +79,7 @@ func (u *Mover) dumpVolume(ctx context.Context, b bucket) error {
 	return err
 }
 
-// chooseBase makes the archive a difference, if it can and should be one.
+// chooseBase switches the archive to an incremental copy, if that is possible and worthwhile.
 func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volume.Packer) error {
 	d := u.Order.Passes.Since
 	file := &download{open: func(offset int64) (io.ReadCloser, error) { return b.get(ctx, d.URL, offset, d.Size) }}
@@ -90,7 +90,7 @@ func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volume.Packer) erro
 		index, err = volume.ReadIndex(plain, d.Size)
 	}
 	if err != nil {
-		return context.Cause(ctx) // Without its index, a full copy is made.
+		return context.Cause(ctx) // Fall back to a full copy if the index is unreadable.
 	}
 	if u.volume.Difference = u.Order.Passes.Insist; !u.volume.Difference {
 		u.volume.Difference, err = p.Worthwhile(ctx, index)
@@ -101,7 +101,7 @@ func (u *Mover) chooseBase(ctx context.Context, b bucket, p *volume.Packer) erro
 	return err
 }
 
-// passes copies what it can while the volume is in use, and the rest in the pause.
+// passes copies as much as possible while the volume is in use, and the rest during the pause.
 func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Writer, tracks bool) error {
 	o, needs := u.Order.Passes, Untracked
 	if tracks && (o.Ahead || o.Signal != "") {
@@ -133,7 +133,8 @@ func (u *Mover) passes(ctx context.Context, b bucket, p *volume.Packer, w io.Wri
 	return err
 }
 
-// whileFrozen reports whether the archive has the volume as it was at one moment. Some processes cannot be frozen.
+// whileFrozen copies a frozen volume, and reports whether the archive is consistent with a single point in time. It may not be, because
+// some processes cannot be frozen.
 func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, error) {
 	for range maxRounds {
 		changed, err := p.Pass(ctx, w, volume.Frozen)
@@ -147,11 +148,12 @@ func whileFrozen(ctx context.Context, p *volume.Packer, w io.Writer) (bool, erro
 	return false, nil
 }
 
-// await returns the signal once it is one of those wanted. Until then the unit reports the stage. The step's deadline ends the wait.
+// await polls the signal until it has one of the wanted values, and returns that value. Until then, the unit reports stage. The step's
+// deadline limits the wait.
 func (u *Mover) await(ctx context.Context, b bucket, signal string, stage Stage, wanted ...string) (string, error) {
 	b.patience = 0
 	for {
-		// A store answers 403 or 404 while the object is missing.
+		// The S3 server returns 403 or 404 while the object is missing.
 		if response, err := b.do(ctx, http.MethodGet, signal, http.Header{}, nil); err == nil {
 			said, _ := io.ReadAll(io.LimitReader(response.Body, 64))
 			if _ = response.Body.Close(); slices.Contains(wanted, string(said)) {

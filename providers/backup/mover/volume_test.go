@@ -37,7 +37,7 @@ func volumeOrder(dir string) mover.Order {
 	return mover.Order{Dir: dir, Store: stores.Store{Name: "home", Recipe: stores.Volume}}
 }
 
-// dumpLive makes a bundle of a volume in use. It calls at for each stage, and gives the unit the signal that at returns.
+// dumpLive creates a bundle of a volume in use. It calls at for each stage, and sends the unit the signal that at returns.
 func dumpLive(t *testing.T, d *bundles.Destination, dir string, last *bundle.Bundle, at func(mover.Stage) string) *bundle.Bundle {
 	t.Helper()
 	url, say, err := d.Signal(t.Context())
@@ -74,7 +74,7 @@ func TestADumpBesideTheHomeWaitsForItsTurn(t *testing.T) {
 	d, dir := bundles.New(t), t.TempDir()
 	url, say, err := d.Signal(t.Context())
 	check(err)
-	check(say(mover.Frozen)) // That is meant for the home.
+	check(say(mover.Frozen)) // This signal is only for the home.
 	o := volumeOrder(dir)
 	o.Turn = &mover.Download{URL: url}
 	b := must(d.Dump(t.Context(), func(ctx context.Context, o mover.Order) mover.Report {
@@ -120,7 +120,7 @@ func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
 		t.Errorf("the third bundle has %d of %d bytes: %+v", third.Size(), third.WholeSize(), third.Info)
 	}
 
-	// A file is whole, and opens as docs/reference/bundles.md says.
+	// An exported file is self-contained, and opens as docs/reference/bundles.md describes.
 	var file bytes.Buffer
 	check(third.WriteFile(t.Context(), &file, third.Recipients))
 	whole, byHand := must(bundle.OpenFile(t.Context(), bytes.NewReader(file.Bytes()), int64(file.Len()), d.Keys)), t.TempDir()
@@ -145,7 +145,8 @@ func TestABundleHoldsWhatChangedUntilThePause(t *testing.T) {
 	}
 }
 
-// A process that cannot be frozen counts up in a, and then in z. No moment has z ahead of a, or two behind.
+// A process that cannot be frozen increments a counter in file a, and then in file z. In a consistent copy, z is never ahead of a, or two
+// behind.
 func TestAWriterThatGoesOnNeverTearsABundle(t *testing.T) {
 	d, dir, spare := bundles.New(t), t.TempDir(), filepath.Join(t.TempDir(), "next")
 	sh(t, dir, "echo 0 | tee a z; touch m{1..300}")
@@ -172,7 +173,7 @@ func TestAWriterThatGoesOnNeverTearsABundle(t *testing.T) {
 	}
 }
 
-// The release c53b7c0 has written testdata/released, with keys that protect nothing else.
+// testdata/released was written by release c53b7c0, with keys that protect nothing else.
 func TestABundleOfTheLastReleaseIsRestored(t *testing.T) {
 	d, files, entries := bundles.New(t), os.DirFS("testdata/released"), map[string][]byte{}
 	for _, entry := range must(fs.ReadDir(files, "keys")) {
@@ -190,7 +191,7 @@ func TestABundleOfTheLastReleaseIsRestored(t *testing.T) {
 	if got, want := sh(t, restored(t, d, b), listing), string(must(fs.ReadFile(files, "listing"))); got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
-	// The release reads what needs nothing new.
+	// A bundle that uses no new feature must stay readable by that release.
 	if plain := must(d.Dump(t.Context(), bundles.InProcess(), volumeOrder(t.TempDir()))); plain.SchemaVersion != 1 {
 		t.Errorf("a full copy at rest has format %d", plain.SchemaVersion)
 	}

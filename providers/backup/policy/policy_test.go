@@ -12,7 +12,8 @@ func at(text string) time.Time {
 	return t
 }
 
-// nights makes a backup of each size, a day apart from 1 January 2025, and applies retention after each. A negative size is accepted.
+// nights creates one backup of each size, a day apart from 1 January 2025, and applies retention after each. A negative size sets
+// SizeAccepted.
 func nights(k Keep, sizes ...int64) (kept string, shrunk bool) {
 	var all []Backup
 	for i, size := range sizes {

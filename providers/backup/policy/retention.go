@@ -1,4 +1,4 @@
-// Package policy decides when backups are made and when they expire. It does no I/O and reads no clock.
+// Package policy decides when backups are due and when they expire. It does no I/O and does not read the clock.
 package policy
 
 import (
@@ -8,8 +8,9 @@ import (
 	"time"
 )
 
-// Keep says how many backups stay. Last counts backups. Each other tier keeps the newest backup of that many days, ISO weeks,
-// months or years that have one. So backups expire because newer ones come, never because time passes. The zero value keeps all.
+// Keep is a retention policy. Last is the number of most recent backups to retain. Each other tier retains the newest backup of that many
+// days, ISO weeks, months or years, counting only periods that have a backup. Backups therefore expire because newer ones are added, never
+// because time passes. The zero value retains all backups.
 type Keep struct{ Last, Daily, Weekly, Monthly, Yearly int }
 
 // A Backup is a complete bundle.
@@ -17,21 +18,22 @@ type Backup struct {
 	ID   string
 	Time time.Time
 	Size int64
-	// Only backups that are both scheduled and read back count, and only they expire.
+	// Only backups that are both scheduled and verified count toward retention, and only they expire.
 	Scheduled, Verified bool
-	// SizeAccepted says that a person knows why this backup is smaller than those before it.
+	// SizeAccepted is true if a user has confirmed that this backup may be smaller than earlier ones.
 	SizeAccepted bool
 }
 
-// A Decision says what to delete.
+// A Decision lists the backups to delete.
 type Decision struct {
-	// Expired has IDs, the oldest first. The newest backup that counts is never among them.
+	// Expired holds backup IDs, oldest first. It never includes the newest backup that counts toward retention.
 	Expired []string
-	// Shrunk says that the size has halved from one backup to the next, and has not recovered. Data may be lost, so nothing expires.
+	// Shrunk is true if the size has halved from one backup to the next, and has not recovered. Data may have been lost, so nothing
+	// expires.
 	Shrunk bool
 }
 
-// Decide for the backups of one environment. Days begin at midnight in loc, or in UTC if that is nil.
+// Decide applies the policy to the backups of one environment. Days begin at midnight in loc, or in UTC if loc is nil.
 func (k Keep) Decide(backups []Backup, loc *time.Location) Decision {
 	good := slices.DeleteFunc(slices.Clone(backups), func(b Backup) bool { return !b.Scheduled || !b.Verified })
 	slices.SortFunc(good, func(a, b Backup) int { return cmp.Or(b.Time.Compare(a.Time), cmp.Compare(b.ID, a.ID)) })
@@ -71,7 +73,8 @@ func (k Keep) tiers() []tier {
 	}
 }
 
-// shrunk looks past the last two backups: otherwise the second empty backup would let the full ones expire.
+// shrunk reports whether the size has halved and not recovered. It checks more than the last two backups, because otherwise a second empty
+// backup would let the full ones expire.
 func shrunk(newestFirst []Backup) bool {
 	var largestSince int64
 	for _, b := range newestFirst {

@@ -10,10 +10,11 @@ import (
 // maxMissed bounds the count of missed times, and so the work after a long outage.
 const maxMissed = 1000
 
-// A Schedule says when backups are due. A time that daylight saving skips or repeats fires exactly once.
+// A Schedule defines when backups are due. A time that daylight saving skips or repeats fires exactly once.
 type Schedule struct{ window.Cron }
 
-// ParseSchedule takes five fields or a word such as @daily, and a zone such as Europe/Berlin. The empty zone is UTC.
+// ParseSchedule parses a cron expression with five fields or a descriptor such as @daily, in a zone such as Europe/Berlin. The empty zone
+// is UTC.
 func ParseSchedule(expression, zone string) (*Schedule, error) {
 	loc, err := window.ParseZone(zone)
 	if err != nil {
@@ -29,18 +30,18 @@ func ParseSchedule(expression, zone string) (*Schedule, error) {
 	return &Schedule{c}, nil
 }
 
-// Due says what a schedule asks for now.
+// Due is the result of evaluating a schedule at the current time.
 type Due struct {
 	// At is the scheduled time of the backup to start, or zero if there is none.
 	At time.Time
-	// Missed counts the other times since the last backup, up to 1000. They are not made up for.
+	// Missed counts the other scheduled times since the last backup, up to 1000. They are not run later.
 	Missed int
 	// Next is the first scheduled time after now.
 	Next time.Time
 }
 
-// Due takes the time of the last backup, or that at which the schedule began. A backup may start up to window late, so that one
-// for the night does not pause an environment at noon. A window of zero has no end.
+// Due evaluates the schedule at now. last is the time of the last backup, or the time at which the schedule began. A backup may start at
+// most window late, so that a nightly backup does not pause an environment at noon. A zero window means no limit.
 func (s *Schedule) Due(last, now time.Time, window time.Duration) Due {
 	due := Due{Next: s.Next(now)}
 	latest := s.latest(now)

@@ -40,7 +40,7 @@ func newAPI(t Target) (*api, error) {
 	return a, err
 }
 
-// tlsConfig is nil unless the store has the option ca.
+// tlsConfig returns nil unless the store has the option ca.
 func (t Target) tlsConfig() (config *tls.Config, _ error) {
 	if file := t.Store.Options["ca"]; file != "" {
 		config = &tls.Config{RootCAs: x509.NewCertPool(), MinVersion: tls.VersionTLS12}
@@ -51,7 +51,7 @@ func (t Target) tlsConfig() (config *tls.Config, _ error) {
 	return config, nil
 }
 
-// statusError leaves out the answer's body, which may quote data.
+// statusError is an HTTP error status. It omits the response body, which may quote data.
 type statusError struct {
 	request string
 	status  int
@@ -106,7 +106,7 @@ func (a *api) stream(ctx context.Context, request, contentType string, body io.R
 	return read(response.Body)
 }
 
-// call sends and reads JSON. Either may be nil.
+// call sends in as JSON and decodes the response into out. Either may be nil.
 func (a *api) call(ctx context.Context, request string, in, out any) error {
 	var body io.Reader
 	if in != nil {
@@ -135,7 +135,7 @@ func writeJSON(value any) func(io.Writer) error {
 	return func(w io.Writer) error { return json.NewEncoder(w).Encode(value) }
 }
 
-// decode the next section, which is one JSON value.
+// decode reads the next section, which is one JSON value, into out.
 func (s *sections) decode(name string, out any) error {
 	if err := s.open(name); err != nil {
 		return err

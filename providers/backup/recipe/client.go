@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// notConnected matches the error of a client of PostgreSQL, MariaDB or MySQL that has not reached its server, and so has done nothing.
+// notConnected matches the error of a PostgreSQL, MariaDB or MySQL client that could not connect to its server, and therefore did nothing.
 var notConnected = regexp.MustCompile(`^\S+: (` + strings.Join([]string{
 	`\S+ error: could not (translate host name|connect to database)`,
 	`\S+ error: connection to server .* Connection refused`,
@@ -19,8 +19,8 @@ var notConnected = regexp.MustCompile(`^\S+: (` + strings.Join([]string{
 // reconnectPauses are short, since the environment may be frozen meanwhile.
 var reconnectPauses = []time.Duration{100 * time.Millisecond, 400 * time.Millisecond, time.Second}
 
-// runClient runs a database's client, and again if it cannot connect. A dump makes a dozen connections, and one lost DNS answer
-// would otherwise keep it out of the backup.
+// runClient runs a database client, and retries if it cannot connect. A dump opens about a dozen connections, and one lost DNS response
+// would otherwise exclude it from the backup.
 func (t Target) runClient(ctx context.Context, script string, out io.Writer, command ...string) error {
 	for try := 0; ; try++ {
 		err := t.run(ctx, strings.NewReader(script), out, command...)

@@ -17,8 +17,9 @@ var (
 	tableGrant       = regexp.MustCompile(`(?m)^GRANT ((?:` + privilege + `(?:, )?)+)( ON ` + quotedName + `\.` + quotedName + ` TO .*);$`)
 )
 
-// tolerateStaleGrants rewrites a script of MariaDB's users so that grants on missing tables and columns are skipped. The server
-// keeps and dumps such grants after a DROP, but refuses to make them. Each column gets its own statement, so the others stay.
+// tolerateStaleGrants rewrites a script of MariaDB's users so that grants on missing tables and columns are skipped. The server retains and
+// dumps such grants after a DROP, but cannot recreate them. Each column gets its own statement, so that the grants on other columns
+// survive.
 func tolerateStaleGrants(script string) string {
 	return tableGrant.ReplaceAllStringFunc(script, func(line string) string {
 		// 1054 is an unknown column, and 1146 an unknown table.

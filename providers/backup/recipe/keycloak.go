@@ -16,12 +16,12 @@ import (
 
 const (
 	keycloakPage = 100
-	// masked stands for a secret in an export. Imported, it would become the secret.
+	// masked is the placeholder for a secret in an export. If it were imported, it would become the secret.
 	masked = "**********"
 )
 
-// keycloak dumps one realm by the admin API: realm.json, and users.ndjson with each user's groups, roles and linked accounts.
-// The API gives out no passwords, so a restore only adds: a user who is still there keeps theirs.
+// keycloak dumps one realm through the admin API: realm.json, and users.ndjson with each user's groups, roles and linked accounts. The API
+// does not return passwords, so a restore only adds, and existing users keep their passwords.
 type keycloak struct {
 	server *api
 	login  url.Values
@@ -41,7 +41,7 @@ func newKeycloak(t Target) (Recipe, error) {
 	return keycloak{server: a, name: name, realm: "/admin/realms/" + url.PathEscape(name), login: login}, err
 }
 
-// keycloakLogin returns the form of the service account or the user that the options name, or else of the bootstrap user.
+// keycloakLogin returns the login form for the service account or user that the options name, or else for the bootstrap user.
 func keycloakLogin(t Target) (url.Values, error) {
 	o := t.Store.Options
 	password := t.setting("KC_BOOTSTRAP_ADMIN_PASSWORD", "KEYCLOAK_ADMIN_PASSWORD")
@@ -129,7 +129,7 @@ func (k keycloak) Dump(ctx context.Context, w io.Writer) error {
 	if err := writeSection(archive, "realm.json", writeJSON(realm)); err != nil {
 		return err
 	}
-	accounts := fieldOf(objectsIn(realm["users"]), "id") // The export has the clients' service accounts.
+	accounts := fieldOf(objectsIn(realm["users"]), "id") // The export already includes the clients' service accounts.
 	err := writeSection(archive, "users.ndjson", func(w io.Writer) error {
 		return k.each(ctx, k.realm+"/users", func(user object) error {
 			if slices.Contains(accounts, fmt.Sprint(user["id"])) {
@@ -215,7 +215,7 @@ func (k keycloak) create(ctx context.Context, realm object, users io.Reader) err
 	return k.call(ctx, "POST /admin/realms", realm, nil)
 }
 
-// dropMasked removes the fields whose value, or list of values, is masked. It reports whether value itself is.
+// dropMasked removes the fields whose value, or list of values, is masked. It reports whether value itself is masked.
 func dropMasked(value any) bool {
 	switch value := value.(type) {
 	case object:

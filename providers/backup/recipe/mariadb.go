@@ -16,9 +16,9 @@ import (
 type mariaDB struct {
 	target     Target
 	connection []string
-	// program is the client, and accounts the table of users.
+	// program is the client binary, and accounts is the table of users.
 	program, accounts string
-	// kept are the users that the image and the chart log in with. They keep their passwords.
+	// kept lists the users that the image and the chart log in with. A restore does not change their passwords.
 	kept []string
 }
 
@@ -48,7 +48,7 @@ func (m mariaDB) sql(ctx context.Context, script string) ([]string, error) {
 	return m.target.output(ctx, script, m.client()...)
 }
 
-// texts returns an expression's value for each row. It travels in hexadecimal, since names may hold any character.
+// texts returns an expression's value for each row. The values are transferred in hexadecimal, since names may contain any character.
 func (m mariaDB) texts(ctx context.Context, expression, from string) ([]string, error) {
 	rows, err := m.sql(ctx, "SELECT HEX("+expression+") FROM "+from+" ORDER BY 1")
 	for i, row := range rows {
@@ -58,7 +58,7 @@ func (m mariaDB) texts(ctx context.Context, expression, from string) ([]string, 
 	return rows, err
 }
 
-// mariaDBAway matches the client's errors of connection, and a server that is full or shuts down.
+// mariaDBAway matches the client's connection errors, and the errors of a server that has too many connections or is shutting down.
 var mariaDBAway = regexp.MustCompile(`ERROR (200[2356]|2013|1040|1053)\b`)
 
 func (m mariaDB) Login(ctx context.Context) error {
@@ -108,9 +108,10 @@ func (m mariaDB) Dump(ctx context.Context, w io.Writer) error {
 }
 
 var (
-	// grantedPassword matches a password in a GRANT. It would overwrite that of a kept user; the others get theirs by CREATE USER.
+	// grantedPassword matches a password in a GRANT, which would overwrite the password of a user in kept. The other users get their
+	// passwords from CREATE USER.
 	grantedPassword = regexp.MustCompile("(?m)^(GRANT .*`) IDENTIFIED (BY PASSWORD '[^']*'|VIA \\w+( USING '[^']*')?( OR \\w+( USING '[^']*')?)*)")
-	// rootProxy matches a right that the installation gives to the local root, and that the remote one may not pass on.
+	// rootProxy matches a privilege that the installation grants to the local root, and that the remote root may not grant.
 	rootProxy = regexp.MustCompile("(?m)^GRANT PROXY ON (''|``)@\\S+ TO ['`](root|mysql)['`]@.*$")
 )
 
@@ -144,7 +145,8 @@ func (m mariaDB) Restore(ctx context.Context, r io.Reader) error {
 const dropAccount = `IF(JSON_VALUE(priv, '$.is_role') IN ('1', 'true'),
 	CONCAT('DROP ROLE ', QUOTE(user)), CONCAT('DROP USER ', QUOTE(user), '@', QUOTE(host)))`
 
-// empty drops all databases, and the accounts that are not kept. The expression drop gives an account's statement.
+// empty drops all databases, and all accounts except those in m.kept. drop is an SQL expression that yields the statement to drop an
+// account.
 func (m mariaDB) empty(ctx context.Context, drop string) error {
 	names, err := m.databases(ctx)
 	if err != nil {
@@ -158,14 +160,15 @@ func (m mariaDB) empty(ctx context.Context, drop string) error {
 	if err != nil {
 		return err
 	}
-	for _, name := range names { // Databases go first, since MySQL keeps an account that defines a view or a routine.
+	for _, name := range names { // Databases first: MySQL does not drop the definer of a view or routine.
 		drops = slices.Insert(drops, 0, "DROP DATABASE `"+strings.ReplaceAll(name, "`", "``")+"`")
 	}
 	_, err = m.sql(ctx, "SET sql_mode = '', foreign_key_checks = 0, lock_wait_timeout = 120;\n"+strings.Join(drops, ";\n"))
 	return err
 }
 
-// load lifts the server's limit on statements meanwhile: a row that fitted when it was written is twice as long in a dump.
+// load runs the dump with the server's max_allowed_packet temporarily raised, because a row that fit when it was written is twice as long
+// in a dump.
 func (m mariaDB) load(ctx context.Context, dump io.Reader) error {
 	limit, err := m.sql(ctx, "SELECT @@global.max_allowed_packet; SET GLOBAL max_allowed_packet = 1073741824")
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// mySQL dumps a whole server: users.sql with accounts and roles, databases.sql from one transaction, and grants.sql. It shares the
-// client's handling with MariaDB, and differs in how accounts are kept.
+// mySQL dumps a whole server: users.sql with accounts and roles, databases.sql from one transaction, and grants.sql. It shares the client
+// code with MariaDB, and differs in how accounts are stored.
 type mySQL struct{ mariaDB }
 
 func newMySQL(t Target) mySQL {
@@ -22,9 +22,9 @@ func newMySQL(t Target) mySQL {
 }
 
 const (
-	// account is an expression for a row's account, as statements name it.
+	// account is an SQL expression for a row's account name, in the form that statements use.
 	account = "CONCAT(QUOTE(user), '@', QUOTE(host))"
-	// plainQuotes keeps the backslashes of QUOTE working under any server's mode.
+	// plainQuotes ensures that the backslash escapes of QUOTE work regardless of the server's SQL mode.
 	plainQuotes = "SET sql_mode = '';\n"
 )
 
@@ -60,8 +60,8 @@ func (m mySQL) Dump(ctx context.Context, w io.Writer) error {
 	return archive.Close()
 }
 
-// accountScripts returns the statements that create the accounts, and those that give them their rights. The server's own accounts
-// and root are left to the image, since their rights differ between versions.
+// accountScripts returns the statements that create the accounts, and the statements that grant their privileges. The server's own accounts
+// and root are left to the image, since their privileges differ between versions.
 func (m mySQL) accountScripts(ctx context.Context) (users, grants string, _ error) {
 	const theirs = ` WHERE user NOT LIKE 'mysql.%' AND user <> 'root'`
 	accounts, err := m.texts(ctx, account, "mysql.user"+theirs)
@@ -91,7 +91,7 @@ func (m mySQL) accountScripts(ctx context.Context) (users, grants string, _ erro
 	return script(created), script(slices.Concat(granted, defaults)), err
 }
 
-// script has one statement on each line.
+// script joins statements into a script with one statement per line.
 func script(statements []string) string {
 	if len(statements) == 0 {
 		return ""
@@ -135,8 +135,8 @@ func (m mySQL) Restore(ctx context.Context, r io.Reader) error {
 // staleGrant matches the errors for an unknown column, table or routine.
 var staleGrant = regexp.MustCompile(`ERROR (1054|1146|1305)\b`)
 
-// grant skips grants on what no longer exists, which the server keeps after a DROP and refuses to make. MySQL has no handlers outside
-// routines, so after such an error the statements are sent one by one.
+// grant runs the grants, and skips those on objects that no longer exist. The server retains such grants after a DROP, but cannot recreate
+// them. MySQL has no handlers outside routines, so after such an error the statements are sent one by one.
 func (m mySQL) grant(ctx context.Context, grants string) error {
 	_, err := m.sql(ctx, plainQuotes+grants)
 	if err == nil || !staleGrant.MatchString(err.Error()) {

@@ -20,7 +20,7 @@ type openBao struct {
 	seal struct {
 		Initialized bool `json:"initialized"`
 		Sealed      bool `json:"sealed"`
-		// Automatic says that a key service unseals the server.
+		// Automatic is true if a key service unseals the server.
 		Automatic bool   `json:"recovery_seal"`
 		Storage   string `json:"storage_type"`
 	}
@@ -46,7 +46,8 @@ func (o *openBao) Login(ctx context.Context) error {
 	return nil
 }
 
-// turnToLeader sends all further requests to the active node. A Service also leads to standbys, which redirect snapshots there.
+// turnToLeader sends all further requests to the active node. A Service also routes to standbys, which redirect snapshot requests to the
+// active node.
 func (o *openBao) turnToLeader(ctx context.Context) {
 	var leader struct {
 		Address string `json:"leader_address"`
@@ -60,14 +61,14 @@ func (o *openBao) turnToLeader(ctx context.Context) {
 	if err != nil || active.Scheme != own.Scheme || active.Host == "" {
 		return
 	}
-	// A single server may advertise an address that only it reaches, or that its certificate lacks.
+	// A single server may advertise a URL that only the server itself can reach, or that its certificate does not cover.
 	there := &api{base: active.Scheme + "://" + active.Host, transport: o.transport}
 	if there.call(ctx, "GET /v1/sys/leader", nil, &leader) == nil && leader.Self {
 		o.base = there.base
 	}
 }
 
-// MayDump tries the token, and expects an unsealed server.
+// MayDump checks that the token works and that the server is unsealed.
 func (o *openBao) MayDump(ctx context.Context) error {
 	if err := o.call(ctx, "GET /v1/cubbyhole/steading-restore", nil, nil); statusOf(err) != http.StatusNotFound {
 		return explainBao(err)
@@ -75,7 +76,7 @@ func (o *openBao) MayDump(ctx context.Context) error {
 	return nil
 }
 
-// MayRestore waits for a sealed server, and tries the token.
+// MayRestore checks that the token works. It returns a retryable error while the server is sealed.
 func (o *openBao) MayRestore(ctx context.Context) error {
 	const lostKeys = "if a restore into this new server was interrupted, nobody has its keys, and it needs an empty volume"
 	if !o.seal.Initialized {
@@ -117,7 +118,8 @@ func explainBao(err error) error {
 
 func (o *openBao) Dump(ctx context.Context, w io.Writer) error {
 	return explainBao(o.stream(ctx, "GET /v1/sys/storage/raft/snapshot", "", nil, func(r io.Reader) error {
-		// A server that fails halfway has answered 200 by then. The sealed checksums come last.
+		// A server that fails halfway has already returned status 200. The sealed checksums come last, so they show that the snapshot is
+		// complete.
 		snapshot, err := gzip.NewReader(io.TeeReader(r, w))
 		if err != nil {
 			return fmt.Errorf("the answer is no snapshot: %w", err)
@@ -140,7 +142,7 @@ func (o *openBao) Restore(ctx context.Context, r io.Reader) error {
 			return fmt.Errorf("cannot initialize the new server: %w", err)
 		}
 	}
-	// The server answers before it has applied a snapshot. It has done so when this note is gone.
+	// The server responds before it has applied a snapshot. The snapshot is applied once this marker has disappeared.
 	note := fmt.Sprint("/v1/cubbyhole/steading-restore-", time.Now().UnixNano())
 	if err := o.call(ctx, "POST "+note, object{"begun": true}, nil); err != nil {
 		return explainBao(err)
@@ -154,7 +156,7 @@ func (o *openBao) Restore(ctx context.Context, r io.Reader) error {
 	})
 }
 
-// initialize a new server with keys that are thrown away, since the snapshot brings the old ones back.
+// initialize initializes a new server with throwaway keys. The snapshot restores the old keys.
 func (o *openBao) initialize(ctx context.Context) error {
 	kind := "secret"
 	if o.seal.Automatic {

@@ -27,7 +27,7 @@ type fgaStore struct {
 
 type fgaPage struct {
 	Stores []fgaStore `json:"stores"`
-	// Models are ordered from the newest.
+	// Models are ordered newest first.
 	Models []object `json:"authorization_models"`
 	Tuples []struct {
 		Key object `json:"key"`
@@ -105,7 +105,7 @@ func (f openFGA) dumpTuples(ctx context.Context, store string, w io.Writer) (err
 	}
 }
 
-// Restore reuses a store with the same ID, or else name, since the API cannot choose an ID.
+// Restore reuses a store with the same ID, or else with the same name, because the API does not allow choosing an ID.
 func (f openFGA) Restore(ctx context.Context, r io.Reader) error {
 	dump := readSections(r)
 	var wanted []fgaStore
@@ -158,7 +158,8 @@ func (f openFGA) restoreStore(ctx context.Context, dump *sections, i int, store 
 	return batches(dump, fgaBatch, func(tuples []json.RawMessage) error { return f.writeTuples(ctx, store, ids, tuples) })
 }
 
-// restoreModels adds those that are missing, and makes the dump's newest the server's newest. It returns their IDs in that order.
+// restoreModels adds the missing models, and ensures that the dump's newest model is the server's newest. It returns the models' IDs,
+// newest first.
 func (f openFGA) restoreModels(ctx context.Context, path string, models []object) ([]any, error) {
 	existing, err := f.list(ctx, path)
 	if err != nil {
@@ -202,7 +203,8 @@ func (f openFGA) deleteTuples(ctx context.Context, store string) error {
 	}
 }
 
-// writeTuples halves a batch that is refused. A tuple outlives the model that allowed it, so a single one is tried with each model.
+// writeTuples writes a batch, and splits it in half if the server rejects it. A tuple outlives the model that allowed it, so a single
+// rejected tuple is retried with each model.
 func (f openFGA) writeTuples(ctx context.Context, store string, models []any, tuples []json.RawMessage) error {
 	if len(models) == 0 {
 		return fmt.Errorf("no model allows one of the tuples of store %s", store)

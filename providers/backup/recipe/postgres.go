@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// scratchDatabase is where a restore is connected while it replaces all others. It is left over if the restore breaks off.
+// scratchDatabase is the database that a restore connects to while it replaces all others. It is left behind if the restore is interrupted.
 const scratchDatabase = "steading_restore"
 
 // postgres dumps a whole server: INDEX with the databases' names, roles.sql, and N.pgc in pg_dump's custom format for each.
@@ -22,14 +22,14 @@ type postgres struct {
 	target Target
 	// database names a database that Login could connect to.
 	database string
-	// chartUser keeps its password, like the login.
+	// chartUser is the chart's role. Like the login role, it keeps its password in a restore.
 	chartUser string
-	// skipped has the first error of each database whose restore went on after errors.
+	// skipped holds the first error of each database whose restore continued after errors.
 	skipped []string
 }
 
-// restoreOptions let a dump load that fitted while it grew. A parallel build of an index needs a large /dev/shm, and a synchronous
-// replica is stopped meanwhile.
+// restoreOptions ensure that a dump loads on a server that could hold the original data. A parallel index build needs a large /dev/shm, and
+// a synchronous replica is stopped during the restore.
 const restoreOptions = " -c max_parallel_maintenance_workers=0 -c synchronous_commit=local"
 
 func newPostgres(t Target) *postgres {
@@ -39,7 +39,7 @@ func newPostgres(t Target) *postgres {
 		user, password = "postgres", admin
 	}
 	host, port := t.address(t.getenv("PGPORT"))
-	if len(t.Replicas) > 0 { // Each command would else reach another server. The client picks the one that takes writes.
+	if len(t.Replicas) > 0 { // Let the client pick the primary, or each command could reach another server.
 		t.Host = strings.Join(t.Replicas, ",")
 		host, port = t.address(t.getenv("PGPORT"))
 		t = t.with("PGTARGETSESSIONATTRS=read-write")
@@ -68,7 +68,7 @@ func (p *postgres) Login(ctx context.Context) error {
 			return nil
 		case err == nil:
 			return fmt.Errorf("role %q is no superuser, and cannot read all databases and roles", p.target.getenv("PGUSER"))
-		case strings.Contains(err.Error(), "database system is"): // A recovery may never end.
+		case strings.Contains(err.Error(), "database system is"): // The recovery may never finish.
 			return damagedError{fmt.Errorf("%w: %w", ErrAway, err)}
 		case postgresAway.MatchString(err.Error()):
 			return fmt.Errorf("%w: %w", ErrAway, err)
@@ -84,7 +84,7 @@ func (p *postgres) Login(ctx context.Context) error {
 	return first
 }
 
-// databases leaves out those that a broken DROP DATABASE has marked as invalid.
+// databases returns the names of the databases, except those that an interrupted DROP DATABASE has marked as invalid.
 func (p *postgres) databases(ctx context.Context) ([]string, error) {
 	names, err := p.sql(ctx, p.database, `SELECT translate(datname, E'\n', E'\r') FROM pg_catalog.pg_database
 		WHERE datname <> 'template0' AND datconnlimit <> -2 ORDER BY datname`)
@@ -129,7 +129,7 @@ SELECT format('CREATE DATABASE %I TEMPLATE template0 ENCODING SQL_ASCII LC_COLLA
 WHERE NOT EXISTS (SELECT FROM pg_database WHERE datname = :'scratch') \gexec
 `
 
-// emptyServer drops all that can be dropped, and prints the roles that stay. OID 10 is the role that initdb made.
+// emptyServer drops everything that can be dropped, and prints the remaining roles. OID 10 is the role that initdb created.
 const emptyServer = `
 UPDATE pg_database SET datistemplate = false WHERE datistemplate AND datname <> 'template0';
 SELECT format('DROP DATABASE %I WITH (FORCE)', datname) FROM pg_database WHERE datname NOT IN ('template0', :'scratch') \gexec
@@ -196,7 +196,7 @@ func (p *postgres) empty(ctx context.Context) ([]string, error) {
 	return kept, nil
 }
 
-// load restores one database. With the option errors: skip it goes on after a statement that fails, and notes that.
+// load restores one database. With the option errors: skip, it continues after a failed statement and records the failure.
 func (p *postgres) load(ctx context.Context, name string, dump io.Reader) error {
 	command := []string{"pg_restore", "--no-password", "--create", "--no-tablespaces", "--dbname=" + scratchDatabase}
 	if p.target.Store.Options["errors"] != "skip" {
@@ -216,8 +216,8 @@ func (p *postgres) load(ctx context.Context, name string, dump io.Reader) error 
 	return err
 }
 
-// keepLogShort asks for a checkpoint after each 128 MiB of write-ahead log, until stop is called. By default the log of a load grows
-// to 1 GiB, and fills a volume on which the data had room.
+// keepLogShort requests a checkpoint after every 128 MiB of write-ahead log, until stop is called. By default, the log grows to 1 GiB
+// during a load, and fills a volume that had room for the data.
 func (p *postgres) keepLogShort(ctx context.Context) (stop func()) {
 	const checkpoint = `SELECT 'CHECKPOINT' FROM pg_control_checkpoint() WHERE pg_wal_lsn_diff(pg_current_wal_lsn(), redo_lsn) > (1 << 27) \gexec`
 	ctx, cancel := context.WithCancel(ctx)
@@ -228,7 +228,7 @@ func (p *postgres) keepLogShort(ctx context.Context) (stop func()) {
 			case <-ctx.Done():
 				return
 			case <-time.After(time.Second):
-				_, _ = p.sql(ctx, scratchDatabase, checkpoint) // The load itself reports a server that fails.
+				_, _ = p.sql(ctx, scratchDatabase, checkpoint) // The load itself reports server failures.
 			}
 		}
 	})
@@ -238,14 +238,14 @@ func (p *postgres) keepLogShort(ctx context.Context) (stop func()) {
 // Note names the statements that were skipped.
 func (p *postgres) Note() string { return strings.Join(p.skipped, "; ") }
 
-// dropSubscriptions leaves their slots to the publishers, which may be out of reach.
+// dropSubscriptions leaves the replication slots on the publishers, which may be unreachable.
 const dropSubscriptions = `
 SELECT format('ALTER SUBSCRIPTION %I DISABLE', subname), format('ALTER SUBSCRIPTION %I SET (slot_name = NONE)', subname),
 	format('DROP SUBSCRIPTION %I', subname)
 FROM pg_subscription JOIN pg_database d ON d.oid = subdbid WHERE datname = current_database() \gexec
 `
 
-// unsubscribe ends logical replication, since a database with a subscription cannot be dropped.
+// unsubscribe drops all subscriptions for logical replication, since a database with a subscription cannot be dropped.
 func (p *postgres) unsubscribe(ctx context.Context) error {
 	names, err := p.sql(ctx, scratchDatabase, "SELECT datname FROM pg_database WHERE oid IN (SELECT subdbid FROM pg_subscription)")
 	if err != nil {
@@ -259,10 +259,11 @@ func (p *postgres) unsubscribe(ctx context.Context) error {
 	return nil
 }
 
-// locksOut matches the attributes of a role that could make the chart's Secret useless.
+// locksOut matches the role attributes that could invalidate the credentials in the chart's Secret.
 var locksOut = regexp.MustCompile(`\b(NOSUPERUSER|NOLOGIN|(PASSWORD|VALID UNTIL) '[^']*')`)
 
-// keepingLogins edits pg_dumpall's script for roles that exist: they are not created, and get all attributes but those of locksOut.
+// keepingLogins edits pg_dumpall's script for roles that already exist: they are not created, and get all attributes except those that
+// match locksOut.
 func keepingLogins(script string, quoted []string) string {
 	for _, role := range quoted {
 		if before, rest, found := strings.Cut(script, "\nCREATE ROLE "+role+";\nALTER ROLE "+role+" WITH "); found {

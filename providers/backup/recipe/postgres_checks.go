@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// MayDump opens each database. It refuses TimescaleDB, whose dumps load only between two calls of its own.
+// MayDump connects to each database. It rejects TimescaleDB, whose dumps can only be loaded between calls to two TimescaleDB functions.
 func (p *postgres) MayDump(ctx context.Context) error {
 	names, err := p.databases(ctx)
 	if err != nil {
@@ -27,7 +27,7 @@ func (p *postgres) MayDump(ctx context.Context) error {
 	return nil
 }
 
-// MayRestore refuses a standby, on which the restore would break off.
+// MayRestore rejects a standby, on which the restore would fail partway.
 func (p *postgres) MayRestore(ctx context.Context) error {
 	answer, err := p.sql(ctx, p.database, "SELECT pg_is_in_recovery()")
 	if err == nil && strings.Join(answer, "") == "t" {
@@ -41,7 +41,7 @@ var (
 	toolVersion = regexp.MustCompile(`\(PostgreSQL\) (\d+)`)
 )
 
-// Fits refuses the dump of a later major version than the image has.
+// Fits rejects a dump from a later major version than the image's.
 func (p *postgres) Fits(ctx context.Context, r io.Reader) error {
 	dump := readSections(r)
 	for _, name := range []string{"INDEX", "roles.sql", "0.pgc"} {
@@ -76,8 +76,8 @@ func major(pattern *regexp.Regexp, text string) (version int) {
 // oldGrantor matches a membership as versions up to 15 dump it. Later ones write WITH INHERIT.
 var oldGrantor = regexp.MustCompile(`(?m)^(GRANT (?:\w+|"[^\n]*") TO (?:\w+|"[^\n]*")(?: WITH ADMIN OPTION)?) GRANTED BY [^\n]*;$`)
 
-// withoutOldGrantors makes the login the grantor of memberships from before version 16. Since then a grantor needs ADMIN on the role,
-// which the old one may lack.
+// withoutOldGrantors rewrites memberships dumped before version 16, so that the login role is their grantor. Since version 16, a grantor
+// needs ADMIN on the role, which the original grantor may not have.
 func (p *postgres) withoutOldGrantors(ctx context.Context, roles string) (string, error) {
 	answer, err := p.sql(ctx, p.database, "SELECT current_setting('server_version_num')::int >= 160000")
 	if strings.Join(answer, "") == "t" {

@@ -8,11 +8,11 @@ import (
 	"sync"
 )
 
-// maxAtOnce is how many databases are dumped side by side. Each takes a connection and a process.
+// maxAtOnce is the number of databases that are dumped concurrently. Each needs a connection and a process.
 const maxAtOnce = 8
 
-// eachDump hands the dumps of databases to use, one after the other. The dumps begin ahead of their turn, and wait for their pipe.
-// pg_dump writes its first byte when it has its snapshot and its locks, so the moment is fixed once the last has done that.
+// eachDump passes the dump of each database to use, in order. The dumps start early and block on their pipes. pg_dump writes its first byte
+// once it has its snapshot and locks, so the point in time is fixed once the last dump has written a byte.
 func (p *postgres) eachDump(ctx context.Context, names []string, use func(i int, dump io.Reader) error) error {
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup

@@ -1,5 +1,5 @@
-// Package recipe dumps and restores the data of a component, with the programs and the variables of the component's own container.
-// docs/use/recipes.md says what each recipe covers.
+// Package recipe dumps and restores the data of a component, using the binaries and environment variables of the component's own container.
+// docs/use/recipes.md describes what each recipe covers.
 package recipe
 
 import (
@@ -17,50 +17,50 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// ErrAway says that a server does not answer yet. The login may be tried again.
+// ErrAway indicates that a server is not responding yet. The login can be retried.
 var ErrAway = errors.New("the server is not ready")
 
-// ErrDamaged says that a server runs, and that its own data keeps it from taking a restore.
+// ErrDamaged indicates that a server is running, but its own data prevents a restore.
 var ErrDamaged = errors.New("the server's data is damaged")
 
-// ErrUnfit says that the component's version cannot restore a dump.
+// ErrUnfit indicates that the component's version cannot restore a dump.
 var ErrUnfit = errors.New("the dump does not fit")
 
-// A damagedError is [ErrDamaged] with the words of its cause.
+// A damagedError matches [ErrDamaged], but has the message of its cause.
 type damagedError struct{ error }
 
 func (e damagedError) Unwrap() []error { return []error{e.error, ErrDamaged} }
 
 // A Recipe handles one kind of store. It writes no data to temporary files, and no password into an argument or an error.
 type Recipe interface {
-	// Login comes before any other call, and changes nothing.
+	// Login must be called before any other method. It changes nothing.
 	Login(ctx context.Context) error
 	Dump(ctx context.Context, w io.Writer) error
-	// Restore replaces the data, also what an earlier restore left half done.
+	// Restore replaces the data, including any that an interrupted restore left behind.
 	Restore(ctx context.Context, r io.Reader) error
-	// Check asks the component whether it can read its data.
+	// Check verifies that the component can read its data.
 	Check(ctx context.Context) error
 }
 
-// A Guarded recipe has preconditions for a restore that Login does not check.
+// A Guarded is a recipe with preconditions for a restore that Login does not check.
 type Guarded interface {
-	// MayRestore follows Login, and changes nothing.
+	// MayRestore returns an error if a restore cannot succeed. It is called after Login, and changes nothing.
 	MayRestore(ctx context.Context) error
 }
 
-// A Picky recipe knows servers whose dump would fail, or could not be restored.
+// A Picky is a recipe that can detect servers whose dump would fail, or could not be restored.
 type Picky interface {
-	// MayDump follows Login, and changes nothing.
+	// MayDump returns an error for such a server. It is called after Login, and changes nothing.
 	MayDump(ctx context.Context) error
 }
 
-// An Inspector can tell from the beginning of a dump, and without a server, that it could not be restored.
+// An Inspector can detect from the beginning of a dump, without a server, that the dump cannot be restored.
 type Inspector interface {
 	// Fits returns [ErrUnfit] for such a dump.
 	Fits(ctx context.Context, r io.Reader) error
 }
 
-// A Noting recipe may have something to say about a restore that has succeeded.
+// A Noting is a recipe that can return a note about a successful restore.
 type Noting interface {
 	Note() string
 }
@@ -72,9 +72,9 @@ type Target struct {
 	Host, Dir string
 	// Replicas are the hosts of the server's pods, if Host spreads connections over several.
 	Replicas []string
-	// Env has the variables of the component's container.
+	// Env holds the environment variables of the component's container.
 	Env []string
-	// Fixed is called by a dump that later writes no longer change, although it goes on. Optional.
+	// Fixed is called once later writes can no longer affect a dump, even though the dump is still running. Optional.
 	Fixed func()
 }
 
@@ -131,7 +131,8 @@ func (t Target) setting(names ...string) string {
 	return ""
 }
 
-// address returns the server. Its port is the option's, the Service's, the one that the container sets, or else the usual one.
+// address returns the server's host and port. The port comes from the first that is set of the store's option, the Service, the container,
+// and the recipe's default.
 func (t Target) address(containerPort string) (host, port string) {
 	host, port, err := net.SplitHostPort(t.Host)
 	if err != nil {

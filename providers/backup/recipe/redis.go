@@ -19,12 +19,13 @@ import (
 
 const (
 	scanBatch = "500"
-	// trialKey takes the first value of a restore, to see whether the server reads its format.
+	// trialKey is the key used to test whether the server can read the format of a dump's first value.
 	trialKey = "steading:restore"
 )
 
-// redis dumps a Redis or Valkey server as the commands that fill another: SELECT, RESTORE and FUNCTION RESTORE. A snapshot would not
-// do, since a server loads one only when it starts. It speaks the protocol itself, so that values of any size are streamed.
+// redis dumps a Redis or Valkey server as the commands that recreate its data: SELECT, RESTORE and FUNCTION RESTORE. A snapshot is
+// unsuitable, because a server loads one only at startup. The recipe implements the protocol itself, so that values of any size are
+// streamed.
 type redis struct {
 	target Target
 	tls    *tls.Config
@@ -113,8 +114,8 @@ func (r redis) Login(ctx context.Context) error {
 	})
 }
 
-// MayDump refuses a server with search indexes, which lie outside the keys. A server that saves nothing is dumped all the same: its
-// files would not even have the keys, and its clients create the indexes after each start.
+// MayDump rejects a server with search indexes, which are not stored in keys. A server without persistence is dumped anyway: its files
+// would not even contain the keys, and its clients recreate the indexes after each start.
 func (r redis) MayDump(ctx context.Context) error {
 	return r.with(ctx, func(c *redisConn) error {
 		indexes, err := c.list("FT._LIST")
@@ -128,7 +129,7 @@ func (r redis) MayDump(ctx context.Context) error {
 	})
 }
 
-// saves reports whether the server writes its data to files. One that does not show its settings is taken to have the default ones.
+// saves reports whether the server persists its data to files. A server that hides its settings is assumed to use the defaults.
 func (c *redisConn) saves() (bool, error) {
 	for setting, off := range map[string]string{"save": "", "appendonly": "no"} {
 		pair, err := c.list("CONFIG", "GET", setting)
@@ -142,7 +143,7 @@ func (c *redisConn) saves() (bool, error) {
 	return false, nil
 }
 
-// MayRestore refuses a replica.
+// MayRestore rejects a replica.
 func (r redis) MayRestore(ctx context.Context) error {
 	return r.with(ctx, func(c *redisConn) error {
 		info, err := c.call("INFO", "replication")
@@ -162,7 +163,7 @@ func (r redis) Check(ctx context.Context) error {
 
 var keyspace = regexp.MustCompile(`(?m)^db(\d+):`)
 
-// eachBatch visits all keys. The database that they are in is selected meanwhile.
+// eachBatch visits all keys in batches. A batch's database is selected during the visit.
 func (c *redisConn) eachBatch(visit func(database string, keys []string) error) error {
 	info, err := c.call("INFO", "keyspace")
 	if err != nil {
@@ -210,7 +211,7 @@ func (r redis) Dump(ctx context.Context, w io.Writer) error {
 		if err != nil {
 			return err
 		}
-		// Servers before version 7 have no functions. A dump of none is its version and its checksum.
+		// Servers before version 7 have no functions. An empty function dump consists of only a version and a checksum.
 		const noFunctions = 10
 		functions, err := c.call("FUNCTION", "DUMP")
 		if err != nil && !refusedWith(err, "ERR unknown command") {
@@ -223,7 +224,7 @@ func (r redis) Dump(ctx context.Context, w io.Writer) error {
 	})
 }
 
-// dumpKeys writes a RESTORE for each key that still exists. A key expires when it would have.
+// dumpKeys writes a RESTORE for each key that still exists. Keys retain their absolute expiry times.
 func (c *redisConn) dumpKeys(out *bufio.Writer, keys []string) error {
 	for _, key := range keys {
 		writeCommand(c.out, "PTTL", key)
@@ -275,7 +276,8 @@ func (r redis) Restore(ctx context.Context, in io.Reader) error {
 	})
 }
 
-// tryFirst offers the server the dump's first value before anything is deleted, unless that value is too large to look ahead at.
+// tryFirst tests whether the server accepts the dump's first value, before anything is deleted. It skips the test if the value exceeds the
+// read buffer.
 func (c *redisConn) tryFirst(dump respReader) error {
 	beginning, err := dump.Peek(dump.Size())
 	if err != nil && err != io.EOF { //nolint:errorlint // A wrapped io.EOF is a broken connection.
@@ -297,14 +299,14 @@ func (c *redisConn) tryFirst(dump respReader) error {
 	if len(args) < 4 || args[0] != "RESTORE" {
 		return nil
 	}
-	// The key has expired long ago, so the server reads the value and keeps nothing.
+	// The expiry time is in the past, so the server parses the value but does not store it.
 	if _, err := c.call("RESTORE", trialKey, "1", args[3], "REPLACE", "ABSTTL"); err != nil {
 		return fmt.Errorf("%w, so no key was deleted; give the component the image that it had, or a later one: %w", ErrUnfit, err)
 	}
 	return nil
 }
 
-// empty deletes key by key, since charts often turn FLUSHALL off.
+// empty deletes all keys explicitly, since charts often disable FLUSHALL.
 func (c *redisConn) empty() error {
 	if _, err := c.call("FUNCTION", "FLUSH"); err != nil && !refusedWith(err, "ERR unknown command") {
 		return err
@@ -324,7 +326,7 @@ func (c *redisConn) load(dump respReader) error {
 			reply, err = c.text()
 		}
 		answered <- unexpected(err)
-		c.close() // After a refusal this ends the sending too.
+		c.close() // After an error reply, this also stops the sender.
 	}()
 	var err error
 	for err == nil {

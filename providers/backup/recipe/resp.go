@@ -16,7 +16,7 @@ const maxReplyText = 16 << 20
 // A refusalError is an error reply of a Redis server.
 type refusalError string
 
-// Error ends before the server begins to quote arguments.
+// Error returns the reply without the arguments that the server quotes.
 func (e refusalError) Error() string {
 	text, _, _ := strings.Cut(string(e), ", with args")
 	return fmt.Sprintf("the server answers %.200s", text)
@@ -27,7 +27,7 @@ func refusedWith(err error, prefix string) bool {
 	return ok && strings.HasPrefix(string(refusal), prefix)
 }
 
-// unlessRefused drops the error of a server that lacks a command, or forbids it.
+// unlessRefused ignores the error reply of a server that does not support a command, or forbids it.
 func unlessRefused(err error) error {
 	if refusedWith(err, "") {
 		return nil
@@ -69,7 +69,7 @@ func (r respReader) head() (kind byte, text string, _ error) {
 	}
 }
 
-// length reads the head of an array or a bulk string. It is negative for nil.
+// length reads the header of an array or a bulk string, and returns its length. The length is negative for nil.
 func (r respReader) length(want byte) (int64, error) {
 	kind, text, err := r.head()
 	if err != nil {
@@ -82,7 +82,7 @@ func (r respReader) length(want byte) (int64, error) {
 	return n, nil
 }
 
-// text reads a value that is no array.
+// text reads a non-array value.
 func (r respReader) text() (string, error) {
 	kind, text, err := r.head()
 	if err != nil || kind == '+' || kind == ':' {
@@ -104,7 +104,7 @@ func (r respReader) text() (string, error) {
 	return content.String()[:n], nil
 }
 
-// texts reads an array of values that are no arrays.
+// texts reads an array of non-array values.
 func (r respReader) texts() (all []string, _ error) {
 	n, err := r.length('*')
 	for ; err == nil && n > 0; n-- {

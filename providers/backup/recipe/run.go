@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/complaint"
 )
 
-// run executes a program of the image. If reading the input fails, it kills the program, which would otherwise see EOF and commit
-// half of the data.
+// run executes a command from the image. If reading the input fails, it kills the process, which would otherwise see EOF and commit half of
+// the data.
 func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ...string) error {
 	program := t.lookPath(command[0])
 	if program == "" {
@@ -37,7 +37,7 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 	return cmp.Or(input.err, context.Cause(ctx), error(exitError{err, said.Last()}))
 }
 
-// An exitError is a program's own failure.
+// An exitError is a failure of the command itself.
 type exitError struct {
 	error
 	// last is the last line of its stderr, which may quote data.
@@ -50,7 +50,7 @@ func lines(text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' })
 }
 
-// lookPath searches the PATH of the component's container. It returns "" for a program that is not there.
+// lookPath searches the PATH of the component's container. It returns "" if the binary is not found.
 func (t Target) lookPath(name string) string {
 	if strings.Contains(name, "/") {
 		return name

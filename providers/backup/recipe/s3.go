@@ -11,16 +11,17 @@ import (
 	"github.com/steading-dev/steading/providers/backup/recipe/objects"
 )
 
-// The variables that servers and clients of S3 usually have. Those of a server come first, since it may be a client of another too.
+// The usual environment variables for the credentials of S3 servers and clients. Server variables come first, since a server may also be a
+// client of another server.
 var (
 	serverAccessKeys = []string{"MINIO_ROOT_USER", "MINIO_ACCESS_KEY", "ROOT_ACCESS_KEY", "ROOT_ACCESS_KEY_ID", "RUSTFS_ACCESS_KEY", "AWS_ACCESS_KEY_ID"}
 	serverSecretKeys = []string{"MINIO_ROOT_PASSWORD", "MINIO_SECRET_KEY", "ROOT_SECRET_KEY", "ROOT_SECRET_ACCESS_KEY", "RUSTFS_SECRET_KEY", "AWS_SECRET_ACCESS_KEY"}
 )
 
-// buckets is the recipe s3.
+// buckets implements the s3 recipe.
 type buckets struct {
 	*objects.Store
-	// missing says which variable the login lacks.
+	// missing is the error for a credential variable that is not set.
 	missing error
 }
 

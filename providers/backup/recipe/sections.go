@@ -10,15 +10,15 @@ import (
 	"time"
 )
 
-// A dump that consists of several streams is a tar archive. Tar needs each size ahead, so a stream, called a section, is a folder
-// of numbered pieces. tar -xO SECTION joins them.
+// A dump that consists of several streams is a tar archive. Tar needs each size in advance, so each stream, called a section, is stored as
+// a folder of numbered pieces. tar -xO SECTION joins the pieces.
 const (
 	pieceSize = 1 << 20
 	// maxText bounds a section that is read into memory, such as a list of roles.
 	maxText = 8 << 20
 )
 
-// writeSection adds what write writes to an archive.
+// writeSection adds the output of write to an archive as a section.
 func writeSection(archive *tar.Writer, name string, write func(io.Writer) error) error {
 	pieces := &pieceWriter{archive: archive, section: name}
 	buffered := bufio.NewWriterSize(pieces, pieceSize)

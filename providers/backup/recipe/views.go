@@ -7,8 +7,8 @@ import (
 	"io"
 )
 
-// beforeViews reads a script of mariadb-dump up to its views. The script visits each database for its tables, and then each again
-// for its views. So the views begin where the first database's heading comes a second time.
+// beforeViews reads a mariadb-dump script up to its views. The script visits each database once for its tables, and then again for its
+// views. The views therefore begin at the second occurrence of the first database's heading.
 type beforeViews struct {
 	script *bufio.Reader
 	// preamble sets up the session. It is all that precedes the first heading.

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/volume"
 )
 
-// files is the recipe volume: a whole copy of a folder at rest. The mover also copies in passes, with package volume.
+// files implements the volume recipe: a full copy of a folder at rest. The mover can also copy in several passes, using package volume.
 type files struct {
 	dir     string
 	exclude []string

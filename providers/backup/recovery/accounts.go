@@ -16,7 +16,7 @@ import (
 
 var accountKind = kindOf("runtime", v1alpha1.AccountKind)
 
-// collectAccounts adds the Accounts without their sessions and invitations. They reserve their names after a recovery, and no
+// collectAccounts adds the Accounts without their sessions and invitations. After a recovery they reserve their names, but no old
 // credential works with them, because it may have been revoked since the kit was written.
 func (k *Kit) collectAccounts(ctx context.Context, c Cluster) error {
 	list, err := c.in(accountKind, "").List(ctx, metav1.ListOptions{})
@@ -45,7 +45,7 @@ func withoutInvitation(spec v1alpha1.AccountSpec) v1alpha1.AccountSpec {
 	return spec
 }
 
-// createAccounts runs before the Tenants are created, so that no name has roles while it is unreserved.
+// createAccounts creates the kit's Accounts. It runs before the Tenants are created, so that no user name has roles before it is reserved.
 func (r Recovery) createAccounts(ctx context.Context, k *Kit) (failures []error) {
 	for _, spec := range k.Accounts {
 		fields, err := runtime.DefaultUnstructuredConverter.ToUnstructured(new(withoutInvitation(spec)))

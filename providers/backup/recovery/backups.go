@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// Backups are the bundles below a folder, as one listing has found them.
+// Backups holds the bundles below a folder, from a single listing.
 type Backups struct {
 	bundle.Source
 	keys  *bundle.Keys
@@ -26,7 +26,7 @@ func (d *Destination) Backups(ctx context.Context, tenant string) (*Backups, err
 	return &Backups{Source: buckets, keys: d.Keys, files: files}, err
 }
 
-// List answers from the listing, so that choosing for each environment asks the bucket for no further one.
+// List returns keys from the cached listing, so that choosing a bundle for each environment does not list the bucket again.
 func (b *Backups) List(_ context.Context, dir string) ([]string, error) {
 	return slices.DeleteFunc(slices.Clone(b.files), func(key string) bool { return dir != "" && !strings.HasPrefix(key, dir+"/") }), nil
 }
@@ -47,7 +47,7 @@ func (b *Backups) newestFirst(ctx context.Context, tenant string) (ids []string,
 	return ids, err
 }
 
-// choose returns the bundle that an empty spec.from leads to. It ignores those for which admit returns [bundle.ErrSkip].
+// choose returns the bundle that an empty spec.from selects. It ignores bundles for which admit returns [bundle.ErrSkip].
 func (b *Backups) choose(ctx context.Context, tenant, environment string, admit func(*bundle.Bundle) error) (_ *bundle.Bundle, passedOver []string, _ error) {
 	return bundle.Choose(ctx, b, tenant, environment, func(id string) (*bundle.Bundle, error) {
 		opened, err := bundle.Open(ctx, b, b.keys, id)
@@ -58,5 +58,6 @@ func (b *Backups) choose(ctx context.Context, tenant, environment string, admit 
 	})
 }
 
-// newestGood is the spec.from by which the provider makes the same choice. An operator brings back the Secrets of all members.
+// newestGood returns the spec.from with which the provider selects the same bundle as choose. An operator's restore includes the Secrets of
+// all members.
 func newestGood() map[string]any { return map[string]any{"restorePersonalSecrets": true} }

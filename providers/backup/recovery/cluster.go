@@ -10,11 +10,12 @@ import (
 	"k8s.io/client-go/dynamic"
 )
 
-// A Cluster is a platform's API server. It is reached without controller-runtime and the providers' Go types, because this package
-// is part of the plugin, whose every start they would slow down.
+// A Cluster is a client for a platform's API server. It avoids controller-runtime and the providers' Go types, because this package is part
+// of the kubectl plugin, and they would slow down its startup.
 type Cluster struct{ dynamic.Interface }
 
-// resourceOf relies on each of a kit's kinds having its plural in "s". Kubernetes' own guess would be "usagedaies".
+// resourceOf returns the resource of a kind. It relies on every kind in a kit forming its plural with "s". Kubernetes' own guess would be
+// "usagedaies".
 func resourceOf(kind schema.GroupVersionKind) schema.GroupVersionResource {
 	return kind.GroupVersion().WithResource(strings.ToLower(kind.Kind) + "s")
 }

@@ -33,7 +33,7 @@ func kindOf(provider, kind string) schema.GroupVersionKind {
 	return schema.GroupVersionKind{Group: provider + "." + steading.Group, Version: steading.GroupVersion.Version, Kind: kind}
 }
 
-// The records of usage.
+// The kinds of usage records.
 const (
 	dayKind   = "UsageDay"
 	eventKind = "UsageEvent"
@@ -65,13 +65,13 @@ func belongs(o *unstructured.Unstructured) bool {
 	return slices.Contains(kindsIn(o.GetNamespace()), o.GroupVersionKind())
 }
 
-// Access calls read while the caller may read a tenant's namespace. It may call it again after an error.
+// Access calls read while the caller has permission to read a tenant's namespace. It may call read again after an error.
 type Access func(ctx context.Context, tenant string, read func() error) error
 
 // AsAdministrator is the [Access] of a caller who may read everything.
 func AsAdministrator(_ context.Context, _ string, read func() error) error { return read() }
 
-// Collect a kit from a running platform.
+// Collect builds a kit from a running platform.
 func Collect(ctx context.Context, c Cluster, access Access) (*Kit, error) {
 	k := &Kit{Version: kitVersion}
 	if err := cmp.Or(k.collect(ctx, c, ""), k.collect(ctx, c, names.SystemNamespace), k.collectAccounts(ctx, c)); err != nil {
@@ -94,7 +94,7 @@ func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	for _, kind := range kindsIn(namespace) {
 		list, err := c.in(kind, namespace).List(ctx, metav1.ListOptions{})
 		if (namespace == "" || kind.Kind == dayKind) && kerrors.IsNotFound(err) {
-			continue // A platform need not have every provider, and one that is not upgraded yet has no days.
+			continue // A provider may not be installed, and an older platform has no UsageDays.
 		}
 		if err != nil {
 			return fmt.Errorf("cannot list %ss for the kit: %w", kind.Kind, err)
@@ -113,10 +113,10 @@ func (k *Kit) collect(ctx context.Context, c Cluster, namespace string) error {
 	return nil
 }
 
-// derived reports whether a controller makes the object again, as it does the Environment of a rehearsal.
+// derived reports whether a controller recreates the object, like the Environment of a rehearsal.
 func derived(o *unstructured.Unstructured) bool {
-	// A context's kept credential stays: it may be the only one that still works. So does what other operators own, such as the
-	// Secret of an ExternalSecret: it may hold the keys of the bundles.
+	// A context's stored credential is included, because it may be the only one that still works. Objects that other operators own are
+	// included too, such as the Secret of an ExternalSecret, which may hold the keys of the bundles.
 	owned := slices.ContainsFunc(o.GetOwnerReferences(), func(owner metav1.OwnerReference) bool {
 		return strings.Contains(owner.APIVersion, "steading.dev/") && owner.Kind != "Cluster"
 	})
@@ -160,7 +160,7 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 	return nil
 }
 
-// compositeUID is empty for an object that is no claim, and for a claim whose composite does not exist yet.
+// compositeUID returns the UID of a claim's composite. It is empty if the object is not a claim, or if the composite does not exist yet.
 func compositeUID(ctx context.Context, c Cluster, o *unstructured.Unstructured) (string, error) {
 	name := text(o, "spec", "resourceRef", "name")
 	if name == "" {
@@ -176,7 +176,8 @@ func compositeUID(ctx context.Context, c Cluster, o *unstructured.Unstructured) 
 	return string(composite.GetUID()), nil
 }
 
-// keepShut gives a clone that has not finished its restore a spec.from again. Only its status holds it back, and a kit has no status.
+// keepShut sets spec.from again on a clone that has not finished its restore. Only the status prevents such a clone from starting, and a
+// kit does not include the status.
 func keepShut(o *unstructured.Unstructured) error {
 	spec, _ := o.Object["spec"].(map[string]any)
 	if o.GetKind() != steading.EnvironmentKind || spec == nil || spec["from"] != nil {

@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bucket"
 )
 
-// providerConfig repeats a part of provider-backup's ClusterProviderConfig: see [Cluster]. A test keeps the two alike.
+// providerConfig duplicates part of provider-backup's ClusterProviderConfig; see [Cluster] for the reason. A test checks that the two
+// match.
 type providerConfig struct {
 	Spec struct {
 		Destination   destinationConfig             `json:"destination"`

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// ErrNoDestination says that a platform makes no backups.
+// ErrNoDestination indicates that backups are not configured on a platform.
 var ErrNoDestination = errors.New("backups are not set up: there is no ClusterProviderConfig default of backup.steading.dev")
 
 // A Getter is a [Cluster] or a [Kit].
@@ -31,17 +31,18 @@ type Getter interface {
 type Destination struct {
 	Bucket *bucket.Bucket
 	Keys   *bundle.Keys
-	// Recipients are those of every new bundle.
+	// Recipients are the recipients of every new bundle.
 	Recipients []string
-	// PodIdentity says that the platform has no static credential for the bucket.
+	// PodIdentity is true if the platform has no static credential for the bucket.
 	PodIdentity bool
 
-	// tenants have buckets of their own, which open connects to.
+	// tenants lists the tenants that have their own buckets. open connects to such a bucket.
 	tenants []tenantConfig
 	open    func(destinationConfig) (*bucket.Bucket, error)
 }
 
-// Holding returns the buckets that may have the bundles below a folder, which begins with a tenant's name, or is empty for all.
+// Holding returns the buckets that may contain the bundles below a folder. The folder begins with a tenant's name, or is empty for all
+// tenants.
 func (d *Destination) Holding(folder string) (all bucket.Set, _ error) {
 	tenant, _, _ := strings.Cut(folder, "/")
 	for _, t := range d.tenants {
@@ -59,7 +60,7 @@ func (d *Destination) Holding(folder string) (all bucket.Set, _ error) {
 	return append(all, d.Bucket), nil
 }
 
-// CheckKitRecipients refuses a kit that only the platform could open.
+// CheckKitRecipients returns an error if only the platform could decrypt the kit.
 func (d *Destination) CheckKitRecipients(recipients []string) error {
 	if slices.Equal(recipients, []string{d.Keys.Recipient()}) {
 		return errors.New("the kit's recipient is the platform's own, and its identity would be locked inside the kit: make another with age-keygen")

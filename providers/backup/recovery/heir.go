@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// An heir is the Tenant that an [Import] fills. It reads its own bundles, and those of one predecessor.
+// An heir is the Tenant that an [Import] restores into. It can read its own bundles, and those of one predecessor.
 type heir struct {
 	// claim is nil, and uid empty, if the Tenant has yet to be created.
 	claim            *unstructured.Unstructured
@@ -23,7 +23,8 @@ type heir struct {
 
 func (h heir) admit(b *bundle.Bundle) error { return b.BelongsTo(h.uid, h.predecessor) }
 
-// readHeir takes the predecessor that the Tenant names, or else the tenant of the newest bundle that is not its own.
+// readHeir reads the target Tenant. Its predecessor is the one that the Tenant's annotation names, or else the tenant of the newest bundle
+// that is not its own.
 func (i Import) readHeir(ctx context.Context, backups *Backups, newestFirst []string) (h heir, err error) {
 	switch claim, err := i.Client.Get(ctx, tenantKind, names.SystemNamespace, i.As); {
 	case kerrors.IsNotFound(err):
@@ -42,7 +43,7 @@ func (i Import) readHeir(ctx context.Context, backups *Backups, newestFirst []st
 		if h.predecessor != "" {
 			break
 		}
-		// A bundle that is refused is reported when it is chosen.
+		// A rejected bundle is reported later, when bundles are chosen.
 		switch b, err := bundle.Open(ctx, backups, backups.keys, id); {
 		case err != nil && bundle.ReasonOf(err) == "":
 			return h, err
@@ -53,7 +54,7 @@ func (i Import) readHeir(ctx context.Context, backups *Backups, newestFirst []st
 	return h, nil
 }
 
-// declare creates the Tenant, or lets the one that exists read the chosen bundles. It then waits for its namespace.
+// declare creates the Tenant, or allows the existing Tenant to read the chosen bundles. It then waits for the tenant's namespace.
 func (i Import) declare(ctx context.Context, h heir, chosen []*bundle.Bundle) (err error) {
 	outcome := "exists"
 	inherits := slices.ContainsFunc(chosen, func(b *bundle.Bundle) bool { return b.TenantUID != h.uid })

@@ -21,20 +21,21 @@ import (
 // An Import creates a tenant and its environments from their backups. It replaces nothing that exists, so it may run again.
 type Import struct {
 	Client Cluster
-	// Own is the destination of the platform that gets the tenant.
+	// Own is the destination of the platform that receives the tenant.
 	Own *Destination
-	// Foreign is that of another platform, and Kit its kit. The bundles are then copied. Both are nil if Own has the bundles.
+	// Foreign is the destination of another platform, and Kit is that platform's kit. If they are set, the bundles are copied. Both are nil
+	// if Own contains the bundles.
 	Foreign *Destination
 	Kit     *Kit
-	// Tenant is the name in the backups, and As the name that it gets.
+	// Tenant is the tenant's name in the backups, and As is its name after the import.
 	Tenant, As string
 	// Environments to import. Default: all that have a backup.
 	Environments []string
-	// DryRun only says what would be done.
+	// DryRun only prints what would be done.
 	DryRun bool
 	// Patience is how long to wait for the tenant's namespace.
 	Patience time.Duration
-	// Say gets a line for each object.
+	// Say is called with a line of output for each object.
 	Say func(string)
 }
 
@@ -71,7 +72,7 @@ func (i Import) Run(ctx context.Context) error {
 	return failures
 }
 
-// backups opens another platform's bundles so that their copies are signed by this one.
+// backups returns the tenant's bundles. It opens another platform's bundles with keys that sign their copies as this platform.
 func (i Import) backups(ctx context.Context) (*Backups, error) {
 	if i.Foreign == nil {
 		return i.Own.Backups(ctx, i.Tenant)
@@ -85,7 +86,7 @@ func (i Import) backups(ctx context.Context) (*Backups, error) {
 	return backups, backups.keys.Trust(theirs.PublicKey())
 }
 
-// environments returns those that are asked for.
+// environments returns the names of the environments to import.
 func (i Import) environments(ids []string) (all []string, _ error) {
 	for _, id := range ids {
 		_, environment, _ := names.BundleOf(id)
@@ -105,7 +106,7 @@ func (i Import) environments(ids []string) (all []string, _ error) {
 	return slices.Compact(slices.Sorted(slices.Values(all))), nil
 }
 
-// choose returns the bundle of each environment that the platform lacks, the newest first.
+// choose returns the bundle of each environment that does not exist on the platform, newest first.
 func (i Import) choose(ctx context.Context, backups *Backups, environments []string, h heir) (chosen []*bundle.Bundle, failures error) {
 	for _, name := range environments {
 		_, err := i.Client.Get(ctx, environmentKind, names.TenantNamespace(i.As), name)
@@ -167,7 +168,7 @@ func (i Import) restore(ctx context.Context, b *bundle.Bundle) error {
 	return nil
 }
 
-// carry copies another platform's bundle into this one's bucket.
+// carry copies another platform's bundle into this platform's bucket.
 func (i Import) carry(ctx context.Context, b *bundle.Bundle) error {
 	if i.Foreign == nil {
 		return nil
@@ -193,7 +194,7 @@ func (i Import) sayOf(environment, what string) {
 	i.Say(fmt.Sprintf("%s %s/%s: %s", steading.EnvironmentKind, names.TenantNamespace(i.As), environment, what))
 }
 
-// would words an outcome for a real run, or for a dry one.
+// would returns the wording of an outcome for a real run or a dry run.
 func (i Import) would(done, dry string) string {
 	if i.DryRun {
 		return "would " + dry

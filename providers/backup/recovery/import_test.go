@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
-// newDestination has a bucket and keys of its own.
+// newDestination returns a destination with its own bucket and keys.
 func newDestination(t *testing.T) *Destination {
 	t.Helper()
 	keys := must(bundle.ParseKeys(must(bundle.GenerateKeys())))
@@ -25,7 +25,8 @@ func newDestination(t *testing.T) *Destination {
 	return &Destination{Bucket: b, Keys: keys, Recipients: []string{keys.Recipient()}}
 }
 
-// seal stores a bundle of tenant acme, which had the UID lost. Its export, its claim's version and its Tenant's title name the month.
+// seal stores a bundle of tenant acme with the tenant UID "lost". The export's name, the claim's version and the Tenant's title contain the
+// month.
 func seal(t *testing.T, d *Destination, environment string, month time.Month, edits ...func(*bundle.Manifest)) {
 	t.Helper()
 	at, export := time.Date(2025, month, 1, 0, 0, 0, 0, time.UTC), strings.ToLower(month.String())

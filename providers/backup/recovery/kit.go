@@ -1,6 +1,6 @@
-// Package recovery rebuilds a lost control plane. A [Kit] holds what git and the bundles lack: keys, credentials, usage events
-// and claims. Each claim comes with its old UID, so that the new one can adopt resources that still run. An [Import] brings back
-// one tenant, from its bundles alone.
+// Package recovery rebuilds a lost control plane. A [Kit] holds the state that is neither in git nor in the bundles: keys, credentials,
+// usage events and claims. Each claim carries its old UID, so that the new claim can adopt resources that are still running. An [Import]
+// restores one tenant from its bundles alone.
 package recovery
 
 import (
@@ -27,11 +27,11 @@ const (
 type Kit struct {
 	Version int                          `json:"kitVersion"`
 	Items   []*unstructured.Unstructured `json:"items"`
-	// Accounts are not among the items, because v0.5.0 refuses a kit with an item of an unknown kind.
+	// Accounts are not stored in Items, because v0.5.0 rejects a kit with an item of an unknown kind.
 	Accounts []v1alpha1.AccountSpec `json:"accounts,omitempty"`
 }
 
-// Write the kit as JSON in an age file.
+// Write writes the kit as JSON in an age file.
 func (k *Kit) Write(w io.Writer, recipients []string) error {
 	to, err := bundle.ParseRecipients(recipients)
 	if err != nil {
@@ -44,7 +44,7 @@ func (k *Kit) Write(w io.Writer, recipients []string) error {
 	return errors.Join(json.NewEncoder(encrypted).Encode(k), encrypted.Close())
 }
 
-// Read what [Kit.Write] wrote.
+// Read decrypts and parses a kit written by [Kit.Write].
 func Read(r io.Reader, identities []age.Identity) (*Kit, error) {
 	var text []byte
 	plain, err := age.Decrypt(r, identities...)

@@ -19,14 +19,14 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// A Recovery creates a kit's objects on a platform that was installed anew. It changes none that exists, so it may run again.
+// A Recovery creates a kit's objects on a newly installed platform. It does not change existing objects, so it is safe to run again.
 type Recovery struct {
 	Client Cluster
-	// Backups are those in the bucket. They are nil if the platform has none.
+	// Backups holds the bundles in the bucket. It is nil if the platform has no backups.
 	Backups *Backups
 	// Patience is how long to wait for a tenant's namespace.
 	Patience time.Duration
-	// Say gets a line for each object, except for the records of usage.
+	// Say is called with a line of output for each object, except for usage records.
 	Say func(string)
 }
 
@@ -103,13 +103,13 @@ func compare(wanted, existing *unstructured.Unstructured) (outcome string, _ err
 		return "exists with other data than the kit's, and is left so", nil
 	}
 	if wanted.GetKind() == configKind && !reflect.DeepEqual(wanted.Object["spec"], existing.Object["spec"]) {
-		return "exists with other settings than the kit's, and is left so", nil // The chart may have made it.
+		return "exists with other settings than the kit's, and is left so", nil // The chart may have created the config.
 	}
 	return "exists", nil
 }
 
-// source returns the spec.from of a claim, and says what that leads to. It is nil if the claim has no bundle. Those that are older
-// than the claim do not count: they are of an earlier environment with its name.
+// source returns the spec.from for a claim, and a description of what it restores. from is nil if the claim has no bundle. Bundles older
+// than the claim are ignored, because they belong to an earlier environment with the same name.
 func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) (from map[string]any, gets string, _ error) {
 	if r.Backups == nil {
 		return nil, "", nil
@@ -134,7 +134,7 @@ func (r Recovery) source(ctx context.Context, claim *unstructured.Unstructured) 
 	case newest == nil:
 		return nil, "", nil
 	}
-	// A part of its data is better than an empty start.
+	// Restoring part of the data is better than starting empty.
 	export := cmp.Or(good, newest).Export
 	from["export"] = export
 	return from, "what backup " + export + " has, although that is not whole", nil

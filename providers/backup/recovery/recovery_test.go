@@ -87,7 +87,7 @@ func TestEachKindIsAskedForByItsDefinitionsPlural(t *testing.T) {
 	}
 	for _, kind := range slices.Concat(clusterKinds, systemKinds, tenantKinds, []schema.GroupVersionKind{accountKind}) {
 		claim := kind.Group == tenantKind.Group
-		if claim { // The definition has the name of the composite, whose plural the kit needs too.
+		if claim { // The definition is named after the composite, whose plural the kit also needs.
 			kind.Kind = "X" + kind.Kind
 		}
 		r := resourceOf(kind)

@@ -9,8 +9,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// takeUpdates writes the versions that run into an Environment's spec. A new platform would otherwise start older ones on its data.
-// All other fields stay as they were read, since this program may not know them.
+// takeUpdates writes the currently running versions into an Environment's spec. A new platform would otherwise start older versions on the
+// environment's data. All other fields are left as they were read, since this binary may not recognize them.
 func takeUpdates(o *unstructured.Unstructured) error {
 	spec, _ := o.Object["spec"].(map[string]any)
 	if _, updated, _ := unstructured.NestedFieldNoCopy(o.Object, "status", "updates"); !updated || spec == nil {

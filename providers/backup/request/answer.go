@@ -19,10 +19,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
-// maxListing bounds the bytes of a listing, which has to fit into etcd. perFile is about what a file takes beside its names.
+// maxListing limits the size of a listing in bytes, since it must fit into etcd. perFile is the approximate size of a file entry, excluding
+// its names.
 const maxListing, perFile = 700 << 10, 100
 
-// run returns the encrypted answer.
+// run processes the request and returns the encrypted response.
 func (j *job) run(ctx context.Context, catalogs *catalog.Catalogs) ([]byte, error) {
 	spec := j.request.Spec
 	recipient, err := age.ParseX25519Recipient(spec.Recipient)
@@ -77,7 +78,7 @@ func (j *job) list(ctx context.Context, c *catalog.Catalog) (answer.Answer, erro
 	return a, nil
 }
 
-// writeFile puts a copy for the owner's keys into the bucket. A URL of the bundle itself would be of no use to an owner.
+// writeFile stores a copy of the bundle in the bucket, encrypted to the owner's keys. An owner could not use a URL of the original bundle.
 func (j *job) writeFile(ctx context.Context, c *catalog.Catalog) (answer.Answer, error) {
 	to := j.request.Spec.Encryption
 	if _, err := bundle.ParseRecipients(to.Recipients); err != nil {

@@ -1,6 +1,7 @@
-// Package request answers BundleRequests: it lists the files in a bundle, or writes the bundle as one file that an owner can fetch.
+// Package request implements the BundleRequest controller. It lists the files in a bundle, or writes the bundle as one file that an owner
+// can download.
 //
-// Reading a bundle takes longer than a reconcile may, so it runs in the background. After a restart it begins again.
+// Reading a bundle takes too long for a reconcile, so it runs in the background. After a restart of the provider, it starts over.
 package request
 
 import (
@@ -25,15 +26,15 @@ import (
 )
 
 const (
-	// life is how long a request, and with it its file, stays after the answer.
+	// life is how long a request and its file are retained after completion.
 	life = time.Hour
-	// workLimit ends work whose connection hangs, and the wait of a request that never gets its turn.
+	// workLimit is the timeout for a job whose connection hangs, and for a request that never leaves the queue.
 	workLimit = 6 * time.Hour
-	// maxJobs run at a time. One tenant gets half of them.
+	// maxJobs is the maximum number of concurrent jobs. One tenant may use half of them.
 	maxJobs = 4
 	// maxAnswers bounds the listings that one tenant's requests hold, in memory and in etcd.
 	maxAnswers = 20
-	// A job is asked for its result after firstPoll, and then less and less often.
+	// A job is polled for its result after firstPoll, and then at growing intervals up to lastPoll.
 	firstPoll, lastPoll = 50 * time.Millisecond, 3 * time.Second
 )
 
@@ -58,13 +59,14 @@ type job struct {
 	began   time.Time
 	cancel  context.CancelFunc
 	written atomic.Int64
-	// done is set once answer and err are.
+	// done is set after answer and err have been set.
 	done   atomic.Bool
 	answer []byte
 	err    error
 }
 
-// Reconcile answers a request once, and later deletes it. A failure is the answer, because a user is waiting.
+// Reconcile processes a request once, and later deletes it. A failure is reported as the result instead of being retried, because a user is
+// waiting.
 func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	q := &v1alpha1.BundleRequest{}
 	if err := r.client.Get(ctx, req.NamespacedName, q); client.IgnoreNotFound(err) != nil {
@@ -92,7 +94,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return errors.SilentlyRequeueOnConflict(reconcile.Result{RequeueAfter: again}, client.IgnoreNotFound(r.client.Status().Update(ctx, q)))
 }
 
-// forgetOther ends the job of a request that is gone, and deletes its file. The catalog's hourly sweep finds what is missed here.
+// forgetOther cancels the job of a request that no longer exists, and deletes its file. The catalog's hourly sweep deletes any files that
+// are missed here.
 func (r *reconciler) forgetOther(ctx context.Context, key types.NamespacedName, present types.UID) error {
 	r.mu.Lock()
 	j := r.jobs[key]
@@ -113,7 +116,7 @@ func (r *reconciler) forgetOther(ctx context.Context, key types.NamespacedName, 
 	return c.SweepDownloads(ctx)
 }
 
-// jobFor returns the request's job, which it starts if there is room. It returns nil while there is none.
+// jobFor returns the request's job, and starts it if the limits allow. It returns nil while they do not.
 func (r *reconciler) jobFor(ctx context.Context, q *v1alpha1.BundleRequest) *job {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -28,13 +28,13 @@ import (
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 )
 
-// A world has the backup first with the file notes, and the later backup second with the file todo.
+// A world is the test fixture. Its backup "first" contains the file notes, and the later backup "second" contains the file todo.
 type world struct {
 	*testing.T
 	api        *apiserver.Server
 	bucket     *s3memory.Bucket
 	reconciler *reconciler
-	// key is the owner's.
+	// key is the owner's private key.
 	key *age.X25519Identity
 }
 

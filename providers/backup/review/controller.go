@@ -24,7 +24,7 @@ import (
 // interval is the longest time between two reviews of a tenant's exports.
 const interval = time.Hour
 
-// Setup adds the controller. Its requests name tenants. It also runs after whatever may have come across a lost bundle.
+// Setup adds the controller. Its requests name tenants. It is also triggered by any operation that may have encountered a lost bundle.
 func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error {
 	byName := func(_ context.Context, obj client.Object) []reconcile.Request { return kit.Requests(obj.GetName()) }
 	return kit.Controller[*v1alpha1.BackupSchedule]{Name: "review", Reconciler: Reconciler(catalogs), Watches: []source.Source{

@@ -1,5 +1,5 @@
-// Package review keeps TenantExports true to the bucket. An export fails once a file that its restore needs is missing or damaged, and
-// is complete again once the file is back.
+// Package review keeps the status of TenantExports consistent with the bucket. An export becomes Failed when a file that its restore needs
+// is missing or damaged, and Complete again when the file is back.
 package review
 
 import (
@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
 )
 
-// Exports corrects the status of a tenant's exports, in the list and in the API server. Without environments, it looks at all.
-// The bucket is listed after the exports were read, so a bundle that has just been sealed is never taken for lost.
+// Exports corrects the status of a tenant's exports, both in all and in the API server. If no environments are given, it checks every
+// environment. The bucket is listed after the exports were read, so a newly sealed bundle is never mistaken for a lost one.
 func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all []v1alpha1.TenantExport, environments ...string) error {
 	files, err := bundle.ListFiles(ctx, c.Buckets, c.Tenant.Tenant)
 	if err != nil {
@@ -42,7 +42,8 @@ func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all
 	return err
 }
 
-// judge leaves an export as it is if the platform's keys refuse its bundle, since that is no fault of the backup.
+// judge updates an export's status from the state of its bundle. It leaves the status unchanged if the bundle is rejected because of the
+// platform's keys, since that is not a fault of the backup.
 func judge(ctx context.Context, c *catalog.Catalog, files bundle.Listing, e *v1alpha1.EnvironmentExport) error {
 	switch b, err := files.Open(e.Bundle, func(id string) (*bundle.Bundle, error) { return c.Bundle(ctx, id) }); {
 	case err == nil:

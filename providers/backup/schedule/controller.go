@@ -1,5 +1,5 @@
-// Package schedule follows a tenant's spec.backup: it creates a TenantExport for each environment that is due, deletes expired
-// bundles, rehearses restores, and reports how the backups stand. What is due follows from the TenantExports.
+// Package schedule implements a tenant's spec.backup: it creates a TenantExport for each environment that is due, deletes expired bundles,
+// rehearses restores, and reports the status of the backups. Due backups are computed from the existing TenantExports.
 package schedule
 
 import (
@@ -46,7 +46,7 @@ func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error
 	}.Setup(mgr, o)
 }
 
-// external is one tenant's exports during one reconcile.
+// external holds one tenant's exports during one reconcile.
 type external struct {
 	kit.Requeue
 	o        kit.Options
@@ -55,12 +55,12 @@ type external struct {
 
 	catalog *catalog.Catalog
 	exports []v1alpha1.TenantExport
-	// expiring are the environments of which retention drops an export.
+	// expiring lists the environments that have an export to be deleted by retention.
 	expiring []string
 	plan     plan
 }
 
-// Observe makes the plan, and reports it.
+// Observe computes the plan, and reports it in the status.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (kit.State, error) {
 	tenant, p := mg.Spec.ForProvider.Identity.Tenant, &e.plan
 	if meta.WasDeleted(mg) {
@@ -71,7 +71,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (ki
 	if err := cmp.Or(e.client.List(ctx, claims, in), e.client.List(ctx, exports, in)); err != nil {
 		return kit.Unknown, err
 	}
-	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // They hold only caches.
+	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // Builders hold only caches.
 	p.settings, p.since, p.now = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now()
 	e.exports = exports.Items
 	again := e.o.Poll.Ready
@@ -150,7 +150,8 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.BackupSchedule) (err 
 	return errors.Wrap(e.expire(ctx), "cannot delete an expired bundle")
 }
 
-// expire decides again after a look at the bucket: a TenantExport whose files are gone must not displace a good one.
+// expire deletes the expired exports. It checks the bucket and evaluates retention again first, so that a TenantExport whose files are gone
+// does not displace a good one.
 func (e *external) expire(ctx context.Context) error {
 	if len(e.expiring) == 0 {
 		return nil

@@ -40,7 +40,7 @@ func newWorld(t *testing.T) *world {
 	w.mg.Spec.ForProvider.Identity.Tenant = "acme"
 	w.mg.Spec.ForProvider.Settings = steading.TenantBackup{Schedule: "0 3 * * *", TimeZone: "Asia/Kolkata", Window: "4h", Keep: &steading.Retention{Last: 2}}
 	dev := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}, Status: steading.EnvironmentStatus{Power: steading.PowerRunning}}
-	dev.Labels = map[string]string{names.LabelRehearsal: "dev"} // Anybody can write it, so it has to change nothing.
+	dev.Labels = map[string]string{names.LabelRehearsal: "dev"} // Anyone can set this label, so it must have no effect.
 	w.api = apiserver.New(t, append(destination.Objects(t, s3memory.Start(t, nil)), w.mg, dev)...)
 	catalogs := &catalog.Catalogs{Client: w.api}
 	o := kit.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Clock: w.api.Clock, Poll: kit.Poll{Ready: 48 * time.Hour}}
@@ -61,7 +61,7 @@ func (w *world) must(err error) {
 	}
 }
 
-// reconcile returns the time until the controller wants to run again.
+// reconcile reconciles once and returns the requeue delay.
 func (w *world) reconcile() time.Duration {
 	w.Helper()
 	key := client.ObjectKeyFromObject(w.mg)
@@ -71,7 +71,7 @@ func (w *world) reconcile() time.Duration {
 	return result.RequeueAfter
 }
 
-// night sleeps for as long as the controller asks, and completes the export that it then creates.
+// night advances the clock by the controller's requeue delay, and completes the export that the controller then creates.
 func (w *world) night() *v1alpha1.TenantExport {
 	w.Helper()
 	w.api.Clock.Step(w.reconcile())

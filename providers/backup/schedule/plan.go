@@ -34,7 +34,7 @@ type record struct {
 
 func (r record) begun() time.Time { return cmp.Or(r.StartedAt, &r.export.CreationTimestamp).Time }
 
-// hasFiles reports whether the bucket has a bundle of the record, or a part of one.
+// hasFiles reports whether the bucket contains all or part of the record's bundle.
 func (r record) hasFiles() bool {
 	return r.Sealed() && r.Reason != xpv2.ConditionReason(bundle.BundleNotFound)
 }
@@ -75,7 +75,8 @@ type plan struct {
 	next     time.Time
 	problems []problem
 	failing  int
-	// newest has the newest bundle of each environment, by name. Stalest is the oldest of them, size their sum.
+	// newest holds the newest bundle of each environment, sorted by name. stalest is the oldest of those bundles, and size is their total
+	// size.
 	newest  []record
 	stalest *record
 	size    int64
@@ -135,7 +136,7 @@ func (p *plan) ownSchedule(c steading.Environment) *policy.Schedule {
 	return s
 }
 
-// follow one environment's schedule.
+// follow plans one environment's next backup, and records its problems and its newest good bundle.
 func (p *plan) follow(c steading.Environment, s *policy.Schedule, records []record) {
 	newest := func(matches func(record) bool) *record {
 		if i := slices.IndexFunc(records, matches); i >= 0 {
@@ -200,8 +201,9 @@ func (r record) flaw() string {
 	return ptr.Deref(r.defect(), runtimev1.Omission{}).Reason
 }
 
-// expired returns the records that retention drops, and the environments whose bundles have shrunk. Cold copies and dumps differ
-// greatly in size, so they are retained separately. So are the bundles with each kind of flaw, which must not displace better ones.
+// expired returns the records that retention deletes, and the environments whose bundles have shrunk. Cold copies and dumps differ greatly
+// in size, so they are retained separately. Bundles with each kind of flaw are also retained separately, so that they do not displace
+// better bundles.
 func expired(settings steading.TenantBackup, records []record) (gone []record, shrunk []string) {
 	zone, err := time.LoadLocation(settings.TimeZone)
 	if err != nil || settings.Keep == nil {
@@ -244,7 +246,8 @@ func expired(settings steading.TenantBackup, records []record) (gone []record, s
 	return unneeded(gone, records), slices.Compact(shrunk)
 }
 
-// unneeded leaves out the bundles that one which stays refers to, or will once it is complete. Differences come before their bases.
+// unneeded returns the records in gone that no retained bundle refers to, or will refer to once it is complete. Incremental bundles are
+// ordered before their bases.
 func unneeded(gone, all []record) []record {
 	going, needed := map[string]bool{}, map[string]bool{}
 	for _, r := range gone {
@@ -256,7 +259,7 @@ func unneeded(gone, all []record) []record {
 		}
 	}
 	slices.SortStableFunc(gone, func(a, b record) int { return b.begun().Compare(a.begun()) })
-	// A bundle that stays as the base of one volume may refer to another bundle for a second.
+	// Repeat, because a bundle that is retained as the base of one volume may itself refer to another bundle for a second volume.
 	if kept := slices.DeleteFunc(slices.Clone(gone), func(r record) bool { return needed[r.Bundle] }); len(kept) < len(gone) {
 		return unneeded(kept, all)
 	}

@@ -53,12 +53,12 @@ func hookFailed(e *v1alpha1.EnvironmentExport) {
 	e.NotIncluded = []runtimev1.Omission{{Reason: string(steading.ReasonHookFailed)}}
 }
 
-// rejected fails an export that has a bundle.
+// rejected returns an edit that marks an export with a bundle as failed.
 func rejected(reason string) func(*v1alpha1.EnvironmentExport) {
 	return func(e *v1alpha1.EnvironmentExport) { catalog.Reject(e, reason, "") }
 }
 
-// since makes a bundle the small difference from another.
+// since returns an edit that turns a bundle into a small incremental copy against base.
 func since(base string) func(*v1alpha1.EnvironmentExport) {
 	return func(e *v1alpha1.EnvironmentExport) {
 		e.Size, e.WholeSize = 1, 100

@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/policy"
 )
 
-// rehearse begins a rehearsal that is due, or follows the one that runs. The scratch environment is composed by the Tenant's
-// function for as long as the status has its spec.
+// rehearse starts a rehearsal that is due, or evaluates the running one. The Tenant's function composes the scratch environment for as long
+// as the status contains its spec.
 func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []steading.Environment) {
 	if !slices.ContainsFunc(claims, func(c steading.Environment) bool { return c.Name == seen.EndedScratch }) {
 		seen.EndedScratch = ""
@@ -33,7 +33,7 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 		return
 	}
 	last := ptr.Deref(seen.Rehearsal, steading.Rehearsal{StartedAt: metav1.NewTime(p.since)})
-	open := slices.DeleteFunc(slices.Clone(p.newest), func(r record) bool { return r.Encryption != nil }) // The platform has no key for those.
+	open := slices.DeleteFunc(slices.Clone(p.newest), func(r record) bool { return r.Encryption != nil }) // The platform cannot decrypt those bundles.
 	switch due := s.Due(last.StartedAt.Time, p.now, 0); {
 	case seen.Scratch != nil:
 		p.judgeRehearsal(seen, claims)
@@ -49,13 +49,14 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 	}
 }
 
-// beginRehearsal asks for a stopped copy. It is isolated, so that no store's commands reach a server that the original uses.
+// beginRehearsal requests a stopped copy of the environment. The copy is isolated, so that its stores' commands cannot reach a server that
+// the original uses.
 func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of record) {
 	var claim steading.Environment
 	err := yaml.Unmarshal([]byte(of.Claim), &claim)
 	was := claim.Spec
 	if len(was.Services) == 0 {
-		was.Repository = nil // Nothing is cloned while it is stopped, but the mounts of services name the clone.
+		was.Repository = nil // Only service mounts need it: a stopped environment clones nothing.
 	}
 	spec, encoding := json.Marshal(steading.EnvironmentSpec{
 		Type: was.Type, Version: was.Version, Runtime: was.Runtime, Components: was.Components, Size: was.Size, ContextRef: was.ContextRef, From: was.From,
@@ -89,7 +90,7 @@ func endRehearsal(seen *v1alpha1.BackupScheduleObservation, passed bool, message
 	dropScratch(seen)
 }
 
-// dropScratch has the scratch environment deleted, and remembers its name meanwhile.
+// dropScratch triggers the deletion of the scratch environment, and records its name until it is gone.
 func dropScratch(seen *v1alpha1.BackupScheduleObservation) {
 	if seen.Scratch != nil {
 		seen.EndedScratch, seen.Scratch = seen.Scratch.Name, nil

@@ -64,7 +64,7 @@ func TestHalfARestoreIsNotAdopted(t *testing.T) {
 	}
 }
 
-// TestJobsKeepTheirIDs by which a transfer that an earlier release began finds the pods that run.
+// TestJobsKeepTheirIDs checks the IDs by which a transfer that an earlier release started finds its running pods.
 func TestJobsKeepTheirIDs(t *testing.T) {
 	w := newWorld(t, &lossy.Line{})
 	w.stalledExport()

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// useBucket gives the environment a folder of a bucket outside, with this text in it.
+// useBucket gives the environment a folder in an external bucket, containing this text.
 func (w *world) useBucket(prefix, text string) {
 	options := map[string]string{"endpoint": "https://s3.example.org", "bucket": "uploads", "prefix": prefix}
 	w.runtime.data["app"] = text
@@ -29,7 +29,7 @@ func (w *world) wantObjects(text string) {
 	}
 }
 
-// rehearse makes an environment the scratch one of the tenant's schedule.
+// rehearse marks an environment as the scratch environment of the tenant's schedule.
 func (w *world) rehearse(environment string) {
 	w.Helper()
 	schedule := &v1alpha1.BackupSchedule{ObjectMeta: inSystem("acme")}
@@ -94,7 +94,7 @@ func TestACopyNeverWorksOnTheBucketOfItsSource(t *testing.T) {
 			if tc.name != "dev" {
 				w.claim, w.release = w.addEnvironment(tc.name)
 			}
-			// Anybody can write the label, so only the schedule's word counts.
+			// Anyone can set the label, so only the schedule's status counts.
 			change(w, w.claim, func(e *steading.Environment) { e.Labels = map[string]string{names.LabelRehearsal: "dev"} })
 			if tc.rehearsal {
 				w.rehearse(tc.name)

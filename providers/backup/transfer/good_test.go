@@ -41,7 +41,7 @@ func (w *world) reviewed(name string) v1alpha1.EnvironmentExport {
 	return e
 }
 
-// lose takes the files of a bundle out of the bucket whose names end in a suffix.
+// lose removes the files of a bundle whose names end in suffix from the bucket.
 func (w *world) lose(id, suffix string) {
 	w.bucket.Remove(func(key string) bool { return strings.HasPrefix(key, id+"/") && strings.HasSuffix(key, suffix) })
 }
@@ -59,7 +59,7 @@ func (w *world) mend() {
 	clear(w.runtime.fails)
 }
 
-// After velero-io/velero#4421.
+// Regression test for velero-io/velero#4421.
 func TestABackupWhoseFilesHaveLeftIsNotComplete(t *testing.T) {
 	for name, tc := range map[string]struct {
 		suffix, reason string

@@ -26,7 +26,7 @@ func (w *world) completeInventory(in *runtimev1.Inventory, want runtimev1.TaskPa
 	}
 }
 
-// runHooks ends the hooks that are asked for, and the maintenance once the hold is lifted.
+// runHooks completes the requested hooks, and ends the maintenance once the hold is lifted.
 func (w *world) runHooks(task *runtimev1.Task) {
 	want := task.Spec.ForProvider
 	if want.Hold == nil {
@@ -48,7 +48,7 @@ func (w *world) endMaintenance(task *runtimev1.Task) {
 	}
 }
 
-// runHook reports whether the hook had yet to run.
+// runHook runs a hook, and reports whether it had not run before.
 func (w *world) runHook(task *runtimev1.Task, hook runtimev1.HookReference) bool {
 	seen := &task.Status.AtProvider
 	if seen.Hook(hook.Of, hook.Event) != nil {
@@ -64,7 +64,7 @@ func (w *world) runHook(task *runtimev1.Task, hook runtimev1.HookReference) bool
 	return true
 }
 
-// declareHooks gives the database a hook after restores, and the runtime all three.
+// declareHooks gives the database an afterRestore hook, and the runtime all three hooks.
 func (w *world) declareHooks() {
 	w.Helper()
 	command := []string{"true"}
@@ -121,7 +121,7 @@ func TestAStoppedEnvironmentNeedsNoMaintenance(t *testing.T) {
 	w.wantOnce("Reach", "Dump volume devops/home", "Dump volume db/data")
 }
 
-// exportedAt returns the objects of a first export that was made at an address, with version 1.0.0 of the database's chart.
+// exportedAt returns the objects of a first export of an environment with this URL and version 1.0.0 of the database's chart.
 func exportedAt(t *testing.T, url string) map[string][]byte {
 	t.Helper()
 	w := newWorld(t, &lossy.Line{})

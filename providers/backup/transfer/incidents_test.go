@@ -25,38 +25,39 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// empty is what a new volume has.
+// empty is the content of a new volume.
 const empty = "nothing"
 
 // volumeClaims of the fake runtime's components.
 var volumeClaims = map[string]string{names.RuntimeContainer: names.HomeClaim("acme"), "db": "data"}
 
-// A life is an environment in a row of incidents, with what its person knows.
+// A life is an environment that goes through a series of incidents, with the state that its user expects.
 type life struct {
 	*world
 	random *rand.Rand
 	step   string
 
 	disks disks.Namespace
-	// record is what the claim says of its volumes, and accepted is its annotation that gives them up.
+	// record is the claim's record of its volumes, and accepted is the annotation that accepts their loss.
 	record   *runtimev1.VolumeRecord
 	accepted string
 
-	// expected is the last write to each component that nobody has given up.
+	// expected is the last write to each component whose loss has not been accepted.
 	expected map[string]string
-	// backups are in the order in which they were made.
+	// backups are in creation order.
 	backups []*knownBackup
 }
 
-// A knownBackup is what really went into a backup, and what has happened to it since.
+// A knownBackup records the actual content of a backup, and what has happened to it since.
 type knownBackup struct {
 	export, bundle, base string
 	expected             map[string]string
-	// partial: a volume was lost when it was made. damaged: files of its own have left the bucket.
+	// partial is true if a volume was lost when the backup was created. damaged is true if some of its own files were removed from the
+	// bucket.
 	partial, damaged bool
 }
 
-// incidents are shuffled, so that each seed has all of them.
+// incidents are shuffled, so that each seed covers all of them.
 var incidents = []struct {
 	name  string
 	times int
@@ -74,8 +75,8 @@ var incidents = []struct {
 	{"accept-loss", 1, (*life).acceptLoss},
 }
 
-// TestNoIncidentLosesDataInSilence: after each step, the last write can be read, or the claim names the loss. What a restore or a
-// deletion takes away is in a good backup, and exactly the backups that can be restored whole are offered as good.
+// TestNoIncidentLosesDataInSilence checks after each step that the last write can be read, or that the claim reports the loss. Data that a
+// restore or a deletion removes must be in a good backup, and exactly the fully restorable backups must be offered as good.
 func TestNoIncidentLosesDataInSilence(t *testing.T) {
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -100,7 +101,7 @@ func TestNoIncidentLosesDataInSilence(t *testing.T) {
 	}
 }
 
-// deploy lets Helm make what is missing, and provider-runtime judge the volumes.
+// deploy simulates Helm creating the missing volumes, and provider-runtime evaluating them.
 func (l *life) deploy() {
 	l.disks.Deploy(slices.Sorted(maps.Values(volumeClaims))...)
 	l.record = l.disks.Judge(l.accepted)
@@ -183,7 +184,7 @@ func (l *life) newestWhole() *knownBackup {
 
 func (l *life) restoreNewest() { l.restoreTo("", l.newestWhole()) }
 
-// restoreAny names a backup that had all volumes, whatever has happened to its files.
+// restoreAny restores a named backup that had all volumes, regardless of what has happened to its files.
 func (l *life) restoreAny() {
 	all := slices.DeleteFunc(slices.Clone(l.backups), func(b *knownBackup) bool { return b.partial })
 	if len(all) == 0 {
@@ -197,7 +198,7 @@ func (l *life) restoreAny() {
 	}
 }
 
-// restoreTo expects the data of a backup. Without one it expects a refusal, which changes nothing.
+// restoreTo expects the data of backup b. If b is nil, it expects a rejection that changes nothing.
 func (l *life) restoreTo(from string, b *knownBackup) {
 	before := maps.Clone(l.runtime.data)
 	restore := l.restore(l.step, from)
@@ -216,7 +217,7 @@ func (l *life) restoreTo(from string, b *knownBackup) {
 	l.expected = maps.Clone(b.expected)
 }
 
-// deleteAndClone deletes the claim, and creates it again from the newest good backup. A loss is accepted first, since it blocks that.
+// deleteAndClone deletes the claim, and recreates it from the newest good backup. Any loss is accepted first, since it would block this.
 func (l *life) deleteAndClone() {
 	if l.lost() {
 		l.acceptLoss()
@@ -232,7 +233,7 @@ func (l *life) deleteAndClone() {
 	l.remove(origin)
 }
 
-// deleteWithLastBackup does what Crossplane does, and returns once the FinalExport has let the data go.
+// deleteWithLastBackup simulates Crossplane's deletion, and returns once the FinalExport has allowed the data to be deleted.
 func (l *life) deleteWithLastBackup() {
 	of := l.release.Spec.ForProvider
 	mg := &v1alpha1.FinalExport{ObjectMeta: inSystem(l.release.Name)}
@@ -297,7 +298,7 @@ func (l *life) loseVolumeOf(component string) {
 	l.runtime.mark = ""
 }
 
-// loseBundle takes all files of a backup out of the bucket, or only its home.
+// loseBundle removes all files of a backup from the bucket, or only its home.
 func (l *life) loseBundle() {
 	all := slices.DeleteFunc(slices.Clone(l.backups), func(b *knownBackup) bool { return b.partial })
 	if len(all) > 0 {

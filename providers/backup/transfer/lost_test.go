@@ -67,7 +67,8 @@ func TestANewEnvironmentOutlivesEachLostWrite(t *testing.T) {
 	})
 }
 
-// TestADamagedBundleGoesWhateverWriteIsLost: a restore of the newest bundle would be refused while it stays.
+// TestADamagedBundleGoesWhateverWriteIsLost checks that a damaged bundle is deleted. While it exists, a restore of the newest bundle would
+// be rejected.
 func TestADamagedBundleGoesWhateverWriteIsLost(t *testing.T) {
 	before := newWorld(t, &lossy.Line{})
 	sealed := before.newExport("first")
@@ -97,7 +98,7 @@ func (w *world) wantOnce(steps ...string) {
 	}
 }
 
-// wantLeft expects so many complete bundles, these new objects, and nothing else.
+// wantLeft expects the given number of complete bundles, these new objects, and nothing else.
 func (w *world) wantLeft(bundles int, objects ...string) {
 	w.Helper()
 	if diff := cmp.Diff(objects, w.api.Left(w.T)); diff != "" {
@@ -106,7 +107,8 @@ func (w *world) wantLeft(bundles int, objects ...string) {
 	if all := w.bundles(); len(all) != bundles || slices.ContainsFunc(all, func(e bundle.Entry) bool { return !e.Complete }) {
 		w.Errorf("the bucket has %v, want %d bundles", all, bundles)
 	}
-	// Nobody learns the ID of an upload whose beginning is lost, so that is left to the catalog's sweep, which takes age files.
+	// If the response that starts an upload is lost, the upload's ID is unknown. Such uploads are left to the catalog's sweep, which covers
+	// age files.
 	for _, key := range w.bucket.Uploads() {
 		if w.line.Clean() || !strings.HasSuffix(key, ".age") {
 			w.Errorf("the upload of %s is left", key)

@@ -40,7 +40,7 @@ func (w *world) takeName(person string, sharedWith ...steading.Colleague) {
 	w.giveTo(person, sharedWith...)
 }
 
-// wantFound expects the export that a member gets, or with "" a refusal.
+// wantFound expects the export that a member gets, or a rejection if want is "".
 func (w *world) wantFound(who *steading.Requester, export, want string) {
 	w.Helper()
 	c, err := w.provider.Catalogs.Open(w.Context(), "acme")

@@ -23,7 +23,7 @@ func (w *world) failedClone(revision string) *v1alpha1.Origin {
 	return origin
 }
 
-// revise tells an Origin that its claim has changed, and lets it end.
+// revise simulates a change of an Origin's claim, and reconciles the Origin until it finishes.
 func (w *world) revise(origin *v1alpha1.Origin, revision string) {
 	w.Helper()
 	change(w, origin, func(o *v1alpha1.Origin) { o.Spec.ForProvider.Revision = revision })

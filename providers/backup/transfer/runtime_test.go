@@ -31,28 +31,28 @@ import (
 	"github.com/steading-dev/steading/test/fakes/destination"
 )
 
-// A fakeRuntime is what provider-runtime and the units have made of an environment with a home and a database.
+// A fakeRuntime simulates provider-runtime and the units for an environment with a home and a database.
 type fakeRuntime struct {
-	// data is the name of the one file of each component, and key the entry of the database's Secret.
+	// data holds the name of each component's single file, and key is the entry of the database's Secret.
 	data map[string]string
 	key  string
 	// mark is what the home's volume claim records.
 	mark string
-	// ran has the steps that have ended, as "Dump volume devops/home".
+	// ran lists the finished steps, such as "Dump volume devops/home".
 	ran    []string
 	pauses int
-	// fails has the reports of steps that fail, and stalls is a step that does not end.
+	// fails holds the reports of failing steps, and stalls names a step that never finishes.
 	fails  map[string]mover.Report
 	stalls string
 
-	// further are stores beside the usual ones, and url is the environment's address.
+	// further lists additional stores, and url is the environment's URL.
 	further []runtimev1.FoundStore
 	url     string
 	// omitted is what the inventory names as not included.
 	omitted []runtimev1.Omission
 	// hookFails names a hook that fails.
 	hookFails string
-	// called has the hooks that were asked for, with the hold under which they ran.
+	// called lists the requested hooks, with the hold under which they ran.
 	called []calledHook
 }
 
@@ -92,7 +92,7 @@ func (w *world) task() *runtimev1.Task {
 	return &tasks.Items[0]
 }
 
-// actAsRuntime does at once what the Task asks for.
+// actAsRuntime immediately executes the Task's spec.
 func (w *world) actAsRuntime() {
 	w.Helper()
 	task := w.task()
@@ -135,7 +135,7 @@ func (w *world) actAsRuntime() {
 	}
 }
 
-// omit names what is not included. The successor of a lost volume is a store only for a restore, which fills it.
+// omit sets the inventory's omissions. The replacement of a lost volume counts as a store only for a restore, which fills it.
 func (r *fakeRuntime) omit(in *runtimev1.Inventory, want runtimev1.TaskParameters) {
 	in.NotIncluded = r.omitted
 	in.Stores = slices.DeleteFunc(in.Stores, func(s runtimev1.FoundStore) bool {
@@ -161,7 +161,7 @@ func (w *world) carrySecrets(task *runtimev1.Task) {
 	}
 }
 
-// keyIn returns the database's key in a carrier of Secrets.
+// keyIn returns the database's key from a Secret that carries chart Secrets.
 func (w *world) keyIn(carrier string) string {
 	w.Helper()
 	saved, err := chartsecrets.Read(w.Context(), w.api, carrier)
@@ -189,7 +189,7 @@ func (w *world) hold(hold *runtimev1.Hold, seen *runtimev1.TaskObservation) {
 	}
 }
 
-// runUnit ends a step, unless it has to wait.
+// runUnit completes a step, unless it has to wait.
 func (w *world) runUnit(task *runtimev1.Task, s *runtimev1.Step) {
 	w.Helper()
 	unit := task.Status.AtProvider.StepOf(s.ID)
@@ -232,7 +232,7 @@ func (w *world) awaitsSignal(o mover.Order) bool {
 	}
 }
 
-// wantHeld expects that the runtime stands still, and that the database is up for its dump and down for a copy of its files.
+// wantHeld expects that the runtime is paused, and that the database is up for its dump and down for a copy of its files.
 func (w *world) wantHeld(name string, o mover.Order, task *runtimev1.Task) {
 	w.Helper()
 	hold := task.Spec.ForProvider.Hold

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// cloneFrom makes the environment a new one from a source.
+// cloneFrom recreates the environment as a clone of a source.
 func (w *world) cloneFrom(from steading.BackupSource) v1alpha1.OriginStatus {
 	w.Helper()
 	origin := w.newOrigin()
@@ -33,7 +33,7 @@ func TestTheObjectsThatACloneReplacesComeBack(t *testing.T) {
 	w.wantData("one")
 }
 
-// After restic/restic#3582.
+// Regression test for restic/restic#3582.
 func TestAFullBucketNamesTheWayToRestore(t *testing.T) {
 	w := exported(t, &lossy.Line{}, firstExport(t))
 	w.bucket.Fill()

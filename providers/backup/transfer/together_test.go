@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// withStack returns a world whose environment has two volumes beside its home, and an export of all that.
+// withStack returns a world whose environment has two volumes in addition to its home, and an export of all three.
 func withStack(t *testing.T) *world {
 	t.Helper()
 	w := newWorld(t, &lossy.Line{})

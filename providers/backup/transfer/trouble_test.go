@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// spoil changes the objects whose keys end in a name.
+// spoil changes the objects whose keys end in name.
 func (w *world) spoil(name string, change func([]byte) []byte) {
 	for key, content := range w.bucket.Objects() {
 		if strings.HasSuffix(key, name) {
@@ -46,7 +46,7 @@ func (w *world) config() *v1alpha1.ClusterProviderConfig {
 	return config
 }
 
-// stall reconciles an object until a step of it runs in the pause, and stays there.
+// stall reconciles an object until one of its steps hangs during the pause.
 func (w *world) stall(obj client.Object, step, doing string, message *string) {
 	w.Helper()
 	w.runtime.stalls = step

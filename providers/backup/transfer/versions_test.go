@@ -19,7 +19,7 @@ func (w *world) deploy(version string) {
 	})
 }
 
-// restoreFrom is a restore whose source has more than an export.
+// restoreFrom runs a restore whose source sets more fields than the export.
 func (w *world) restoreFrom(name string, from steading.BackupSource) v1alpha1.TenantRestoreStatus {
 	w.Helper()
 	restore := w.newRestore(name, from.Export)
@@ -44,7 +44,7 @@ func TestNewerDataIsRefusedBeforeAnythingChanges(t *testing.T) {
 		t.Errorf("the condition is %+v", c)
 	}
 
-	// A safety copy is never refused.
+	// A safety copy is never rejected.
 	w.deploy("0.1.0")
 	w.want(w.restore("back", forced.SafetyExport).Progress, v1alpha1.Complete)
 	w.wantData("two")

@@ -34,7 +34,7 @@ import (
 
 const tenantNamespace = "tenant-acme"
 
-// A world has the environment dev of tenant acme, a bucket, and provider-backup at the end of a line.
+// A world is the test fixture: the environment dev of tenant acme, a bucket, and provider-backup behind a lossy connection.
 type world struct {
 	*testing.T
 	api    *apiserver.Server
@@ -42,7 +42,7 @@ type world struct {
 	// own is the tenant's own destination, if it has one.
 	own  *s3memory.Bucket
 	line *lossy.Line
-	// provider is replaced after a loss.
+	// provider is replaced after a lost request or response.
 	provider *run.Platform
 	runtime  fakeRuntime
 
@@ -75,12 +75,12 @@ func newWorld(t *testing.T, line *lossy.Line) *world {
 	component := w.release.DeepCopy()
 	component.Name += "-db"
 	w.api = apiserver.New(t, append(destination.Objects(t, w.bucket), w.claim, w.values, w.release, component)...)
-	change(w, w.config(), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Destination.MaxParts = 1 }) // Signing their URLs takes time.
+	change(w, w.config(), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Destination.MaxParts = 1 }) // Signing many part URLs is slow.
 	w.restart()
 	return w
 }
 
-// exported is a world whose bucket has the export first of the data "one", and whose environment has "two" an hour later.
+// exported returns a world whose bucket holds the export "first" with the data "one", and whose environment holds "two" an hour later.
 func exported(t *testing.T, line *lossy.Line, objects map[string][]byte) *world {
 	t.Helper()
 	w := newWorld(t, line)
@@ -113,7 +113,7 @@ func (w *world) restart() {
 	w.provider = run.NewPlatform(o, c, c, &catalog.Catalogs{Client: c})
 }
 
-// reconcile lets provider-backup and then provider-runtime take one step, and reads obj anew.
+// reconcile runs one step of provider-backup and then of provider-runtime, and reads obj again.
 func (w *world) reconcile(obj client.Object) {
 	w.Helper()
 	var r reconcile.Reconciler
@@ -150,7 +150,7 @@ func (w *world) until(obj client.Object, holds func() bool) {
 	w.Fatalf("it does not get there: %+v", obj)
 }
 
-// finish reconciles an object until it has ended and no Task is left.
+// finish reconciles an object until it has finished and no Task is left.
 func (w *world) finish(obj client.Object, phase *v1alpha1.Phase) {
 	w.Helper()
 	w.until(obj, func() bool { return phase.Final() && w.task() == nil })
@@ -187,7 +187,7 @@ func (w *world) restore(name, export string) v1alpha1.TenantRestoreStatus {
 	return restore.Status
 }
 
-// newOrigin makes the environment a new one from the export first. It is stopped and empty.
+// newOrigin turns the environment into a stopped, empty clone of the export "first".
 func (w *world) newOrigin() *v1alpha1.Origin {
 	w.Helper()
 	w.stop()

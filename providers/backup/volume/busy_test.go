@@ -14,12 +14,12 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// A busyArchive changes its volume between any two writes, so in the middle of files and folders too.
+// A busyArchive changes its volume between any two writes, including in the middle of files and folders.
 type busyArchive struct {
 	*bytes.Buffer
 	root   *os.Root
 	random *rand.Rand
-	// changes are left until the pause.
+	// changes is the number of changes left until the pause.
 	changes int
 }
 
@@ -31,7 +31,7 @@ func (a *busyArchive) Write(b []byte) (int, error) {
 	return a.Buffer.Write(b)
 }
 
-// name is one of few, so that files and folders replace each other.
+// name returns one of a few names, so that files and folders replace each other.
 func (a *busyArchive) name() string {
 	name := "."
 	for range 1 + a.random.IntN(3) + a.random.IntN(2) {
@@ -44,7 +44,7 @@ func (a *busyArchive) content() []byte {
 	return bytes.Repeat([]byte{byte(a.random.IntN(3))}, []int{0, 7, 7, 5000, copySize + 1}[a.random.IntN(5)])
 }
 
-// change does one thing, which often is not possible.
+// change attempts one random change, which often fails.
 func (a *busyArchive) change() {
 	r, name, other := a.root, a.name(), a.name()
 	switch a.random.IntN(12) {
@@ -97,7 +97,7 @@ func TestEveryRestoreIsTheStateAtThePause(t *testing.T) {
 					archives = append(archives[:1], a.Buffer)
 					p.Since(base)
 				}
-				// The second pass is that of a freeze which has missed a process.
+				// The second pass simulates a freeze that has missed a process.
 				for _, mode := range []Mode{Mode(1 + seed%2), Frozen} {
 					a.changes = 25
 					_, err := p.Pass(t.Context(), a, mode)

@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Tracks reports whether a folder's file system is known to move ctime at every change, and by this machine's clock. Others cache
-// it, or miss writes through memory, so their volumes are only copied whole and at rest.
+// Tracks reports whether a folder's file system is known to update ctime on every change, using this machine's clock. Other file systems
+// cache ctime or miss memory-mapped writes, so their volumes are only copied in full and at rest.
 func Tracks(dir string) bool {
 	var fs unix.Statfs_t
 	if unix.Statfs(dir, &fs) != nil {
@@ -17,9 +17,9 @@ func Tracks(dir string) bool {
 }
 
 const (
-	// grain is more than the step of the clock that stamps files.
+	// grain exceeds the resolution of the clock that timestamps files.
 	grain = 20 * time.Millisecond
-	// liveGrain also outlasts a write that has moved ctime and is still under way.
+	// liveGrain also covers a write that has updated ctime and is still in progress.
 	liveGrain = time.Second
 )
 
@@ -31,8 +31,8 @@ func settled(stat *unix.Stat_t, grain time.Duration) bool {
 	return time.Since(time.Unix(stat.Ctim.Unix())).Abs() > grain
 }
 
-// protect makes the next write through a mapping of the file move its ctime. The kernel notices only the first write to a page
-// that is clean, so this writes the file's dirty pages out.
+// protect ensures that the next memory-mapped write to the file updates its ctime. The kernel notices only the first write to a clean page,
+// so protect flushes the file's dirty pages.
 func protect(fd int) error {
 	return unix.SyncFileRange(fd, 0, 0, unix.SYNC_FILE_RANGE_WAIT_BEFORE|unix.SYNC_FILE_RANGE_WRITE|unix.SYNC_FILE_RANGE_WAIT_AFTER)
 }

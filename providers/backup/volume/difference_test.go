@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// full returns a full archive, and its index after a way through a file.
+// full returns a full archive, and its index after a round trip through the file format.
 func full(t *testing.T, dir string, exclude ...string) (*bytes.Buffer, *Index) {
 	t.Helper()
 	if !Tracks(dir) {
@@ -101,7 +101,7 @@ func TestOtherExclusionsReachEveryFolder(t *testing.T) {
 	}
 }
 
-// A second write to a mapped page moves no ctime, unless the page was written out in between.
+// A second write to a mapped page does not update ctime, unless the page was flushed in between.
 func TestAWriteThroughMemoryIsNoticed(t *testing.T) {
 	from, to := tempDir(t), tempDir(t)
 	check(t, os.WriteFile(from+"/mapped", []byte("0"), 0o600))
@@ -179,7 +179,7 @@ func TestADifferenceFitsWhereItsVolumeDid(t *testing.T) {
 	}
 }
 
-// The namespace refuses other owners, as EFS does.
+// The namespace rejects other owners, as EFS does.
 func TestAVolumeThatRefusesOwners(t *testing.T) {
 	if !inNamespaces(t) {
 		return

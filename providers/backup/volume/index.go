@@ -14,14 +14,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A mark is the digest of an entry's path, inode, size and times. Programs can set mtime, but every change moves ctime.
+// A mark is the digest of an entry's path, inode, size and times. Processes can set mtime, but every change updates ctime.
 type mark [2]uint64
 
 const markSize = 16
 
 func (m mark) compare(o mark) int { return cmp.Or(cmp.Compare(m[0], o[0]), cmp.Compare(m[1], o[1])) }
 
-// markOf leaves out the device, whose number changes when a volume is attached again.
+// markOf returns the mark of an entry. It omits the device number, which changes when a volume is reattached.
 func markOf(salt, name string, s *unix.Stat_t) mark {
 	var room [512]byte
 	b := append(append(append(room[:0], salt...), 0), name...)
@@ -33,9 +33,9 @@ func markOf(salt, name string, s *unix.Stat_t) mark {
 	return mark{binary.BigEndian.Uint64(sum[:]), binary.BigEndian.Uint64(sum[8:])}
 }
 
-// An Index tells which entries an archive restores as they are now. It holds no names.
+// An Index identifies the entries whose current state an archive contains. It holds no names.
 type Index struct {
-	// weight is that of the volume when the archive was written.
+	// weight is the volume's estimated archive size when the archive was written.
 	weight int64
 	marks  []mark
 }
@@ -45,12 +45,12 @@ func (x *Index) has(m mark) bool {
 	return found
 }
 
-// Write the index as a file.
+// Write serializes the index.
 func (x *Index) Write(w io.Writer) error {
 	out, b := bufio.NewWriter(w), make([]byte, 0, markSize)
 	for _, part := range [][]mark{{{indexVersion, uint64(x.weight)}}, x.marks} { //nolint:gosec // A weight is not negative.
 		for _, m := range part {
-			_, _ = out.Write(binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, m[0]), m[1])) // Flush has the error.
+			_, _ = out.Write(binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(b, m[0]), m[1])) // Flush returns any error.
 		}
 	}
 	return out.Flush()

@@ -15,7 +15,7 @@ import (
 
 // An Entry is a file, folder, symlink or pipe of a volume.
 type Entry struct {
-	// Path from the top of the volume, which itself has no entry.
+	// Path is relative to the volume's root, which has no entry itself.
 	Path    string
 	Mode    fs.FileMode
 	Size    int64
@@ -27,7 +27,8 @@ type Entry struct {
 type node struct {
 	Entry
 	children map[string]*node
-	// members counts from the first layer's start to the member that makes this entry, and to those that it is a hard link of.
+	// members holds the numbers of the member that creates this entry, and of the members that it is a hard link to. Members are numbered
+	// from the start of the first layer.
 	members []int
 }
 
@@ -41,14 +42,16 @@ func (n *node) find(name string) *node {
 	return n
 }
 
-// List returns what a restore would create, each folder before its entries and those by name. It holds all names in memory.
+// List returns the entries that a restore would create. Each folder precedes its entries, which are sorted by name. It holds all names in
+// memory.
 func List(ctx context.Context, layers ...Layer) ([]Entry, error) {
 	return ListSome(ctx, everything, layers...)
 }
 
 func everything(string) bool { return true }
 
-// ListSome is [List] for the wanted paths, among which their folders have to be. A hard link to any other file has no size.
+// ListSome is like [List], but only for the wanted paths, which must include their parent folders. A hard link to any other file has no
+// size.
 func ListSome(ctx context.Context, wanted func(name string) bool, layers ...Layer) (all []Entry, _ error) {
 	top, err := readTree(ctx, wanted, layers)
 	if err != nil {

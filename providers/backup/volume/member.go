@@ -13,7 +13,7 @@ import (
 
 const (
 	tarBlock = 512
-	// longestName and the largest numbers fit into a header's own fields.
+	// longestName, largestID and largestSize are the largest values that fit into the fixed fields of a header.
 	longestName = 100
 	largestID   = 1<<21 - 1
 	largestSize = 1<<33 - 1
@@ -28,7 +28,7 @@ type member struct {
 	kind       byte
 	name, link string
 	stat       *unix.Stat_t
-	// size of what follows the header.
+	// size is the length of the content after the header.
 	size    int64
 	records []byte
 }
@@ -95,7 +95,7 @@ func (h block) append(to []byte) []byte {
 	b[156] = h.kind
 	copy(b[157:257], h.link)
 	copy(b[257:], "ustar\x0000")
-	if h.kind == typeListedDir { // GNU tar knows the type only in a header of its own format.
+	if h.kind == typeListedDir { // GNU tar recognizes this type only in a GNU-format header.
 		copy(b[257:], "ustar  \x00")
 	}
 	var sum int64
@@ -114,10 +114,10 @@ func octal(field []byte, n int64) {
 	}
 }
 
-// An extent is a part of a file that is no hole.
+// An extent is a part of a file that is not a hole.
 type extent struct{ start, end int64 }
 
-// extentsOf a file. On ext4 and btrfs the first call also waits for a write that is under way.
+// extentsOf returns the extents of a file. On ext4 and btrfs, the first call also waits for a write in progress.
 func extentsOf(fd int, size int64) (all []extent) {
 	if hole, err := unix.Seek(fd, 0, unix.SEEK_HOLE); err != nil || hole >= size {
 		return []extent{{0, size}}
@@ -170,7 +170,7 @@ func (m *member) recordXattrs(fd int, buffer []byte) error {
 	return err
 }
 
-// portableXattrs names users' attributes and ACLs. The others, such as SELinux labels, belong to the node.
+// portableXattrs returns the names of user attributes and ACLs. Other attributes, such as SELinux labels, belong to the node.
 func portableXattrs(fd int, buffer []byte) (names []string, _ error) {
 	n, err := unix.Flistxattr(fd, nil)
 	if n == 0 || errors.Is(err, unix.ENOTSUP) {

@@ -15,13 +15,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// largeFile is not worth copying while it is being written.
+// largeFile is the size above which a file is not worth copying while it is being written.
 const largeFile = 1 << 20
 
-// errReplaced says that an entry is no longer what its folder listed.
+// errReplaced indicates that an entry has been replaced since its folder was listed.
 var errReplaced = errors.New("it was replaced")
 
-// An inode is one state of a file with several names.
+// An inode identifies one state of a file with several hard links.
 type inode struct {
 	device, number uint64
 	changed        unix.Timespec
@@ -30,18 +30,18 @@ type inode struct {
 // A link is the first name of an inode in a pass.
 type link struct {
 	name string
-	// written is false if an earlier pass has it, and sure is true if its next change will be noticed.
+	// written is false if an earlier pass contains the file. sure is true if its next change will be detected.
 	written, sure bool
 }
 
-// A folder is one that a walk is in.
+// A folder is a directory that a walk currently has open.
 type folder struct {
 	member
 	fd      int
 	written bool
 }
 
-// A walk visits a folder and then what is in it, depth first. Without out it only compares.
+// A walk visits a folder and then its contents, depth first. If out is nil, it only compares.
 type walk struct {
 	*Packer
 	cancelled func() error
@@ -49,7 +49,8 @@ type walk struct {
 	salt      string
 	out       io.Writer
 	mode      Mode
-	// listed writes changed folders with their names, insist writes the top folder in any case, and hasty ends at the first change.
+	// listed writes changed folders with their lists of names. insist writes the top folder even if it is unchanged. hasty stops at the
+	// first change.
 	listed, insist, hasty bool
 
 	open           []*folder
@@ -70,7 +71,7 @@ func (w *walk) run() error {
 	return errors.Join(w.folder(descriptor(top), "."), top.Close())
 }
 
-// weightOf is about what an entry takes in an archive.
+// weightOf returns the approximate size of an entry in an archive.
 func weightOf(stat *unix.Stat_t) int64 {
 	if kindOf(stat) != unix.S_IFREG {
 		return 3 * tarBlock
@@ -78,7 +79,7 @@ func weightOf(stat *unix.Stat_t) int64 {
 	return 3*tarBlock + min(stat.Size, max(stat.Blocks*512, tarBlock))
 }
 
-// count an entry that has this weight, and is as the archive has it or not.
+// count adds an entry's weight to the totals. same is true if the archive already contains the entry's current state.
 func (w *walk) count(weight int64, same bool) error {
 	if w.weight += weight; same {
 		return nil
@@ -89,7 +90,7 @@ func (w *walk) count(weight int64, same bool) error {
 	return nil
 }
 
-// remember an entry that the archive now restores as it is.
+// remember records that the archive now contains an entry's current state.
 func (w *walk) remember(m mark) {
 	if w.out != nil && w.tracks {
 		w.marks = append(w.marks, m)
@@ -146,8 +147,8 @@ func (w *walk) folder(fd int, name string) error {
 	return nil
 }
 
-// list returns a folder's names as a listed folder has them: in order, or GNU tar would not find them and delete their files.
-// Sockets and devices hold no data.
+// list returns a folder's names in the format of a listed folder. They must be sorted, or GNU tar would not find them and would delete
+// their files. Sockets and devices are skipped, since they hold no data.
 func (w *walk) list(fd int, name string) (list []string, _ error) {
 	err := eachEntry(fd, func(entry fs.DirEntry) error {
 		switch {
@@ -174,7 +175,8 @@ func (w *walk) excluded(dir, base string) bool {
 	})
 }
 
-// failed passes over an entry that was deleted or replaced meanwhile. Its folder has changed too, so the next pass lists that again.
+// failed wraps the error for an entry, but skips an entry that was deleted or replaced during the walk. Its folder has changed too, so the
+// next pass lists the folder again.
 func (w *walk) failed(name string, err error) error {
 	switch {
 	case err == nil, errors.Is(err, errChanged):
@@ -186,7 +188,7 @@ func (w *walk) failed(name string, err error) error {
 	}
 }
 
-// replaced translates the errors of a call that has met an entry of another type.
+// replaced returns errReplaced for the errors of a system call that encountered an entry of another type.
 func replaced(err error) error {
 	if errors.Is(err, unix.ELOOP) || errors.Is(err, unix.ENOTDIR) || errors.Is(err, unix.ENXIO) || errors.Is(err, unix.EINVAL) {
 		return errReplaced
@@ -221,7 +223,7 @@ func (w *walk) leaf(parent int, base, name string) error {
 	if linked {
 		weight = 3 * tarBlock
 	}
-	// A file that is written again is a new file in a restore, so its other names have to follow.
+	// A file that is written again becomes a new file in a restore, so its other hard links must be written again too.
 	same := w.known.has(m) && !first.written
 	if err := w.count(weight, same); err != nil {
 		return err
@@ -251,7 +253,7 @@ func (w *walk) leaf(parent int, base, name string) error {
 	return w.writeHeader(entry)
 }
 
-// copied notes that the archive has an entry.
+// copied records that the archive contains an entry.
 func (w *walk) copied(name string, stat *unix.Stat_t, as link) {
 	if as.sure {
 		w.remember(markOf(w.salt, name, stat))
@@ -295,14 +297,14 @@ func (w *walk) file(parent int, base, name string) error {
 	return err
 }
 
-// protect reports whether a later write to the file will move its ctime.
+// protect reports whether a later write to the file will update its ctime.
 func (w *walk) protect(fd int) bool {
 	if !w.tracks {
 		return false
 	}
 	began := time.Now()
 	err := protect(fd)
-	// Many new files are written out faster together.
+	// Many new files are flushed faster together.
 	if took := time.Since(began); took > 100*time.Microsecond {
 		if w.protecting += took; w.protecting > 2*time.Second && w.mode != Frozen {
 			w.protecting, _ = 0, unix.Syncfs(fd)
@@ -311,10 +313,11 @@ func (w *walk) protect(fd int) bool {
 	return err == nil
 }
 
-// writeFile reads no holes. It fills a file that has shrunk with zeros, since its header is written.
+// writeFile writes a file to the archive, and skips its holes. It pads a file that has shrunk with zeros, since the header is already
+// written.
 func (w *walk) writeFile(fd int, entry member) (whole bool, _ error) {
 	extents := []extent{{0, entry.size}}
-	if w.tracks { // Other file systems, such as some versions of ZFS, have taken new data for a hole.
+	if w.tracks { // Other file systems, such as some ZFS versions, have reported new data as a hole.
 		extents = extentsOf(fd, entry.size)
 	}
 	var sparseMap []byte
@@ -345,7 +348,7 @@ func (w *walk) writeFile(fd int, entry member) (whole bool, _ error) {
 	return whole, w.write(padding(entry.size))
 }
 
-// writeFolders writes the folders that lead to the present entry, as far as this pass has not done so.
+// writeFolders writes the parent folders of the current entry that this pass has not written yet.
 func (w *walk) writeFolders() error {
 	for _, f := range w.open {
 		if f.written {
@@ -373,7 +376,7 @@ func (w *walk) writeHeader(entry member, content ...[]byte) error {
 	return w.write(content...)
 }
 
-// A writeError has broken the archive off, whatever its cause.
+// A writeError is an error of any cause that has left the archive incomplete.
 type writeError struct{ error }
 
 func (e writeError) Unwrap() error { return e.error }

@@ -9,15 +9,15 @@ import (
 	"time"
 )
 
-// A Mode says what may happen to a volume during a pass.
+// A Mode describes what may happen to a volume during a pass.
 type Mode int
 
 const (
-	// AtRest is for a volume whose programs have ended. Any file system will do.
+	// AtRest is for a volume whose processes have exited. It works on any file system.
 	AtRest Mode = iota
 	// Live is for a volume that is in use. It leaves large files that are being written to a later pass.
 	Live
-	// Frozen is for a volume whose programs should stand still. Only [Packer.Unchanged] shows that they did.
+	// Frozen is for a volume whose processes should be suspended. Only [Packer.Unchanged] confirms that they were.
 	Frozen
 )
 
@@ -26,32 +26,34 @@ type Packer struct {
 	dir     string
 	exclude []string
 	tracks  bool
-	// known is what the passes so far restore, on top of the base. It is nil before the first pass of a full archive.
+	// known is the index of the passes so far, applied on top of the base. It is nil before the first pass of a full archive.
 	known *Index
-	// passes counts those that have written something.
+	// passes counts the passes that wrote something.
 	passes int
 }
 
-// NewPacker prepares a full archive. A pattern with a slash is matched against the path from the top, any other against the last name.
+// NewPacker returns a Packer for a full archive. An exclude pattern with a slash is matched against the path from the root, and any other
+// pattern against the base name.
 func NewPacker(dir string, exclude []string) *Packer {
 	return &Packer{dir: dir, exclude: exclude, tracks: Tracks(dir)}
 }
 
-// Since makes the archive a difference from the one that the index describes. It comes before the first pass.
+// Since makes the archive incremental against the archive that base describes. It must be called before the first pass.
 func (p *Packer) Since(base *Index) { p.known = base }
 
-// Worthwhile reports whether a difference is the better choice: at least half of the base is still there, and at most that much is new.
+// Worthwhile reports whether an incremental archive is the better choice: at least half of the base is unchanged, and the new data is at
+// most half the size of the base.
 func (p *Packer) Worthwhile(ctx context.Context, base *Index) (bool, error) {
 	w := p.walk(ctx, base)
 	err := w.run()
 	return w.changed <= base.weight/2 && w.weight-w.changed >= base.weight/2, err
 }
 
-// Pass writes what has changed since the last pass, and returns about how many bytes that was. Zero means that the archive has the
-// volume as it was when this pass began.
+// Pass writes the changes since the last pass, and returns their approximate size in bytes. Zero means that the archive matches the volume
+// as it was when this pass began.
 func (p *Packer) Pass(ctx context.Context, out io.Writer, mode Mode) (changed int64, _ error) {
 	if mode != Live {
-		time.Sleep(grain) // The last writes settle.
+		time.Sleep(grain) // Let the last writes settle.
 	}
 	w := p.walk(ctx, p.known)
 	w.out, w.mode, w.listed, w.buffer = out, mode, p.known != nil, make([]byte, copySize)
@@ -71,8 +73,8 @@ func (p *Packer) Pass(ctx context.Context, out io.Writer, mode Mode) (changed in
 
 var errChanged = errors.New("the volume has changed")
 
-// Unchanged reports whether the archive has the volume as it was when the call began. Every entry was copied before that moment and
-// is found the same after it, so this holds whatever still runs.
+// Unchanged reports whether the archive matches the volume as it was when the call began. Every entry was copied before that time and is
+// found unchanged after it, so the result holds even if processes are still running.
 func (p *Packer) Unchanged(ctx context.Context) (bool, error) {
 	w := p.walk(ctx, p.known)
 	w.hasty = true
@@ -83,7 +85,7 @@ func (p *Packer) Unchanged(ctx context.Context) (bool, error) {
 	return w.changed == 0, err
 }
 
-// Close ends the archive.
+// Close writes the end-of-archive marker.
 func (*Packer) Close(out io.Writer) error {
 	_, err := out.Write(zeros[:2*tarBlock])
 	return err
@@ -92,16 +94,16 @@ func (*Packer) Close(out io.Writer) error {
 // Amended reports whether the archive has more than one pass.
 func (p *Packer) Amended() bool { return p.passes > 1 }
 
-// Weight is about the size of a full archive in one pass.
+// Weight returns the approximate size of a full archive written in one pass.
 func (p *Packer) Weight() int64 { return p.known.weight }
 
-// Index describes what the archive restores.
+// Index returns the index of the entries that the archive restores.
 func (p *Packer) Index() *Index { return p.known }
 
 func (p *Packer) walk(ctx context.Context, known *Index) *walk {
 	if known == nil {
 		known = &Index{}
 	}
-	// With other patterns, no folder has the names that it had.
+	// The exclude patterns are the salt, because different patterns change the listing of any folder.
 	return &walk{Packer: p, cancelled: func() error { return context.Cause(ctx) }, known: known, salt: strings.Join(p.exclude, "\x00"), links: map[inode]link{}}
 }

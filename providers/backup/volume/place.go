@@ -13,11 +13,12 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// staging is the folder at a volume's top in which a path is unpacked. Each file then gets to its place whole, by a rename.
+// staging is the folder at a volume's root in which a path is unpacked. Each file is then moved into place atomically by a rename.
 const staging = ".steading-restore"
 
-// RestorePath brings one file or folder back while the volume is in use. If something is at the path, the old version is put beside it,
-// and the suffix of its name is returned. With overwrite it replaces that instead; files that the archive lacks stay in their folders.
+// RestorePath restores one file or folder while the volume is in use. If the path exists, the backed-up version is restored next to it, and
+// the suffix of its name is returned. With overwrite, the path is replaced instead; files that are not in the archive stay in their
+// folders.
 func RestorePath(ctx context.Context, dir, name string, overwrite bool, layers ...Layer) (suffix string, _ Result, err error) {
 	name = path.Join(".", path.Clean("/"+name))
 	root, err := os.OpenRoot(dir)
@@ -50,7 +51,7 @@ func RestorePath(ctx context.Context, dir, name string, overwrite bool, layers .
 	}
 }
 
-// removeStaging also makes the renames durable.
+// removeStaging removes the staging folder, and syncs the file system so that the renames are durable.
 func removeStaging(dir string) error {
 	top, err := os.Open(dir) //nolint:gosec // The caller chooses the path.
 	if err != nil {
@@ -59,7 +60,7 @@ func removeStaging(dir string) error {
 	return errors.Join(removeAll(descriptor(top), staging), unix.Syncfs(descriptor(top)), top.Close())
 }
 
-// firstMissing returns the first folder on the way to a path that does not exist, or the path, or "" if that exists too.
+// firstMissing returns the first element of a path that does not exist, as a path from the root, or "" if the whole path exists.
 func firstMissing(root *os.Root, name string) (string, error) {
 	at := "."
 	for part := range strings.SplitSeq(name, "/") {
@@ -76,7 +77,7 @@ func firstMissing(root *os.Root, name string) (string, error) {
 	return "", nil
 }
 
-// replace keeps each folder that exists, since a container may have mounted it.
+// replace moves a staged path into place. It preserves each existing folder, since a container may have mounted it.
 func replace(root *os.Root, name string) error {
 	staged := path.Join(staging, name)
 	old, err := root.Lstat(staged)
@@ -106,7 +107,7 @@ func replaceEntries(root *os.Root, folder string) error {
 	}
 	all, err := staged.Readdirnames(0)
 	for _, name := range all {
-		if name = path.Join(folder, name); err == nil && name != staging { // A backup may have caught an earlier restore's folder.
+		if name = path.Join(folder, name); err == nil && name != staging { // A backup may contain the staging folder of an earlier restore.
 			err = replace(root, name)
 		}
 	}

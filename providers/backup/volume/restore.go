@@ -16,14 +16,14 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A Result says what a restore could not bring back.
+// A Result describes what a restore could not restore.
 type Result struct {
-	// OwnersLost counts the changes of owner that the file system has refused.
+	// OwnersLost counts the ownership changes that the file system has rejected.
 	OwnersLost int
 }
 
-// Restore replaces all that is in a folder. If the volume has no room for files that a later pass removes, it reads the layers again
-// and leaves those out.
+// Restore replaces the entire contents of a folder. If the volume has no room for files that a later pass removes, it reads the layers
+// again and skips those files.
 func Restore(ctx context.Context, dir string, layers ...Layer) (Result, error) {
 	r := &restoration{dir: dir, layers: layers}
 	result, err := r.run(ctx)
@@ -72,8 +72,9 @@ func (r *restoration) run(ctx context.Context) (Result, error) {
 	return u.Result, err
 }
 
-// setTop gives the top folder its owner and mode. The kubelet takes one without the pod's fsGroup and the setgid bit for a new volume,
-// and opens every file to that group. So a top folder that has the bit keeps it, and one that cannot be changed stays as it is.
+// setTop sets the owner and mode of the top folder. The kubelet treats a top folder without the pod's fsGroup and the setgid bit as a new
+// volume, and opens every file to that group. A top folder that has the bit therefore keeps it, and one that cannot be changed is left as
+// it is.
 func (u *unpacker) setTop() error {
 	top, now := u.open[0], unix.Stat_t{}
 	if err := unix.Fstat(top.fd, &now); err != nil || now.Mode&unix.S_ISGID != 0 && top.member.Mode&unix.S_ISGID == 0 {
@@ -89,11 +90,11 @@ func (u *unpacker) setTop() error {
 	return err
 }
 
-// MayRestore returns an error if a restore could not remove the old files or make new ones. It leaves all files as they are.
+// MayRestore returns an error if a restore could not remove the old files or create new ones. It changes no existing file.
 func MayRestore(dir string) error {
 	const advice = "; an NFS server has to export it with no_root_squash"
 	probe, err := os.CreateTemp(dir, ".steading-probe")
-	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) { // The restore makes room.
+	if errors.Is(err, unix.ENOSPC) || errors.Is(err, unix.EDQUOT) { // The restore frees up space.
 		return nil
 	}
 	if err != nil {
@@ -119,8 +120,8 @@ func MayRestore(dir string) error {
 	})
 }
 
-// Extract unpacks one file or folder below an empty folder, at the path that it has in the volume. Files that it has hard links to
-// are unpacked too, which takes a second reading. The error is [fs.ErrNotExist] if the volume has no such path.
+// Extract unpacks one file or folder into an empty folder, at the path that it has in the volume. The targets of its hard links are
+// unpacked too, which requires reading the layers again. The error is [fs.ErrNotExist] if the volume has no such path.
 func Extract(ctx context.Context, dir, name string, layers ...Layer) (Result, error) {
 	name = path.Join(".", path.Clean("/"+name))
 	others := map[string]bool{}

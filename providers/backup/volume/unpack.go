@@ -13,20 +13,21 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// An openFolder is one that an unpacker is in. It gets its mode and time after its entries.
+// An openFolder is a directory that an unpacker currently has open. Its mode and time are set after its entries.
 type openFolder struct {
 	name   string
 	fd     int
 	member *tar.Header
 }
 
-// An unpacker applies what a packer wrote. It opens no folder through a symlink and no file that exists, so no write is redirected.
+// An unpacker applies the members that a packer wrote. It never opens a folder through a symlink, or an existing file, so no write can be
+// redirected.
 type unpacker struct {
 	Result
 	root *os.Root
 	// open begins with the top folder.
 	open []openFolder
-	// wanted selects entries, and missing collects the targets of hard links that it has left out.
+	// wanted selects entries, and missing collects the hard link targets that wanted has excluded.
 	wanted  func(name string) bool
 	missing []string
 	buffer  []byte
@@ -80,7 +81,7 @@ func (u *unpacker) apply(name string, member *tar.Header, content io.Reader) err
 		parent.member = member
 	default:
 		err = u.create(parent.fd, name, member, content)
-		if errors.Is(err, unix.EEXIST) { // An earlier pass has it.
+		if errors.Is(err, unix.EEXIST) { // An earlier pass created the entry.
 			if err = removeAll(parent.fd, path.Base(name)); err == nil {
 				err = u.create(parent.fd, name, member, content)
 			}
@@ -95,7 +96,7 @@ func (u *unpacker) apply(name string, member *tar.Header, content io.Reader) err
 	return nil
 }
 
-// purge removes what the folder that was just entered no longer has.
+// purge removes the entries of the current folder that are not in its list of names.
 func (u *unpacker) purge(list io.Reader) error {
 	names, err := remaining(list)
 	if err != nil {
@@ -135,7 +136,8 @@ func (u *unpacker) create(parent int, name string, member *tar.Header, content i
 	return setTime(parent, base, member)
 }
 
-// enter makes a folder, or opens the one of an earlier pass. That one loses its attributes, or new entries would inherit its ACL.
+// enter creates a folder, or opens the folder of an earlier pass. It removes the attributes of an existing folder, so that new entries do
+// not inherit its ACL.
 func (u *unpacker) enter(parent int, name string, member *tar.Header) error {
 	made := unix.Mkdirat(parent, path.Base(name), 0o700)
 	if made != nil && !errors.Is(made, unix.EEXIST) {
@@ -202,7 +204,8 @@ func (u *unpacker) copySparse(fd int, content io.Reader, size int64) error {
 	return unix.Ftruncate(fd, size)
 }
 
-// owned reports whether a change of owner has worked. A refusal is no error: EFS and many NFS servers give every file one owner.
+// owned reports whether a change of owner succeeded. A rejection is not an error, because EFS and many NFS servers give every file the same
+// owner.
 func (u *unpacker) owned(err error) (bool, error) {
 	if refused(err) {
 		u.OwnersLost++
@@ -220,7 +223,7 @@ func (u *unpacker) setAttributes(fd int, member *tar.Header) error {
 	if err != nil {
 		return err
 	}
-	// An ACL comes last, since it can take away the right to set the others.
+	// Set ACLs last, since they can remove the permission to set the other attributes.
 	for _, prefix := range []string{xattrRecord + "user.", xattrRecord + "system.posix_acl_"} {
 		for record, value := range member.PAXRecords {
 			if !strings.HasPrefix(record, prefix) {
@@ -232,7 +235,7 @@ func (u *unpacker) setAttributes(fd int, member *tar.Header) error {
 		}
 	}
 	mode := uint32(member.Mode & 0o7777)
-	if !owned && !isDir(member) { // A program must not run as the owner that it has now.
+	if !owned && !isDir(member) { // A setuid binary must not run as the wrong owner.
 		mode &^= unix.S_ISUID | unix.S_ISGID
 	}
 	return unix.Fchmod(fd, mode)

@@ -20,7 +20,8 @@ import (
 const (
 	// xattrRecord starts the PAX record of an extended attribute.
 	xattrRecord = "SCHILY.xattr."
-	// typeListedDir is a folder whose content is its names. Each begins with D for a folder or else Y, and ends with a zero byte.
+	// typeListedDir is the member type of a folder whose content is its list of names. Each name is prefixed with D for a folder or else Y,
+	// and ends with a zero byte.
 	typeListedDir = 'D'
 	copySize      = 256 << 10
 )
@@ -28,10 +29,10 @@ const (
 // isForeign reports whether a name at the top of a volume is no part of its data, and is neither copied nor replaced.
 func isForeign(name string) bool { return name == "lost+found" || name == volumes.AgentFolder }
 
-// A Layer opens an archive. A volume is a full archive, and optionally a second with what has changed since.
+// A Layer opens an archive. A volume consists of a full archive, and optionally an incremental archive with the later changes.
 type Layer func() (io.ReadCloser, error)
 
-// Stream is the layer of a reader that can be read once.
+// Stream returns a Layer for a reader that can be read only once.
 func Stream(r io.Reader) Layer {
 	return func() (io.ReadCloser, error) { return io.NopCloser(r), nil }
 }
@@ -88,7 +89,7 @@ func isDir(member *tar.Header) bool {
 	return member.Typeflag == tar.TypeDir || member.Typeflag == typeListedDir
 }
 
-// remaining reads the names that a listed folder has.
+// remaining parses the names in a listed folder.
 func remaining(content io.Reader) (map[string]bool, error) {
 	const longestList = 512 << 20
 	list, err := io.ReadAll(io.LimitReader(content, longestList))
@@ -104,7 +105,7 @@ func remaining(content io.Reader) (map[string]bool, error) {
 	return names, err
 }
 
-// Empty removes all that is in a volume's top folder.
+// Empty removes the contents of a volume's top folder.
 func Empty(dir string) error {
 	top, err := os.Open(dir) //nolint:gosec // The caller chooses the path.
 	if err != nil {
@@ -113,7 +114,8 @@ func Empty(dir string) error {
 	return errors.Join(removeFrom(descriptor(top), func(name string) bool { return !isForeign(name) }), top.Close())
 }
 
-// removeFrom repeats until nothing is left, since some file systems skip entries of a folder that changes while it is read.
+// removeFrom removes the unwanted entries of a folder. It repeats until none is left, since some file systems skip entries of a folder that
+// changes while it is read.
 func removeFrom(dir int, unwanted func(name string) bool) error {
 	for removed := true; removed; {
 		removed = false
@@ -149,7 +151,7 @@ func removeAll(parent int, name string) error {
 	return nil
 }
 
-// openWritable opens a folder, and gives its owner all rights: some are read-only, such as those of Go's module cache.
+// openWritable opens a folder, and gives its owner all permissions. Some folders are read-only, such as those of Go's module cache.
 func openWritable(parent int, name string) (int, error) {
 	var stat unix.Stat_t
 	if err := unix.Fstatat(parent, name, &stat, unix.AT_SYMLINK_NOFOLLOW); err == nil && kindOf(&stat) == unix.S_IFDIR && stat.Mode&0o700 != 0o700 {
@@ -168,7 +170,7 @@ func eachEntry(dir int, visit func(fs.DirEntry) error) error {
 	if err != nil {
 		return err
 	}
-	// The name is a path, since some file systems leave it to a further call to tell an entry's type.
+	// The name must be a usable path, since some file systems need another system call to determine an entry's type.
 	file := os.NewFile(uintptr(fd), fmt.Sprint("/proc/self/fd/", fd))
 	defer func() { _ = file.Close() }()
 	for {

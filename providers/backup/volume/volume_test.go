@@ -32,7 +32,7 @@ func sh(t *testing.T, dir, script string, stdin ...byte) string {
 	return string(out)
 }
 
-// tempDir can be removed even with read-only folders in it.
+// tempDir returns a temporary folder that can be removed even if it contains read-only folders.
 func tempDir(t *testing.T) string {
 	dir := t.TempDir()
 	t.Cleanup(func() { sh(t, dir, "chmod -R u+w .") })
@@ -114,7 +114,7 @@ func TestExclusions(t *testing.T) {
 	}
 }
 
-// FuzzUnpack restores archives with a member for each word "TYPE:NAME:TARGET". Nothing beside the volume may change.
+// FuzzUnpack restores archives with a member for each word "TYPE:NAME:TARGET". Nothing outside the volume may change.
 func FuzzUnpack(f *testing.F) {
 	for _, seed := range []string{"0:../x:", "2:up:.. 0:up/x:", "2:x:../beside 0:x:", "1:x:../beside", "2:up:.. 1:x:up/beside", "2:up:.. 5:up/: 0:up/x:", "5:a/: 6:a/b:",
 		"5:a/: 5:./: 2:a:.. 0:a/x:", "2:a:.. 5:./: D:a/: 0:a/beside:", "0:x: 1:x:x"} {
@@ -124,7 +124,7 @@ func FuzzUnpack(f *testing.F) {
 		var dump bytes.Buffer
 		w, dir := tar.NewWriter(&dump), t.TempDir()
 		for word := range strings.FieldsSeq("5:./: " + members) {
-			// Even with a fault, no path may lead out of the test's folder.
+			// Even if the code has a bug, no path may escape the test's folder.
 			if parts := strings.Split(word, ":"); len(parts) == 3 && !strings.Contains(word, ":/") && strings.Count(members, "..") < 2 {
 				_ = w.WriteHeader(&tar.Header{Typeflag: word[0], Name: parts[1], Linkname: parts[2], Mode: 0o777})
 			}

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// ErrFull says that the store has no room for more.
+// ErrFull indicates that the bucket has no space left.
 var ErrFull = errors.New("the bucket is full")
 
-// Full reports whether a store's answer means [ErrFull]. S3 has no code for that: Ceph answers QuotaExceeded, and MinIO
+// Full reports whether an S3 response means [ErrFull]. S3 has no code for that: Ceph returns QuotaExceeded, and MinIO returns
 // XMinioAdminBucketQuotaExceeded, or 507 for a full disk.
 func Full(status int, code string) bool {
 	return status == http.StatusInsufficientStorage || strings.HasSuffix(code, "QuotaExceeded")

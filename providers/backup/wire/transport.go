@@ -1,4 +1,5 @@
-// Package wire has what the bucket's client and the mover share. Unlike the mover it builds for every system, as the plugin has to.
+// Package wire contains the HTTP transport and types that the bucket client and the mover share. Unlike the mover, it builds for every
+// operating system, which the kubectl plugin requires.
 package wire
 
 import (
@@ -13,7 +14,7 @@ import (
 	"time"
 )
 
-// maxSilence ends a connection on which nothing moves. A transfer as a whole has no time limit.
+// maxSilence is the idle timeout of a connection. A transfer as a whole has no time limit.
 const maxSilence = 2 * time.Minute
 
 // Transport returns an HTTP transport for a bucket. The certificates and the dialer are optional.
@@ -53,7 +54,7 @@ func (c watchedConn) Write(b []byte) (int, error) {
 	return c.Conn.Write(b)
 }
 
-// WithoutURL returns an error of the network without its URL, which may be signed, and without the local port, which changes.
+// WithoutURL returns a network error without its URL, which may be presigned, and without the local port, which changes.
 func WithoutURL(err error) error {
 	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Addr != nil {
 		return fmt.Errorf("%s: %w", failed.Addr, failed.Err)

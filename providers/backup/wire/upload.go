@@ -1,19 +1,19 @@
 package wire
 
-// Turns is how many requests of one transfer are under way at a time.
+// Turns is the number of concurrent requests of one transfer.
 const Turns = 4
 
-// An Upload takes one artifact in parts of equal size.
+// An Upload receives one artifact in parts of equal size.
 type Upload struct {
 	// The URL of part i is URL + "&" + Parts[i].
 	URL      string   `json:"url"`
 	Parts    []string `json:"parts"`
 	PartSize int64    `json:"partSize"`
-	// MD5 asks for the checksum that buckets with object lock demand.
+	// MD5 requests the checksum that buckets with Object Lock require.
 	MD5 bool `json:"md5,omitempty"`
 }
 
-// An Order has signed URLs.
+// An Order holds presigned URLs.
 type Order interface {
 	Links() (uploads []*Upload, downloads []*string)
 }

@@ -1,4 +1,4 @@
-// Command steading-backup is kubectl steading bundles, under the name that scripts may know.
+// Command steading-backup provides kubectl steading bundles as a separate binary, for scripts that use this name.
 package main
 
 import (

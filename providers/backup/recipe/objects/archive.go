@@ -16,27 +16,27 @@ import (
 	"github.com/minio/minio-go/v7"
 )
 
-// The archive has a folder for each bucket, and then its objects as files. An object whose key is no path lies in oddFolder. Whatever else
-// S3 knows is in extended attributes, which every tar reads without complaint.
+// The archive contains a folder for each bucket, followed by the bucket's objects as files. An object whose key is not a valid path is
+// stored in oddFolder. All other S3 metadata is stored in extended attributes, which every tar implementation accepts.
 const (
-	// oddFolder has an underscore, which no bucket's name has.
+	// oddFolder contains an underscore, so it cannot collide with a bucket name.
 	oddFolder = "odd_keys"
 
 	attribute       = "SCHILY.xattr.user.s3."
 	keyAttribute    = attribute + "key"
 	tagsAttribute   = attribute + "tags"
 	policyAttribute = attribute + "policy"
-	// scopeAttribute on a bucket's folder is one of the two scopes.
+	// scopeAttribute is set on a bucket's folder, to serverScope or folderScope.
 	scopeAttribute = attribute + "scope"
 	serverScope    = "server"
 	folderScope    = "folder"
 
 	userMetadata = "x-amz-meta-"
-	// maxName is the bytes of one name in a path that file systems take.
+	// maxName is the maximum length in bytes of a path element that file systems accept.
 	maxName = 255
 )
 
-// keptHeaders are those that S3 stores with an object, beside the user's metadata.
+// keptHeaders are the headers that S3 stores with an object, in addition to user metadata.
 var keptHeaders = []string{
 	"cache-control", "content-disposition", "content-encoding", "content-language", "content-type", "expires", "x-amz-website-redirect-location",
 }
@@ -49,7 +49,7 @@ func (s *Store) scope() string {
 }
 
 func (s *Store) bucketMember(bucket, policy string) *tar.Header {
-	now := time.Now().Truncate(time.Second) // The archive would round it into the future, of which tar warns.
+	now := time.Now().Truncate(time.Second) // The archive would round up into the future, and tar would warn.
 	h := &tar.Header{Typeflag: tar.TypeDir, Name: bucket + "/", Mode: 0o755, ModTime: now, PAXRecords: map[string]string{scopeAttribute: s.scope()}}
 	if policy != "" {
 		h.PAXRecords[policyAttribute] = policy
@@ -57,10 +57,10 @@ func (s *Store) bucketMember(bucket, policy string) *tar.Header {
 	return h
 }
 
-// A namer gives the objects of one bucket their paths. It takes keys in the order in which S3 lists them.
+// A namer assigns archive paths to the objects of one bucket. It expects keys in S3's listing order.
 type namer struct {
 	bucket string
-	// files are the earlier keys with which the last one begins. A file cannot be a folder too.
+	// files holds the earlier keys that are prefixes of the last key. A file cannot also be a folder.
 	files []string
 }
 
@@ -113,7 +113,7 @@ func optionsOf(h *tar.Header) (minio.PutObjectOptions, error) {
 		ContentLanguage: get("content-language"), ContentType: get("content-type"), WebsiteRedirectLocation: get("x-amz-website-redirect-location"),
 		UserMetadata: map[string]string{}, UserTags: map[string]string{}, DisableContentSha256: true,
 	}
-	o.Expires, _ = http.ParseTime(get("expires")) // Most objects have none.
+	o.Expires, _ = http.ParseTime(get("expires")) // Most objects have no Expires header.
 	for name, value := range h.PAXRecords {
 		if strings.HasPrefix(name, attribute+userMetadata) {
 			o.UserMetadata[strings.TrimPrefix(name, attribute)] = value

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// FuzzEachKeyComesBackAndStaysInTheArchive has the keys that AWS takes, and that no server on a file system does.
+// FuzzEachKeyComesBackAndStaysInTheArchive covers keys that AWS accepts, but servers backed by a file system do not.
 func FuzzEachKeyComesBackAndStaysInTheArchive(f *testing.F) {
 	for _, keys := range []string{
 		"a|a-b|a/b|a/b/c|ab/c", "|/|//|/lead|a//b|dir/|dir/file", ".|..|../up|a/../b|./here", "nul\x00|line\n", strings.Repeat("n", 1024), "odd_keys/x",

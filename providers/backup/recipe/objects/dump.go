@@ -13,13 +13,13 @@ import (
 )
 
 const (
-	// maxHead is how much of an object is read before its turn. Most objects are smaller, so their connections are free at once.
+	// maxHead is how many bytes of each object are prefetched. Most objects are smaller, so their connections are released immediately.
 	maxHead = 256 << 10
-	// maxBreaks is how often in a row a connection may break without giving a byte.
+	// maxBreaks is the number of consecutive times that a connection may break without delivering a byte.
 	maxBreaks = 5
 )
 
-// Dump writes the archive. The objects are from one moment only if nothing writes meanwhile.
+// Dump writes the archive. It is consistent only if nothing writes to the store during the dump.
 func (s *Store) Dump(ctx context.Context, w io.Writer) error {
 	buckets, err := s.buckets(ctx)
 	if err != nil {
@@ -41,7 +41,7 @@ func (s *Store) Dump(ctx context.Context, w io.Writer) error {
 	return archive.Close()
 }
 
-// policy returns "" for a bucket that has none, and for one of which the store has only a folder.
+// policy returns a bucket's policy. It returns "" if the bucket has none, or if the store covers only a folder of the bucket.
 func (s *Store) policy(ctx context.Context, bucket string) (string, error) {
 	if !s.wholeServer() {
 		return "", nil
@@ -93,7 +93,7 @@ type fetch struct {
 	tags        string
 	head        []byte
 
-	// reopen continues the same version of the object.
+	// reopen resumes the download of the same object version at offset.
 	reopen func(offset int64) (io.ReadCloser, error)
 	body   io.ReadCloser
 	offset int64
@@ -148,7 +148,7 @@ func (s *Store) open(ctx context.Context, f *fetch) (err error) {
 	return nil
 }
 
-// Read resumes where a connection broke. Servers close those that idle while a large object has its turn.
+// Read resumes after a broken connection. Servers close connections that are idle while a large object is being written to the archive.
 func (f *fetch) Read(b []byte) (n int, err error) {
 	if f.offset == f.info.Size {
 		return 0, io.EOF
@@ -179,7 +179,7 @@ func (f *fetch) release() {
 }
 
 func (f *fetch) writeTo(archive *tar.Writer, names *namer, key string, buffer []byte) error {
-	if code(f.err) == "NoSuchKey" { // It has expired since it was listed.
+	if code(f.err) == "NoSuchKey" { // The object has expired since it was listed.
 		return nil
 	}
 	if f.err != nil {

@@ -21,14 +21,15 @@ import (
 )
 
 const (
-	// A larger object than minPart is written in parts. A request that fails is repeated, so its bytes stay in memory until it ends.
+	// An object larger than minPart is uploaded in parts. A failed request is retried, so its body stays in memory until the request
+	// completes.
 	minPart  = 8 << 20
 	maxParts = 10_000
-	// maxBuffered bounds those bytes.
+	// maxBuffered limits the total size of the request bodies in memory.
 	maxBuffered = 4 * minPart
 )
 
-// A fingerprint stands for a bucket and a key, in little memory.
+// A fingerprint is a compact hash of a bucket and a key.
 type fingerprint [16]byte
 
 func fingerprintOf(bucket, key string) fingerprint {
@@ -43,18 +44,18 @@ type restore struct {
 	*Store
 	requests *errgroup.Group
 	buffered *semaphore.Weighted
-	// restored are the buckets and written the objects that the archive has.
+	// restored lists the archive's buckets, and written lists its objects.
 	restored []string
 	written  []fingerprint
 }
 
-// Restore writes the objects of an archive. Once all of it was read, it removes the store's other objects.
+// Restore writes the objects of an archive. After the whole archive has been read, it removes the store's other objects.
 func (s *Store) Restore(ctx context.Context, r io.Reader) error {
 	x := &restore{Store: s, buffered: semaphore.NewWeighted(maxBuffered)}
 	if err := x.concurrently(ctx, func(ctx context.Context) error { return x.writeAll(ctx, tar.NewReader(r)) }); err != nil {
 		return err
 	}
-	// A damaged archive shows at its end at the latest.
+	// Read to the end, because damage may only be detected there.
 	if _, err := io.Copy(io.Discard, r); err != nil {
 		return err
 	}
@@ -71,7 +72,7 @@ func (s *Store) Restore(ctx context.Context, r io.Reader) error {
 	return err
 }
 
-// concurrently returns once start and the requests that it has begun have ended. The first failure ends them all.
+// concurrently runs start, and waits for it and for the requests that it starts. The first failure cancels all of them.
 func (x *restore) concurrently(ctx context.Context, start func(context.Context) error) error {
 	x.requests, ctx = errgroup.WithContext(ctx)
 	x.requests.SetLimit(requests + 1)
@@ -105,7 +106,7 @@ func (x *restore) writeAll(ctx context.Context, archive *tar.Reader) error {
 	}
 }
 
-// beginBucket creates a bucket of a whole server, and gives it its policy.
+// beginBucket creates a bucket and sets its policy, if the store covers a whole server.
 func (x *restore) beginBucket(ctx context.Context, bucket string, h *tar.Header) error {
 	if h.PAXRecords[scopeAttribute] != x.scope() {
 		return errScope
@@ -143,7 +144,7 @@ func (x *restore) write(ctx context.Context, bucket, key string, h *tar.Header, 
 	})
 }
 
-// send reads the body of one request once there is room for it, and makes the request in the background. Sending may be nil.
+// send reads the body of one request once buffer space is available, and sends the request in the background. sending may be nil.
 func (x *restore) send(ctx context.Context, content io.Reader, size int64, sending *sync.WaitGroup, request func(body io.Reader, md5 string) error) error {
 	weight := min(size, maxBuffered)
 	if err := x.buffered.Acquire(ctx, weight); err != nil {
@@ -190,12 +191,12 @@ func (x *restore) writeParts(ctx context.Context, bucket, key string, options mi
 	if err != nil {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 		defer cancel()
-		_ = x.core.AbortMultipartUpload(ctx, bucket, key, id) // Otherwise the bucket's lifecycle rule has to.
+		_ = x.core.AbortMultipartUpload(ctx, bucket, key, id) // On failure, cleanup is left to the bucket's lifecycle rule.
 	}
 	return err
 }
 
-// prune removes the objects of a bucket that the archive lacks, and a bucket that it lacks.
+// prune removes the objects of a bucket that are not in the archive. It also removes the bucket if that is not in the archive.
 func (x *restore) prune(ctx context.Context, bucket string) error {
 	err := x.concurrently(ctx, func(ctx context.Context) error {
 		for object, err := range x.list(ctx, bucket) {
@@ -213,7 +214,7 @@ func (x *restore) prune(ctx context.Context, bucket string) error {
 	if err != nil || slices.Contains(x.restored, bucket) {
 		return err
 	}
-	// A bucket with versioning keeps its old versions, and so it stays.
+	// A versioned bucket still holds old versions, so it cannot be removed.
 	if err := x.core.RemoveBucket(ctx, bucket); code(err) != "BucketNotEmpty" {
 		return explain(err, "remove", bucket)
 	}

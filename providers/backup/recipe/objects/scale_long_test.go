@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// TestManyObjectsAndALargeOneComeBackInLittleMemory by the program that runs in pods.
+// TestManyObjectsAndALargeOneComeBackInLittleMemory uses the binary that runs in pods.
 func TestManyObjectsAndALargeOneComeBackInLittleMemory(t *testing.T) {
 	d, from, to, ctx := bundles.New(t), start(t), start(t), t.Context()
 	program, err := bundles.BuildProgram(ctx, t.TempDir())

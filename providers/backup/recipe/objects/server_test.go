@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// A server is a real one that holds an app's buckets.
+// A server is a real S3 server that holds an app's buckets.
 type server struct {
 	*testing.T
 	*bundles.Objects
@@ -120,7 +120,7 @@ func TestARestoreStaysWithinItsPrefix(t *testing.T) {
 	}
 	s.want("shared", want)
 
-	// Neither an archive that breaks off nor one of another kind removes anything.
+	// Neither a truncated archive nor an archive of another kind removes anything.
 	s.must(s.Write(ctx, "shared", "dev/later", "new"))
 	keys := slices.Sorted(maps.Keys(s.describe("shared")))
 	for name, tc := range map[string]struct {

@@ -21,15 +21,15 @@ import (
 	"github.com/steading-dev/steading/providers/backup/wire"
 )
 
-// requests is how many are under way at a time. Small objects cost a round trip each, and little else.
+// requests is the number of concurrent requests. The cost of a small object is mostly its round trip.
 const requests = 16
 
-// ErrAway says that the server does not answer, or not yet.
+// ErrAway indicates that the server is not responding, or is not ready yet.
 var ErrAway = errors.New("it does not answer")
 
-// Config says which objects are meant.
+// Config selects the server and the objects to copy.
 type Config struct {
-	// Endpoint is a URL without a path. Without a Region, the server is asked for it.
+	// Endpoint is a URL without a path. If Region is empty, it is queried from the server.
 	Endpoint, Region string
 	// Bucket is empty for all buckets of the server. Prefix is a folder of one bucket, with its final slash.
 	Bucket, Prefix                             string
@@ -45,7 +45,7 @@ type Store struct {
 	bucket, prefix string
 }
 
-// New does not talk to the server.
+// New returns a Store. It does not contact the server.
 func New(c Config) (*Store, error) {
 	u, err := url.Parse(c.Endpoint)
 	if err != nil {
@@ -65,7 +65,7 @@ func New(c Config) (*Store, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot use the endpoint: %w", err)
 	}
-	client.SetS3EnableDualstack(false) // It would change the host that network policies allow.
+	client.SetS3EnableDualstack(false) // Dual-stack would change the host that network policies allow.
 	return &Store{core: minio.Core{Client: client}, bucket: c.Bucket, prefix: c.Prefix}, nil
 }
 
@@ -83,7 +83,7 @@ func (s *Store) Check(ctx context.Context) error {
 	return cmp.Or(err, ctx.Err())
 }
 
-// wholeServer reports whether the store has all buckets.
+// wholeServer reports whether the store covers all buckets of the server.
 func (s *Store) wholeServer() bool { return s.bucket == "" }
 
 func (s *Store) buckets(ctx context.Context) ([]string, error) {
@@ -99,7 +99,7 @@ func (s *Store) buckets(ctx context.Context) ([]string, error) {
 	return all, explain(err, "list", "the buckets")
 }
 
-// list yields the store's objects in one bucket, and ends with the first error.
+// list yields the store's objects in one bucket, and stops after the first error.
 func (s *Store) list(ctx context.Context, bucket string) iter.Seq2[minio.ObjectInfo, error] {
 	return func(yield func(minio.ObjectInfo, error) bool) {
 		for object := range s.core.ListObjectsIter(ctx, bucket, minio.ListObjectsOptions{Prefix: s.prefix, Recursive: true}) {
@@ -107,7 +107,7 @@ func (s *Store) list(ctx context.Context, bucket string) iter.Seq2[minio.ObjectI
 				return
 			}
 		}
-		if err := ctx.Err(); err != nil { // The library's iterator ends without a word then.
+		if err := ctx.Err(); err != nil { // The library's iterator stops silently on cancellation.
 			yield(minio.ObjectInfo{}, err)
 		}
 	}
@@ -124,7 +124,7 @@ var advice = map[string]string{
 
 func code(err error) string { return minio.ToErrorResponse(err).Code }
 
-// explain leaves out the server's own message, which may quote the signed request.
+// explain wraps an error with the operation and a remedy. It omits the server's own message, which may quote the signed request.
 func explain(err error, verb, what string) error {
 	if err == nil {
 		return nil
@@ -150,5 +150,5 @@ func explainConnection(err error) error {
 	return wire.WithoutURL(err)
 }
 
-// describe names an object for people.
+// describe returns an object's name for use in messages.
 func describe(bucket, key string) string { return fmt.Sprintf("%.150q", bucket+"/"+key) }

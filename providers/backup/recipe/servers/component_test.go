@@ -57,7 +57,7 @@ func (c component) restore(t *testing.T, b *bundle.Bundle) {
 	}
 }
 
-// wantLoginRefused with a wrong value of a variable.
+// wantLoginRefused expects the login to fail when a variable has a wrong value.
 func (c component) wantLoginRefused(t *testing.T, b *bundle.Bundle, variable, message string) {
 	t.Helper()
 	c.env = slices.Concat(c.env, []string{variable + "=outdated-secret"})
@@ -67,7 +67,7 @@ func (c component) wantLoginRefused(t *testing.T, b *bundle.Bundle, variable, me
 	}
 }
 
-// waitsForItsServer expects another try for a server that does not listen yet.
+// waitsForItsServer expects a retry when the server is not listening yet.
 func (c component) waitsForItsServer(t *testing.T) {
 	t.Helper()
 	r, err := recipe.For(recipe.Target{Store: c.order.Store, Host: "127.0.0.1:" + databases.Port(t), Env: c.env})
@@ -77,8 +77,8 @@ func (c component) waitsForItsServer(t *testing.T) {
 	}
 }
 
-// withLostConnections makes each of these clients fail at its first start, since the name of its host cannot be resolved, and at
-// its second, since the port is closed. The name is too long for DNS, so nobody is asked for it.
+// withLostConnections causes each of these clients to fail twice: first because its hostname cannot be resolved, then because the port is
+// closed. The hostname is too long for DNS, so no query is sent.
 func (c component) withLostConnections(t *testing.T, clients ...string) component {
 	t.Helper()
 	const wrapper = `#!/bin/bash
@@ -100,7 +100,7 @@ exec "${0##*/}" "$@"`
 	return c
 }
 
-// breakOff a restore, by a changed byte two thirds into the artifact.
+// breakOff interrupts a restore by changing a byte two thirds into the artifact.
 func (c component) breakOff(t *testing.T, b *bundle.Bundle) {
 	t.Helper()
 	file := c.File(b.ID, b.Artifacts[0].Path)

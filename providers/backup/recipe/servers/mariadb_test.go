@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// mariaDBState asks the server itself, so that it does not share mariadb-dump's mistakes.
+// mariaDBState queries the server directly, so that it does not share mariadb-dump's mistakes.
 const mariaDBState = "CHECKSUM TABLE noise, annex.items, `Bestellungen 注文` EXTENDED; SHOW CREATE TABLE `Bestellungen 注文`;" +
 	"SELECT id, HEX(note), HEX(latin), price, HEX(flags), at, SHA2(raw, 256) FROM `Bestellungen 注文`;" + `
 	SELECT * FROM information_schema.schemata ORDER BY schema_name; SELECT * FROM numbers; SELECT * FROM annex.more_ids;

@@ -31,14 +31,14 @@ import (
 	"github.com/steading-dev/steading/test/fakes/s3rules"
 )
 
-// documentedBucket is the one that the manual's policy names.
+// documentedBucket is the bucket that the documented policy names.
 const documentedBucket = "acme-backups"
 
 // A minioServer has the documented bucket, with Object Lock.
 type minioServer struct {
 	admin    *minio.Client
 	password string
-	// policy is the manual's, and actions are those that it allows.
+	// policy is the documented policy, and actions are the actions that it allows.
 	policy  string
 	actions []string
 }
@@ -63,7 +63,7 @@ func startMinIO(t *testing.T) minioServer {
 	return s
 }
 
-// credential returns a temporary one that has the documented policy and no other right.
+// credential returns a temporary credential with the documented policy and no other permission.
 func (s minioServer) credential() (credentials.Value, error) {
 	return (&credentials.STSAssumeRole{
 		Client: &http.Client{Transport: &http.Transport{}}, STSEndpoint: s.admin.EndpointURL().String(),
@@ -97,7 +97,7 @@ func (s minioServer) behind(t *testing.T, rules s3rules.Rules, edit func(*bucket
 	return d, proxy
 }
 
-// fileOrder dumps 20 MB, which makes several parts, and expects the same bytes at a restore.
+// fileOrder returns an order that dumps 20 MB, which needs several parts, and expects the same bytes in a restore.
 func fileOrder(t *testing.T) mover.Order {
 	t.Helper()
 	file := t.TempDir() + "/file"
@@ -153,7 +153,7 @@ func TestMinIOWithTheRulesOfAWS(t *testing.T) {
 				if int64(len(u.Parts))*u.PartSize < 10<<30 {
 					t.Errorf("%d parts of %d bytes", len(u.Parts), u.PartSize)
 				}
-				u.Parts = u.Parts[len(u.Parts)-2:] // The highest numbers are those that could be refused.
+				u.Parts = u.Parts[len(u.Parts)-2:] // The highest part numbers are the ones that could be rejected.
 			}
 			return bundles.InProcess()(ctx, o)
 		}, o)
@@ -181,7 +181,7 @@ func (s minioServer) lockedBundleStays(t *testing.T, o mover.Order) {
 	d, _ := s.behind(t, s3rules.Rules{}, func(c *bucket.Config) { c.Lock = bucket.Lock{Mode: "COMPLIANCE", Period: time.Hour} })
 	b := roundTrip(t, d, bundles.InProcess(), o)
 	check(t, bundle.Delete(t.Context(), d.Bucket, b.ID))
-	// Whoever has all rights can only remove the marks of the deletion, which brings the bundle back.
+	// Even an administrator can only remove the delete markers, which brings the bundle back.
 	for v := range s.admin.ListObjectsIter(t.Context(), documentedBucket, minio.ListObjectsOptions{Prefix: "platform/" + b.ID, Recursive: true, WithVersions: true}) {
 		check(t, v.Err)
 		err := s.admin.RemoveObject(t.Context(), documentedBucket, v.Key, minio.RemoveObjectOptions{VersionID: v.VersionID, GovernanceBypass: true})
@@ -194,8 +194,8 @@ func (s minioServer) lockedBundleStays(t *testing.T, o mover.Order) {
 	check(t, b.Verify(t.Context()))
 }
 
-// issue points the process at a stand-in for STS or for the node's agent, which hands out MinIO's temporary credentials.
-// They are said to end at once while brief is true.
+// issue points the process at a fake STS or node agent, which returns MinIO's temporary credentials. While brief is true, the fake reports
+// that they expire immediately.
 func (s minioServer) issue(t *testing.T, kind string, brief *atomic.Bool) {
 	token := t.TempDir() + "/token"
 	check(t, os.WriteFile(token, []byte("the pod's token\n"), 0o600))
@@ -241,7 +241,7 @@ func (s minioServer) identityIsRenewed(t *testing.T, kind string, o mover.Order)
 		check(t, err)
 		renewed, err := mover.ParseOrder(file)
 		check(t, err)
-		// A provider that has started anew has the next credential.
+		// A restarted provider gets the next credential.
 		d.Bucket, err = bucket.New(d.Config)
 		check(t, err)
 		check(t, d.Bucket.Renew(ctx, &renewed, time.Hour))

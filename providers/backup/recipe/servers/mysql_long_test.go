@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// mySQLState asks the server itself, so that it does not share mysqldump's mistakes.
+// mySQLState queries the server directly, so that it does not share mysqldump's mistakes.
 const mySQLState = "SELECT id, HEX(note), HEX(raw), doc, twice FROM `Bestellungen 注文`; CHECKSUM TABLE noise, annex.items EXTENDED;" + `
 	SELECT schema_name, default_character_set_name FROM information_schema.schemata ORDER BY 1; SELECT * FROM annex.above;
 	SELECT trigger_name, definer FROM information_schema.triggers WHERE trigger_schema = 'shop'; SELECT event_name FROM information_schema.events;

@@ -41,7 +41,7 @@ func unseal(t *testing.T, s httpServer, key string) {
 	t.Fatal(err)
 }
 
-// TestOpenBao runs Vault, of which OpenBao is a fork. conda-forge has only that.
+// TestOpenBao runs Vault, of which OpenBao is a fork, because conda-forge only provides Vault.
 func TestOpenBao(t *testing.T) {
 	prefix := t.TempDir() + "/vault"
 	shell(t, nil, "micromamba create --yes --quiet --no-deps --override-channels --channel conda-forge --prefix "+prefix+" vault=2.0.1")
@@ -67,7 +67,7 @@ func TestOpenBao(t *testing.T) {
 	wantSame(t, "in place", "map[code:größe]", fmt.Sprint(old.call(t, "GET /v1/kv/door", "")["data"]))
 
 	newComponent(d, stores.OpenBao, fresh.host).restore(t, b)
-	// A second attempt finds a server whose keys it lacks.
+	// A second attempt does not have the server's keys.
 	wantUnchanged := func(words string) {
 		impatient := func(ctx context.Context, o mover.Order) mover.Report {
 			return (&mover.Mover{Order: o, Patience: time.Second}).Run(ctx)

@@ -20,10 +20,10 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// personal is in each name, address and phone number of the source.
+// personal appears in every name, address and phone number of the source data.
 const personal = "Lovelace"
 
-// hookOfThePage returns the command by which the manual removes personal data.
+// hookOfThePage returns the documented command that removes personal data.
 func hookOfThePage(t *testing.T) []string {
 	t.Helper()
 	_, section, _ := strings.Cut(read(t, "../../../../docs/use/hooks.md"), "## Remove personal data from a preview\n")
@@ -34,7 +34,7 @@ func hookOfThePage(t *testing.T) []string {
 	return spec.Services[0].Hooks.AfterRestore
 }
 
-// holders returns the folders of a server's data directory in whose files personal data can be read.
+// holders returns the folders of a server's data directory whose files contain readable personal data.
 func holders(t *testing.T, dir string) (found []string) {
 	t.Helper()
 	check(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
@@ -46,7 +46,7 @@ func holders(t *testing.T, dir string) (found []string) {
 			folder, _, _ := strings.Cut(name, "/")
 			found = append(found, folder)
 		}
-		if os.IsNotExist(err) { // The server is at work.
+		if os.IsNotExist(err) { // The running server removes files.
 			return nil
 		}
 		return err
@@ -61,12 +61,12 @@ func TestTheManualsHookLeavesNoPersonalData(t *testing.T) {
 		INSERT INTO customers (name, email, phone) SELECT 'Ada Lovelace', 'Lovelace' || i || '@example.com', 'Lovelace-' || i FROM generate_series(1, 500) i;
 		CREATE MATERIALIZED VIEW mailing AS SELECT email FROM customers`)
 	c.restore(t, c.dump(t))
-	// After a larger restore the data is also in the statistics, and in segments of the log that wait to be used again.
+	// After a larger restore, the data is also in the statistics, and in WAL segments that await reuse.
 	s.SQL(t, "app", "ANALYZE;"+strings.Repeat("UPDATE customers SET name = name; SELECT pg_switch_wal();", 4)+"CHECKPOINT")
 	dir, hook := s.SQL(t, "app", "SHOW data_directory"), hookOfThePage(t)
 	run := func(environment string) ([]byte, error) {
 		cmd := exec.Command(hook[0], hook[1:]...)
-		// The image's client needs no address and no password, since it runs beside the server.
+		// The image's client needs no host and no password, since it runs in the server's container.
 		reach := slices.DeleteFunc(slices.Clone(s.ClientEnv), func(v string) bool { return strings.HasPrefix(v, "PGUSER=") })
 		cmd.Env = slices.Concat(s.Env, reach, []string{"TMPDIR=" + t.TempDir(), "STEADING_NEW_ENVIRONMENT=" + environment})
 		return cmd.CombinedOutput()

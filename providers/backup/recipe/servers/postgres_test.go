@@ -39,7 +39,7 @@ func TestPostgres(t *testing.T) {
 		defer old.SQL(t, "postgres", "DROP TABLE moments")
 		var dump strings.Builder
 		r, err := recipe.For(recipe.Target{Store: from.order.Store, Host: old.Host, Env: from.env, Fixed: func() {
-			if dump.Len() < 1e6 { // The large database is yet to come.
+			if dump.Len() < 1e6 { // The large database has not been dumped yet.
 				old.SQL(t, "postgres", "UPDATE moments SET moment = 'after-the-pause'")
 			}
 		}})

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/bundles"
 )
 
-// TestMinIOComesBackIntoANewServer with the variables of its own container, as in a clone.
+// TestMinIOComesBackIntoANewServer uses the variables of the new server's container, as a clone does.
 func TestMinIOComesBackIntoANewServer(t *testing.T) {
 	d, ctx := bundles.New(t), t.Context()
 	start := func() (*bundles.Objects, bundles.Runner) {

@@ -25,7 +25,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// Each new message is a state of the claim, which costs Crossplane three writes. So a step of some milliseconds has none of its own.
+// awaitsVolumes is shared by several steps. Each new message changes the claim's status, which costs Crossplane three writes, so a step
+// that takes only milliseconds has no message of its own.
 const awaitsVolumes = "the bundle is intact; waiting for the environment's volumes"
 
 // A clone is the restore into a new environment, during one reconcile.
@@ -34,7 +35,7 @@ type clone struct {
 	origin *v1alpha1.Origin
 }
 
-// step takes the next step.
+// step runs the next step of the restore.
 func (c clone) step(ctx context.Context) error {
 	if err := c.observe(ctx); err != nil {
 		return err
@@ -69,7 +70,8 @@ func (c clone) observe(ctx context.Context) error {
 	return c.ReadTask(ctx)
 }
 
-// retryRefusal keeps the refusal of a bundle from being final: the claim, the Tenant or the bucket may change.
+// retryRefusal turns the rejection of a bundle into a retry instead of a final failure, because the claim, the Tenant or the bucket may
+// change.
 func (c clone) retryRefusal(err error) error {
 	reason := failure.Reason(err)
 	if reason == "" || c.Status.Bundle != "" {
@@ -114,24 +116,24 @@ func (c clone) begin(ctx context.Context, door *overwrite.Door) error {
 	return door.Begin(ctx)
 }
 
-// mark is what the home's volume claim records while this Origin fills it.
+// mark returns the value that the home's volume claim records while this Origin restores into it.
 func (c clone) mark() string { return stores.Unfinished + string(c.origin.UID) }
 
-// markHome asks for the mark. It ends the restore if the data is older than the Origin.
+// markHome asks the Task to record the mark on the home. It finishes the restore instead if the existing data is older than the Origin.
 func (c clone) markHome() error {
 	seen := c.Task.Seen()
 	adopted := c.Claim.Annotations[names.AnnotationAdoptFrom] != "" && seen.Inventory.HomeCreated.Before(&c.origin.CreationTimestamp)
 	switch {
 	case strings.HasPrefix(seen.RestoredFrom, stores.Unfinished):
-		// Its owner may have accepted that and worked on, so the data is not overwritten.
-		c.origin.Status.Tried.Revision = "" // No change of the claim mends this.
+		// The owner may have accepted the unfinished restore and continued working, so the data is not overwritten.
+		c.origin.Status.Tried.Revision = "" // No change to the claim can fix this.
 		return failure.New(steading.ReasonRestoreFailed,
 			"an earlier restore did not finish, and deleting the claim erases what is in the volumes now")
 	case !decide.Touched(c.Status.Stores) && (seen.RestoredFrom != "" || adopted):
 		c.Status.Finish(v1alpha1.Complete, steading.ReasonDataKept, "the environment was adopted with its data, so nothing was restored")
 	default:
 		c.Task.Want().RestoredFrom = c.mark()
-		c.Task.AwaitInventory() // The mark keeps the message of the listing.
+		c.Task.AwaitInventory() // Keep the message of the listing step.
 	}
 	return nil
 }

@@ -1,4 +1,4 @@
-// Package clone has the controller of Origins. It fills a new environment from the bundle that its spec.from names, while the
+// Package clone implements the Origin controller. It restores the bundle that spec.from names into a new environment, while the composition
 // function keeps the environment stopped.
 package clone
 
@@ -43,14 +43,14 @@ func Setup(mgr manager.Manager, p *run.Platform) error {
 	}.Setup(mgr, p.Options)
 }
 
-// Connector begins the reconcile of an Origin.
+// Connector returns the function that creates the external client for an Origin.
 func Connector(p *run.Platform) func(context.Context, *v1alpha1.Origin) (kit.External[*v1alpha1.Origin], error) {
 	return func(context.Context, *v1alpha1.Origin) (kit.External[*v1alpha1.Origin], error) {
 		return &external{platform: p}, nil
 	}
 }
 
-// external is one Origin during one reconcile.
+// external holds the state of one reconcile of an Origin.
 type external struct {
 	kit.Requeue
 	platform *run.Platform
@@ -84,7 +84,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	case v1alpha1.Failed:
 		kit.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message)
 	default:
-		// Each change of the status runs the composition, so bytes and seconds alone are written twice a minute.
+		// Each status change runs the composition, so changes to only the byte and second counters are written twice a minute.
 		if counting(*before, *p) && p.PausedSeconds-before.PausedSeconds < 30 {
 			*p = *before
 		}
@@ -93,12 +93,12 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	return nil
 }
 
-// counting reports whether a restore is under way, and at the same job as before.
+// counting reports whether a restore is in progress and still on the same job, so that only its counters have changed.
 func counting(before, now v1alpha1.Progress) bool {
 	sameJob := strings.Split(before.Message, ":")[0] == strings.Split(now.Message, ":")[0]
 	return before.PausedSeconds > 0 && before.Task == now.Task && now.Task != "" && sameJob &&
 		slices.EqualFunc(before.Stores, now.Stores, func(a, b v1alpha1.StoreProgress) bool { return a.State == b.State })
 }
 
-// Delete has nothing to do: the data goes with the environment.
+// Delete does nothing, because the data is deleted with the environment.
 func (*external) Delete(context.Context, *v1alpha1.Origin) error { return nil }

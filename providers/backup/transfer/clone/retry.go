@@ -10,16 +10,16 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/load"
 )
 
-// A restore that has failed starts again once its claim has changed. The environment has never run, so nothing is overwritten but
-// the data of the same bundle.
+// A failed restore starts again once its claim has changed. The environment has never run, so only data from the same bundle is
+// overwritten.
 
-// startsAgain is false for a restore that failed before v0.5.0, which has recorded no revision.
+// startsAgain reports whether a failed restore is retried. It is false for a restore that failed before v0.5.0, which recorded no revision.
 func startsAgain(o *v1alpha1.Origin) bool {
 	tried := o.Status.Tried.Revision
 	return o.Status.AtProvider.Phase == v1alpha1.Failed && tried != "" && tried != o.Spec.ForProvider.Revision
 }
 
-// reopen makes a failed restore unfinished again, and notes the revision for which the next attempt begins.
+// reopen sets a failed restore back to Running, and records the claim revision of the next attempt.
 func reopen(o *v1alpha1.Origin) {
 	p := &o.Status.AtProvider
 	if p.Phase == v1alpha1.Failed {
@@ -31,8 +31,8 @@ func reopen(o *v1alpha1.Origin) {
 	}
 }
 
-// checkChange refuses a later attempt for a claim that no longer fits the bundle, or that lacks a hook of an earlier attempt. That hook
-// may be what removes personal data from the copy.
+// checkChange rejects a retry if the claim no longer fits the bundle, or no longer has a hook that an earlier attempt had. That hook may be
+// responsible for removing personal data from the copy.
 func (c clone) checkChange(ctx context.Context) error {
 	tried, now := &c.origin.Status.Tried, afterRestore(c.Claim.Spec)
 	if c.Status.Attempts > 0 {
@@ -48,7 +48,7 @@ func (c clone) checkChange(ctx context.Context) error {
 	return nil
 }
 
-// afterRestore names the components and containers that have that hook.
+// afterRestore returns the names of the components and containers that have an afterRestore hook.
 func afterRestore(spec steading.EnvironmentSpec) (all []string) {
 	for _, c := range spec.Components {
 		if c.Hooks != nil && len(c.Hooks.AfterRestore) > 0 {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// ExternalBucket is the reason of an omission for a bucket outside the environment that nobody has asked to restore.
+// ExternalBucket is the omission reason for a bucket outside the environment whose restore was not requested.
 const ExternalBucket = "ExternalBucket"
 
 // ExternalBuckets returns the locations of the buckets outside the environment.
@@ -21,7 +21,7 @@ func ExternalBuckets(in Inventory) (locations []string) {
 	return locations
 }
 
-// SharedBucket returns the first store whose objects may be those of a bundle's source too, or nil.
+// SharedBucket returns the first store whose objects may overlap with those of the bundle's source environment, or nil.
 func SharedBucket(in Inventory, ofSource []string) *runtimev1.FoundStore {
 	for i, s := range in.Stores {
 		if slices.ContainsFunc(ofSource, func(theirs string) bool { return stores.Overlap(stores.Store(s.Declaration).Location(), theirs) }) {

@@ -1,7 +1,7 @@
-// Package decide says what a transfer does next: its step, its stores and their order, the servers that run meanwhile, and when the
+// Package decide computes what a transfer does next: its step, its stores and their order, the servers that keep running, and when the
 // pause begins and ends. It does no I/O.
 //
-// No step is stored. Each follows from the transfer's status and its Task, so a transfer goes on after a crash or an upgrade.
+// Steps are not stored. Each is derived from the transfer's status and its Task, so a transfer continues after a crash or an upgrade.
 package decide
 
 import (
@@ -21,17 +21,17 @@ const (
 	Begin Step = "Begin"
 	// List waits for the Task's inventory.
 	List Step = "List"
-	// Prepare tries all that can be tried without a pause.
+	// Prepare runs all checks that need no pause.
 	Prepare Step = "Prepare"
 )
 
-// Steps that write a bundle: that of an export, or the safety copy of a restore.
+// Steps that write a bundle, for an export or for the safety copy of a restore.
 const (
 	// Plan names the bundle and chooses its stores.
 	Plan Step = "Plan"
 	// Copy pauses the environment, copies the stores, and seals the bundle.
 	Copy Step = "Copy"
-	// Resume follows Copy if the claim has hooks. It lifts the pause, and seals the bundle once they have ended.
+	// Resume follows Copy if the claim has hooks. It ends the pause, and seals the bundle once the hooks have finished.
 	Resume Step = "Resume"
 	// Verify reads the bundle back.
 	Verify Step = "Verify"
@@ -41,11 +41,11 @@ const (
 const (
 	// Accept finds the bundle, compares it with the claim, and reads all of it.
 	Accept Step = "Accept"
-	// MarkHome records on the home's volume claim that a clone is being filled.
+	// MarkHome records on the home's volume claim that a restore into a clone is in progress.
 	MarkHome Step = "MarkHome"
-	// Overwrite has all later steps, and those of the safety copy before them.
+	// Overwrite comprises the steps of the safety copy, followed by all steps below.
 	Overwrite Step = "Overwrite"
-	// Load replaces the data of the stores: that of a stack's volumes side by side, and the others in turn.
+	// Load replaces the data of the stores: a stack's volumes concurrently, and the other stores one at a time.
 	Load Step = "Load"
 	// Check runs the checks of the restored stores, and goes on to Hooks.
 	Check Step = "Check"
@@ -81,8 +81,8 @@ func Restore(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	return cmp.Or(untilListed(p, task), Overwrite)
 }
 
-// Overwriting returns the next step within [Overwrite]. Saves is true if it needs a safety copy, and safety is nil until that is planned.
-// The safety copy and the restore share one pause, so that no write falls between them.
+// Overwriting returns the next step within [Overwrite]. saves is true if the restore needs a safety copy, and safety is nil until that copy
+// is planned. The safety copy and the restore share one pause, so that no write can happen between them.
 func Overwriting(restored []v1alpha1.StoreProgress, task *runtimev1.Task, saves bool, safety *v1alpha1.EnvironmentExport) Step {
 	switch {
 	case !task.Spec.ForProvider.Prepared:
@@ -103,7 +103,8 @@ func Path(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	return cmp.Or(untilListed(p, task), Load)
 }
 
-// Clone returns the next step of filling a new environment. The mark is what its home's volume claim records meanwhile.
+// Clone returns the next step of a restore into a new environment. mark is the value that the home's volume claim records during the
+// restore.
 func Clone(p v1alpha1.Progress, task *runtimev1.Task, mark string) Step {
 	if step := untilListed(p, task); step != "" {
 		return step
@@ -114,7 +115,7 @@ func Clone(p v1alpha1.Progress, task *runtimev1.Task, mark string) Step {
 	return Overwrite
 }
 
-// untilListed returns the steps with which each restore begins, and "" after them.
+// untilListed returns the next of the initial steps that all restores share, or "" once they are done.
 func untilListed(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	switch {
 	case p.Bundle == "":
@@ -128,7 +129,7 @@ func untilListed(p v1alpha1.Progress, task *runtimev1.Task) Step {
 	}
 }
 
-// fill returns the steps with which each restore ends.
+// fill returns the next of the final steps that all restores share.
 func fill(all []v1alpha1.StoreProgress, task *runtimev1.Task) Step {
 	switch {
 	case NextStore(all) != nil:

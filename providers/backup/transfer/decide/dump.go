@@ -10,15 +10,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Dump is what goes into a bundle.
+// A Dump lists the contents of a bundle.
 type Dump struct {
 	// Stores are in the order in which they are copied.
 	Stores      []v1alpha1.StoreProgress
 	NotIncluded []runtimev1.Omission
 }
 
-// ExportDump chooses the stores of an export. Omitted is what its status leaves out so far: a server that has failed stays failed
-// for all attempts, and its volumes are copied in place of its dump.
+// ExportDump chooses the stores of an export. omitted holds the omissions already in the export's status: a server that has failed counts
+// as failed in all later attempts, and its volumes are copied instead of its dump.
 func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 	failed := slices.DeleteFunc(slices.Clone(omitted), func(o runtimev1.Omission) bool { return o.Reason != string(steading.ReasonServerBroken) })
 	var broken []string
@@ -39,8 +39,8 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 	return d
 }
 
-// onlyAsDump reports whether a server has volumes that cannot be copied. The Task leaves out those that are being deleted, and counts
-// on the dump. They still count in the server's capacity.
+// onlyAsDump reports whether a server has volumes that cannot be copied. The Task omits volumes that are being deleted, and relies on the
+// dump instead. Those volumes still count toward the server's capacity.
 func onlyAsDump(in Inventory, s runtimev1.FoundStore) bool {
 	if s.Host == "" || dumpedFirst(s) {
 		return false
@@ -73,7 +73,7 @@ func SafetyDump(in Inventory, restored []v1alpha1.StoreProgress) Dump {
 	return planDump(in, nil, served, nil)
 }
 
-// BucketsDump chooses the stores of a clone's safety copy. Its volumes are new, so only the buckets outside it have data to lose.
+// BucketsDump chooses the stores of a clone's safety copy. A clone's volumes are new, so only its external buckets have data to lose.
 func BucketsDump(in Inventory, restored []v1alpha1.StoreProgress) (d Dump) {
 	for _, s := range in.Stores {
 		if s.Declaration.External() && Includes(restored, s.StoreReference) {
@@ -83,7 +83,7 @@ func BucketsDump(in Inventory, restored []v1alpha1.StoreProgress) (d Dump) {
 	return d
 }
 
-// planDump takes the dumps of the stores that are served and not broken, and the volumes that those dumps do not cover.
+// planDump selects the dumps of the stores that are served and not broken, and the volumes that those dumps do not cover.
 func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.FoundStore) bool, broken []string) Dump {
 	// A cold copy has the volumes of all replicas.
 	omitted := slices.DeleteFunc(slices.Concat(failed, in.NotIncluded), func(o runtimev1.Omission) bool {
@@ -107,7 +107,7 @@ func planDump(in Inventory, failed []runtimev1.Omission, served func(runtimev1.F
 	return Dump{Stores: slices.Concat(first, rest), NotIncluded: omitted}
 }
 
-// LeaveOut notes in an export's status that a server has failed, and reports whether that is news.
+// LeaveOut records in an export's status that a server has failed. It reports whether the failure was not recorded before.
 func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 	if notDumped(p.NotIncluded, s) {
 		return false
@@ -129,7 +129,7 @@ func notDumped(omissions []runtimev1.Omission, s runtimev1.FoundStore) bool {
 	return slices.ContainsFunc(omissions, func(o runtimev1.Omission) bool { return o.Name == dumpOf(s) })
 }
 
-// spared reports whether a server that cannot be dumped has to run on, because it would come back empty or sealed.
+// spared reports whether a server that cannot be dumped must keep running, because it would restart empty or sealed.
 func spared(s runtimev1.FoundStore) bool {
 	return s.Broken == "" && (WithoutVolume(s) || stores.TraitsOf(s.Kind).StaysUp)
 }

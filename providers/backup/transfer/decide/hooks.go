@@ -21,7 +21,7 @@ func HooksBeforeBackup(in Inventory, declared Declared) (calls []runtimev1.HookC
 	return calls
 }
 
-// InMaintenance returns the first hook afterBackup that an export still waits for once its pause is lifted, or nil.
+// InMaintenance returns the first afterBackup hook that an export still waits for after its pause has ended, or nil.
 func InMaintenance(seen *runtimev1.TaskObservation) *runtimev1.HookReference {
 	for _, h := range seen.AllHooks() {
 		if h.Event == steading.BeforeBackup && h.Tries > 0 && !seen.Hook(h.Of, steading.AfterBackup).Ended() {
@@ -31,14 +31,15 @@ func InMaintenance(seen *runtimev1.TaskObservation) *runtimev1.HookReference {
 	return nil
 }
 
-// A RestoreHook is a hook after a restore, and the workloads that run meanwhile.
+// A RestoreHook is a hook that runs after a restore, with the workloads that must be running for it.
 type RestoreHook struct {
 	runtimev1.HookReference
 	Up []string
 }
 
-// HooksAfterRestore returns the hooks that follow the checks of a restore, in their order. Those of servers come first, so that a hook which
-// removes personal data from a database ends before any app starts. AfterBackup precedes afterRestore, since the data was saved in maintenance.
+// HooksAfterRestore returns the hooks that follow the checks of a restore, in order. The hooks of servers come first, so that a hook that
+// removes personal data from a database finishes before any app starts. afterBackup precedes afterRestore, since the data was saved in
+// maintenance mode.
 func HooksAfterRestore(in Inventory, declared Declared) (hooks []RestoreHook) {
 	up := AllServers(in)
 	for _, h := range serversFirst(in) {
@@ -52,7 +53,8 @@ func HooksAfterRestore(in Inventory, declared Declared) (hooks []RestoreHook) {
 	return hooks
 }
 
-// serversFirst returns the hooks that can run. A server has a store, or is needed by another's hooks.
+// serversFirst returns the hooks that can run, with those of servers first. A server is a workload that has a store, or that another
+// workload's hooks need.
 func serversFirst(in Inventory) []runtimev1.FoundHooks {
 	servers := AllServers(in)
 	for _, h := range in.Hooks {
@@ -71,7 +73,7 @@ func serversFirst(in Inventory) []runtimev1.FoundHooks {
 	return slices.Concat(first, rest)
 }
 
-// resumes reports whether an export has all its stores, and waits for its hooks.
+// resumes reports whether an export has copied all its stores, and is waiting for its hooks.
 func resumes(p v1alpha1.Progress, task *runtimev1.Task) bool {
 	return len(task.Spec.ForProvider.Hooks) > 0 && NextStore(p.Stores) == nil
 }

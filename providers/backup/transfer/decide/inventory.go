@@ -28,7 +28,7 @@ func (in Inventory) Find(ref runtimev1.StoreReference) *runtimev1.FoundStore {
 	return nil
 }
 
-// All returns all stores, as if a transfer had them.
+// All returns a progress entry for every store, as if a transfer included them all.
 func (in Inventory) All() (all []v1alpha1.StoreProgress) {
 	for _, s := range in.Stores {
 		all = append(all, v1alpha1.StoreProgress{StoreReference: s.StoreReference})
@@ -46,7 +46,8 @@ func dumpedFirst(s runtimev1.FoundStore) bool {
 	return stores.TraitsOf(s.Kind).Partial || WithoutVolume(s)
 }
 
-// groupOf names the stores that are all dumped, or all copied as files: those of one component, or of one service.
+// groupOf returns the name of a store's group, which is its component or its service. The stores of a group are either all dumped or all
+// copied as files.
 func groupOf(s runtimev1.FoundStore) string {
 	if s.Component != names.RuntimeContainer {
 		return s.Component
@@ -54,15 +55,15 @@ func groupOf(s runtimev1.FoundStore) string {
 	return s.Component + "/" + cmp.Or(s.Workload, s.CoveredBy)
 }
 
-// affects reports whether the restore of one store changes what the server or the check of another works with. That holds within a
-// component, but a service is affected only by its own dumps and by the volumes that it has.
+// affects reports whether restoring one store changes the data that another store's server or check uses. That is always true within a
+// component, but a service is affected only by its own dumps and volumes.
 func affects(restored, other runtimev1.FoundStore) bool {
 	switch {
 	case restored.Component != other.Component:
 		return false
 	case restored.Component != names.RuntimeContainer:
 		return true
-	case restored.Kind == stores.Volume: // The Task of an earlier release names no users.
+	case restored.Kind == stores.Volume: // The Task of an earlier release does not set Users.
 		return len(restored.Users) == 0 || slices.Contains(restored.Users, other.Workload)
 	default:
 		return restored.Workload == other.Workload

@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// LoadOrder sorts the stores of a bundle, and omits those that the environment lacks. Stores that need no server come first. Servers
-// without a volume come last, since their data may be in another server.
+// LoadOrder sorts the stores of a bundle, and omits those that the environment does not have. Stores that need no server come first.
+// Servers without a volume come last, since their data may be in another server.
 func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1.StoreProgress, omitted []runtimev1.Omission) {
 	var files, servers, last []v1alpha1.StoreProgress
 	for _, s := range wanted {
@@ -28,11 +28,11 @@ func LoadOrder(in Inventory, wanted []v1alpha1.StoreProgress) (sorted []v1alpha1
 	return slices.Concat(files, servers, last), omitted
 }
 
-// maxTogether is how many volumes are restored side by side. Further ones follow in turn.
+// maxTogether is the number of volumes that are restored concurrently. Any others follow one at a time.
 const maxTogether = 8
 
-// LoadedTogether returns the volumes of the runtime and the services, if there are several. They lie on one node, and need no server.
-// A component's volumes may lie anywhere.
+// LoadedTogether returns the volumes of the runtime and the services, if there are several. They are on one node, and need no server. A
+// component's volumes may be on any node.
 func LoadedTogether(wanted []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgress) {
 	for i, s := range wanted {
 		if s.Component == names.RuntimeContainer && s.Kind == stores.Volume && len(all) < maxTogether {
@@ -45,7 +45,7 @@ func LoadedTogether(wanted []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgr
 	return all
 }
 
-// VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns none unless the safety copy has them all.
+// VolumesToEmpty returns the volumes whose data a server's dump replaces. It returns nil unless the safety copy contains all of them.
 func VolumesToEmpty(in Inventory, server runtimev1.FoundStore, saved []v1alpha1.StoreProgress) (volumes []runtimev1.FoundStore) {
 	for _, s := range in.Stores {
 		if server.Host == "" || s.CoveredBy != server.Workload {
@@ -59,7 +59,7 @@ func VolumesToEmpty(in Inventory, server runtimev1.FoundStore, saved []v1alpha1.
 	return volumes
 }
 
-// StoresOf returns the restored stores that a server has.
+// StoresOf returns the restored stores that belong to a server.
 func StoresOf(in Inventory, server runtimev1.FoundStore, restored []v1alpha1.StoreProgress) (all []*v1alpha1.StoreProgress) {
 	for i, s := range restored {
 		if found := in.Find(s.StoreReference); found.Host != "" && found.Workload == server.Workload {
@@ -72,12 +72,12 @@ func StoresOf(in Inventory, server runtimev1.FoundStore, restored []v1alpha1.Sto
 // A StoreCheck is one check after a restore.
 type StoreCheck struct {
 	Store runtimev1.FoundStore
-	// Advisory is true for a server that came back as files. Its failure is only a note, since a restore must also bring back the
-	// cold copy of a broken database. A rehearsal has no such check: it fails.
+	// Advisory is true for a server whose volumes were restored instead of a dump. A failure of its check is only a note, since a restore
+	// must also be able to bring back the cold copy of a broken database. In a rehearsal no check is advisory, so the rehearsal fails.
 	Advisory bool
 }
 
-// Checks returns the checks of the restored stores. Those of files come first.
+// Checks returns the checks of the restored stores. File checks come before server checks.
 func Checks(in Inventory, restored []v1alpha1.StoreProgress, rehearsal bool) []StoreCheck {
 	var files, servers []StoreCheck
 	for _, s := range in.Stores {
@@ -94,7 +94,7 @@ func Checks(in Inventory, restored []v1alpha1.StoreProgress, rehearsal bool) []S
 	return slices.Concat(files, servers)
 }
 
-// cameBackAsFiles reports whether a server's volumes were restored in place of its dump, and the server can be asked after its start.
+// cameBackAsFiles reports whether a server's volumes were restored instead of its dump, and the server can be queried after it starts.
 func cameBackAsFiles(in Inventory, s runtimev1.FoundStore, restored []v1alpha1.StoreProgress) bool {
 	if s.Host == "" || s.Kind == stores.Command || stores.TraitsOf(s.Kind).StaysUp || Includes(restored, s.StoreReference) {
 		return false

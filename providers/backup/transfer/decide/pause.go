@@ -10,9 +10,9 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// A Mover is how far the copy of one store is.
+// A Mover is the progress of the copy of one store.
 type Mover struct {
-	// Ordered is true while the Task asks for the mover's pod.
+	// Ordered is true while the Task's spec requests the mover's pod.
 	Ordered bool
 	// Copied is true once the export's status has the result.
 	Copied bool
@@ -21,10 +21,10 @@ type Mover struct {
 	Stage mover.Stage
 }
 
-// needsPause reports whether a write could still change what the bundle gets of the store.
+// needsPause reports whether a write could still affect the store's data in the bundle.
 func (m Mover) needsPause() bool { return !m.Copied && m.Stage != mover.Fixed }
 
-// starting reports whether the mover has yet to say that it waits for the pause.
+// starting reports whether the mover has not yet reported that it is waiting for the pause.
 func (m Mover) starting() bool { return m.Ordered && !m.Exited && !m.Silent && m.Stage == "" }
 
 // mayWait reports whether the mover may be waiting for its turn.
@@ -32,48 +32,48 @@ func (m Mover) mayWait() bool {
 	return m.Ordered && !m.Exited && (m.Report == "" || m.Stage == mover.Waiting)
 }
 
-// follows reports whether the mover runs, and acts on the signal that the pause has begun.
+// follows reports whether the mover is running, and reacts to the signal that the pause has begun.
 func (m Mover) follows() bool { return m.needsPause() && m.ID != "" && !m.Exited }
 
-// A LiveExport copies its home while that is in use.
+// A LiveExport is the state of an export that copies the home while it is in use.
 type LiveExport struct {
 	Home Mover
 	// WithHome are volumes that are copied in the same way, at the same time.
 	WithHome []Mover
-	// Others are copied once all of those have their moment.
+	// Others are copied once the point in time of Home and WithHome is fixed.
 	Others []Mover
-	// Hold is what the Task is asked for, and Seen what it has done.
+	// Hold is the hold requested in the Task's spec, and Seen is the Task's observed status.
 	Hold *runtimev1.Hold
 	Seen runtimev1.TaskObservation
 }
 
-// An Action is what becomes of a Task's hold.
+// An Action is a change to a Task's hold.
 type Action int
 
 // Actions. The zero value leaves the hold as it is.
 const (
 	Hold Action = iota + 1
 	Lift
-	// Retry gives the attempt up. The next one stops the workloads.
+	// Retry abandons the attempt. The next attempt stops the workloads.
 	Retry
 )
 
-// A Pause is what a live export asks of its Task and tells its movers.
+// A Pause holds a live export's request to its Task, and the signal for its movers.
 type Pause struct {
 	Action Action
-	// Freeze goes with Hold. Without one, the workloads are stopped.
+	// Freeze applies to the action Hold. If it is empty, the workloads are stopped.
 	Freeze runtimev1.Freeze
-	// Restarted says why the workloads are stopped, when that is decided.
+	// Restarted is the reason for stopping the workloads. It is set when that decision is made.
 	Restarted string
-	// AtRest says that the movers take their last pass as if everything were stopped. They wait until no process runs.
+	// AtRest is true if the movers run their last pass as if everything were stopped. They wait until no process is running.
 	AtRest bool
-	// Postponed says that the moment of the bundle is yet to come, although the environment is frozen.
+	// Postponed is true if the bundle's point in time is not fixed yet, even though the environment is frozen.
 	Postponed bool
 	// Signal for the movers, if there is one.
 	Signal string
 }
 
-// Pause begins when the movers wait for it, and ends when no store needs it.
+// Pause computes the next action for the pause. The pause begins when the movers wait for it, and ends when no store needs it.
 func (x LiveExport) Pause() Pause {
 	live := append([]Mover{x.Home}, x.WithHome...)
 	all := slices.Concat(live, x.Others)
@@ -87,7 +87,7 @@ func (x LiveExport) Pause() Pause {
 	switch frozen := x.Seen.Still == runtimev1.RuntimeFrozen; {
 	case p.Action != Hold:
 	case !slices.ContainsFunc(live, Mover.needsPause):
-		// The others begin only now, since the home may still have moved the moment by asking for a stop.
+		// The other stores start only now, because the home could still have moved the point in time by requesting a stop.
 		if slices.ContainsFunc(x.Others, Mover.mayWait) {
 			p.Signal = mover.Others
 		}
@@ -118,18 +118,18 @@ func (x LiveExport) hold(live []Mover) Pause {
 		return Pause{Action: Hold, Restarted: "the cluster gives no logs, by which the copy says how far it is"}
 	case x.Home.Stage != mover.Waiting:
 		return Pause{}
-	case x.homeAlone(): // Its mover finds out whether files change, so a process that cannot be frozen may run.
+	case x.homeAlone(): // The mover detects changed files, so an unfreezable process may keep running.
 		return Pause{Action: Hold, Freeze: runtimev1.FreezePossible}
 	default:
 		return Pause{Action: Hold, Freeze: runtimev1.FreezeAll}
 	}
 }
 
-// restless decides what follows when files change although the environment is frozen.
+// restless decides what to do when files change even though the environment is frozen.
 func (x LiveExport) restless() Pause {
 	freeze := ptr.Deref(x.Hold, runtimev1.Hold{}).Freeze
 	switch {
-	case len(x.WithHome) > 0: // Another volume may have its moment already, and a stop would move it.
+	case len(x.WithHome) > 0: // A stop would move the point in time, which another volume may have fixed.
 		return Pause{Action: Retry}
 	case x.homeAlone() && (freeze == runtimev1.FreezeAll || freeze == runtimev1.FreezePossible && x.partlyFrozen()):
 		return Pause{Action: Hold, Freeze: runtimev1.FreezeAll, AtRest: true} // Only the pods with a running process are stopped.
@@ -145,8 +145,8 @@ func (x LiveExport) partlyFrozen() bool {
 	return slices.ContainsFunc(x.Seen.Freezes(), func(f *runtimev1.FreezeObservation) bool { return f.Pod != "" && f.Running != "" })
 }
 
-// Restarts says which of the runtime and the services were stopped instead of frozen, and why. A runtime alone needs no name, and
-// services with the same cause are named together.
+// Restarts returns a message that lists which of the runtime and the services were stopped instead of frozen, and why. The runtime is not
+// named if there are no services, and services with the same cause are listed together.
 func Restarts(seen runtimev1.TaskObservation, hasServices bool) string {
 	var all, causes []string
 	services := map[string][]string{}

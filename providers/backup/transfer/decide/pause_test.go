@@ -23,7 +23,7 @@ var (
 	stopped      = runtimev1.TaskObservation{Still: runtimev1.RuntimeStopped}
 )
 
-// withService has a frozen runtime, and the service web.
+// withService returns an observation with a frozen runtime and the service web.
 func withService(f runtimev1.FreezeObservation) runtimev1.TaskObservation {
 	seen := frozen
 	f.Service = "web"

@@ -20,7 +20,7 @@ func serversOf(in Inventory, served []v1alpha1.StoreProgress) (workloads []strin
 	return workloads
 }
 
-// ServersForDump returns the workloads that run at this point of an export.
+// ServersForDump returns the workloads that must be running at this point of an export.
 func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 	for _, s := range in.Stores {
 		if notDumped(p.NotIncluded, s) && spared(s) {
@@ -40,11 +40,11 @@ func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 	return append(workloads, serversOf(in, served)...)
 }
 
-// ServersForLoad returns the workloads that run while the next store is restored. Saved are the stores of the safety copy. A
-// server that has run through the safety copy stops only if files that it works with are replaced.
+// ServersForLoad returns the workloads that must be running while the next store is restored. saved holds the stores of the safety copy. A
+// server that kept running during the safety copy is stopped only if files that it uses are replaced.
 func ServersForLoad(in Inventory, next runtimev1.FoundStore, saved, restored []v1alpha1.StoreProgress) []string {
 	switch {
-	case next.Host != "" && WithoutVolume(next): // Its database may have come back as files.
+	case next.Host != "" && WithoutVolume(next): // Its database may have been restored as files.
 		return AllServers(in)
 	case next.Host != "":
 		return serversOf(in, slices.Concat(saved, restored))

@@ -19,7 +19,7 @@ func inventoryOf(recipes string) Inventory {
 
 func nameOf(s v1alpha1.StoreProgress) string { return s.Component + "/" + s.Name }
 
-// walk copies each store in turn, and lists it with the servers that are up meanwhile.
+// walk copies each store in turn, and lists it with the servers that run during its copy.
 func walk(all []v1alpha1.StoreProgress, servers func(v1alpha1.StoreProgress) []string) string {
 	var steps []string
 	for i, s := range all {
@@ -127,7 +127,7 @@ func TestABucketOutsideStartsBesideTheHome(t *testing.T) {
 	}
 }
 
-// stack has the services db and queue, which are dumped, and web with the volume pages.
+// stack returns an inventory with the services db and queue, which are dumped, and web with the volume pages.
 func stack() Inventory {
 	var in Inventory
 	add := func(kind, name string, s runtimev1.FoundStore) {

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// chooseBases lets volumes refer to the full copies that the environment's newest good bundle has or refers to. Whatever is
-// wrong with that bundle, a full copy is right.
+// chooseBases sets each volume's base to the full copy that the environment's newest good bundle contains or refers to. If there is any
+// problem with that bundle, it sets no base, because a full copy is always correct.
 func chooseBases(ctx context.Context, r *run.Run, e *v1alpha1.EnvironmentExport) {
 	last, err := r.Catalog.Find(ctx, steading.BackupSource{Environment: e.Name})
 	if err != nil || last.Defect() != nil || last.EnvironmentUID != string(e.UID) || !slices.Equal(last.Recipients, r.Catalog.Recipients()) {

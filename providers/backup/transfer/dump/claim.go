@@ -12,8 +12,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// restoringClaim returns the claim that a user applies to restore the environment. It omits the expiry date, which would have passed
-// by then. It names the versions that updates have led to, since those have written the data.
+// restoringClaim returns the claim that a user applies to restore the environment. It omits the expiry date, which would have passed by
+// then. It contains the versions that updates have installed, since those versions wrote the data.
 func restoringClaim(claim *steading.Environment, export string) ([]byte, error) {
 	claim = claim.DeepCopy()
 	claim.TakeUpdates()
@@ -25,12 +25,13 @@ func restoringClaim(claim *steading.Environment, export string) ([]byte, error) 
 	})
 }
 
-// ofTools matches the labels and annotations by which a tool owns a claim, and those of the platform, which ask for something once.
-// Argo CD would delete a restored claim that it takes for its own and does not find in git.
+// ofTools matches the labels and annotations that mark a tool's ownership of a claim, and the platform's own, which request one-time
+// actions. Argo CD would delete a restored claim that it considers its own and does not find in git.
 var ofTools = regexp.MustCompile(`^app\.kubernetes\.io/(instance|managed-by)$|` +
 	`(^|\.)(kubectl\.kubernetes\.io|argoproj\.io|fluxcd\.io|helm\.sh|crossplane\.io|steading\.dev)/`)
 
-// ofProject are kept all the same. With them, up knows a deleted environment that comes back, and keeps its files that git ignores.
+// ofProject lists annotations that are retained even though they match ofTools. They let the up command recognize a deleted environment
+// that is restored, and preserve its git-ignored files.
 var ofProject = []string{names.AnnotationProject, names.AnnotationSendIgnored}
 
 // ownMetadata returns a claim's name, and the labels and annotations that its owner has given it.

@@ -70,17 +70,18 @@ func (w Writer) manifest() bundle.Manifest {
 	return m
 }
 
-// Verify ends the export once its bundle was read back. A damaged bundle is deleted, or it would be taken for the newest.
+// Verify completes the export once its bundle has been read back. A damaged bundle is deleted, so that it is not mistaken for the newest
+// backup.
 func (w Writer) Verify(ctx context.Context) error {
 	e := w.Export
 	b, err := w.ReadBack(ctx, e.Bundle)
 	based := slices.ContainsFunc(e.Stores, func(s v1alpha1.StoreProgress) bool { return s.Base != "" })
 	if reason := bundle.ReasonOf(err); reason == bundle.BundleDamaged || reason == bundle.BundleInvalid || based && reason == bundle.BundleIncomplete {
-		bundle.MarkDamage(ctx, w.Catalog.Buckets, err) // The mark stays if the file is of the base.
+		bundle.MarkDamage(ctx, w.Catalog.Buckets, err) // The marker persists if the damaged file belongs to the base.
 		if err := bundle.Delete(ctx, w.Catalog.Bucket, e.Bundle); err != nil {
 			return errors.Wrap(err, "cannot delete the damaged bundle")
 		}
-		if based { // The fault may be in the base, and the next attempt needs none.
+		if based { // The base may be at fault, and the next attempt uses no base.
 			e.Phase = v1alpha1.Running
 			return w.RetryInFull(err)
 		}

@@ -10,11 +10,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A timing says when a store is copied. The zero value is after the store before it.
+// A timing selects when a store is copied. The zero value means after the previous store.
 type timing int
 
 const (
-	// besideTheHome starts its pod before the pause.
+	// besideTheHome starts the store's pod together with the home's, before the pause.
 	besideTheHome timing = iota + 1
 	// aheadOfPause copies a volume while it is in use, as the base of a later copy.
 	aheadOfPause
@@ -58,7 +58,7 @@ func (u upload) job(ctx context.Context) run.Job {
 	}
 }
 
-// take runs the mover, unless it runs already, and completes its files once it is done.
+// take starts the mover, unless it is already running, and completes its uploads once it is done.
 func (u upload) take(ctx context.Context) (mover.Report, error) {
 	job := u.job(ctx)
 	report, err := u.Task.Take(ctx, job)
@@ -72,7 +72,7 @@ func (u upload) take(ctx context.Context) (mover.Report, error) {
 	if err != nil {
 		return report, err
 	}
-	// An index is uploaded only for a full copy, and a copy ahead only if no earlier one will do.
+	// An index is uploaded only for a full copy. A copy ahead of the pause is uploaded only if no earlier copy is suitable.
 	if err := u.complete(ctx, u.key(), string(secret[uploadKey]), report.Size, u.timing == aheadOfPause); err != nil {
 		return report, err
 	}
@@ -90,7 +90,7 @@ func (u upload) complete(ctx context.Context, key, id string, size int64, option
 	}
 }
 
-// sign completes the mover's order.
+// sign adds the presigned URLs and the recipients to the mover's order.
 func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]byte) (err error) {
 	store := u.Catalog.Bucket
 	if u.inPasses(u.store) {
@@ -115,7 +115,7 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	}
 	room := u.Inventory().Find(u.store.StoreReference).Capacity
 	if u.Live(u.store) {
-		room *= 2 // A file that changes meanwhile is in the archive twice.
+		room *= 2 // A file that changes during the copy is archived twice.
 	}
 	secret[uploadKey] = []byte(id)
 	o.Key = u.key()
@@ -124,7 +124,7 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	return err
 }
 
-// passes says how to copy a volume that may be in use, or of which an earlier copy exists.
+// passes returns the mover's settings for a volume that may be in use, or that has an earlier copy.
 func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Passes, error) {
 	store := u.Catalog.Bucket
 	since, err := u.since(ctx)
@@ -151,7 +151,7 @@ func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Pa
 	return p, err
 }
 
-// since returns the index by which the mover tells what has changed in the volume, or nil.
+// since returns the index that the mover uses to detect changes in the volume, or nil.
 func (u upload) since(ctx context.Context) (*mover.Download, error) {
 	switch s := u.store; {
 	case copiedAhead(s) && s.Index != nil:

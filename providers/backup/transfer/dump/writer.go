@@ -19,18 +19,18 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// These entries of an order's Secret have the IDs of its uploads.
+// These entries of an order's Secret hold the IDs of its uploads.
 const uploadKey, indexUploadKey = "upload", "index-upload"
 
-// A Mode says how a bundle is written.
+// A Mode selects how a bundle is written.
 type Mode int
 
 const (
-	// Full copies each store whole, and at rest.
+	// Full copies each store in full, and at rest.
 	Full Mode = iota
-	// Incremental copies volumes while they are in use, and stores what has changed since an earlier bundle.
+	// Incremental copies volumes while they are in use, and stores only the changes since an earlier bundle.
 	Incremental
-	// Safety is Full before a restore. It also takes excluded files, since the restore removes them.
+	// Safety is like Full, for the safety copy before a restore. It also copies excluded files, since the restore removes them.
 	Safety
 )
 
@@ -44,7 +44,7 @@ type Writer struct {
 	Annotations map[string]string
 }
 
-// Plan names the bundle of this attempt, and notes its stores.
+// Plan assigns the ID of this attempt's bundle, and records its stores.
 func (w Writer) Plan(ctx context.Context, export string, planned decide.Dump) {
 	e := w.Export
 	e.Bundle = names.Bundle(w.Tenant(), export, e.Name, w.Status.Now, string(w.Task.Object.UID))
@@ -57,7 +57,7 @@ func (w Writer) Plan(ctx context.Context, export string, planned decide.Dump) {
 	}
 }
 
-// Indexed reports whether full copies get an index. Only a recipient can use an index, so the platform has to be one.
+// Indexed reports whether full copies get an index. Only a recipient can read an index, so the platform must be a recipient.
 func (w Writer) Indexed() bool {
 	return w.Mode == Incremental && slices.Contains(w.Catalog.Recipients(), w.Catalog.Keys.Recipient())
 }
@@ -76,7 +76,7 @@ func (w Writer) inPasses(s v1alpha1.StoreProgress) bool {
 	return w.Mode == Incremental && s.Kind == stores.Volume
 }
 
-// RetryInFull turns a failure that a full copy may not have into a reason for another attempt.
+// RetryInFull converts a failure that a full copy might avoid into an error that triggers another attempt.
 func (w Writer) RetryInFull(err error) error {
 	switch reason := failure.Reason(err); {
 	case w.Mode != Incremental, reason == "", reason == mover.StoreRefused, reason == runtimev1.ReasonPauseTooLong:
@@ -93,9 +93,9 @@ func (w Writer) Next(ctx context.Context) error {
 		return w.copyStore(ctx, s)
 	}
 	if slices.ContainsFunc(e.Stores, w.IsLiveHome) {
-		_ = w.Catalog.Bucket.Delete(ctx, w.signalKey()) // One that stays goes with the bundle.
+		_ = w.Catalog.Bucket.Delete(ctx, w.signalKey()) // A leftover signal is deleted with the bundle.
 	}
-	// A sealed bundle must not get its Secrets a second time: its manifest pins the first.
+	// Do not write the Secrets of a sealed bundle again, because its manifest pins the first copy.
 	_, err := w.Catalog.Bundle(ctx, e.Bundle)
 	if reason := bundle.ReasonOf(err); reason == bundle.BundleIncomplete || reason == bundle.BundleNotFound {
 		err = w.seal(ctx)
@@ -127,7 +127,8 @@ func (w Writer) copyStore(ctx context.Context, s *v1alpha1.StoreProgress) error 
 	return nil
 }
 
-// CopyAhead makes a full copy of a volume while it is in use, unless an earlier one will do. The pause then takes the difference.
+// CopyAhead creates a full copy of a volume while it is in use, unless an earlier copy is suitable. Only the changes are then copied during
+// the pause.
 func (w Writer) CopyAhead(ctx context.Context, s *v1alpha1.StoreProgress) error {
 	report, err := upload{Writer: w, store: *s, timing: aheadOfPause}.take(ctx)
 	if err != nil || !report.Done {
@@ -148,19 +149,19 @@ func noteFullCopy(s *v1alpha1.StoreProgress, report mover.Report) {
 	}
 }
 
-// OrderBeside starts the pod of a store with the home's. Its mover waits for a signal.
+// OrderBeside starts a store's pod together with the home's pod. Its mover waits for a signal.
 func (w Writer) OrderBeside(ctx context.Context, s v1alpha1.StoreProgress) error {
 	return w.RetryInFull(w.Task.Order(ctx, upload{Writer: w, store: s, timing: besideTheHome}.job(ctx)))
 }
 
-// Mover returns how far the copy of a store is.
+// Mover returns the progress of a store's copy.
 func (w Writer) Mover(s v1alpha1.StoreProgress) decide.Mover {
 	job := run.Job{Doing: upload{Writer: w, store: s}.doing()}
 	seen, stage := w.Task.Observe(job)
 	return decide.Mover{Ordered: w.Task.Ordered(job), Copied: s.State == v1alpha1.StoreCopied, StepObservation: seen, Stage: stage}
 }
 
-// Signal tells the movers that wait for the pause.
+// Signal writes the signal object that the movers poll while they wait for the pause.
 func (w Writer) Signal(ctx context.Context, says string) error {
 	return w.Catalog.Bucket.Put(ctx, w.signalKey(), strings.NewReader(says), int64(len(says)))
 }

@@ -1,4 +1,4 @@
-// Package export has the controller of TenantExports. It backs environments up, one after the other, each into a bundle of its own.
+// Package export implements the TenantExport controller. It backs up environments one after the other, each into its own bundle.
 package export
 
 import (
@@ -24,7 +24,7 @@ func Setup(mgr manager.Manager, p *run.Platform) error {
 	}.Setup(mgr, p.Options)
 }
 
-// Reconciler takes one step of a TenantExport.
+// Reconciler returns the reconciler, which runs one step of a TenantExport per call.
 func Reconciler(p *run.Platform) reconcile.Func {
 	return func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 		owner := &v1alpha1.TenantExport{}

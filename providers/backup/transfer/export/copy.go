@@ -17,11 +17,11 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A copier takes the step Copy: it pauses the environment for as short a time as the stores allow.
+// A copier runs the Copy step. It pauses the environment for as short a time as the stores allow.
 type copier struct{ dump.Writer }
 
-// step copies the volumes of components ahead, then the home and the services' volumes until those wait for the pause, and the rest
-// in the pause.
+// step first copies the volumes of components ahead of the pause. It then copies the home and the services' volumes until their movers wait
+// for the pause, and copies the rest during the pause.
 func (c copier) step(ctx context.Context) error {
 	e := c.Export
 	if len(e.Stores) == 0 {
@@ -42,13 +42,14 @@ func (c copier) step(ctx context.Context) error {
 		c.hold("")
 		return c.Next(ctx)
 	}
-	// The home comes first, since its mover says when the pause begins.
+	// The home comes first, since its mover determines when the pause begins.
 	home := e.Stores[i]
 	e.Stores = slices.Insert(slices.Delete(e.Stores, i, i+1), 0, home)
 	return c.copyLive(ctx)
 }
 
-// nothingToCopy tells an environment that has lost its volumes from one that never had any.
+// nothingToCopy returns the error for an export without stores. It distinguishes an environment that has lost its volumes from one that
+// never had any.
 func nothingToCopy(omitted []runtimev1.Omission) error {
 	for _, o := range omitted {
 		if bundle.Omission(o).OfMissingVolume() {
@@ -58,7 +59,7 @@ func nothingToCopy(omitted []runtimev1.Omission) error {
 	return failure.New(failure.NoData, "it has no volume yet")
 }
 
-// notePause copies what the Task has seen of the pause into the status.
+// notePause copies the Task's observations of the pause into the status.
 func (c copier) notePause() {
 	e, seen := c.Export, c.Task.Seen()
 	if e.DataAt == nil && seen.Still != "" {
@@ -83,7 +84,7 @@ func (c copier) whyNotLive() string {
 	}
 }
 
-// hold asks the Task for the pause. Without a freeze, all workloads but the servers are stopped.
+// hold requests the pause from the Task. Without a freeze, all workloads except the servers are stopped.
 func (c copier) hold(freeze runtimev1.Freeze) {
 	in, limit := c.Inventory(), c.Catalog.Config.MaxPause
 	if in.Stopped {
@@ -95,7 +96,7 @@ func (c copier) hold(freeze runtimev1.Freeze) {
 	c.askForHooks()
 }
 
-// copyLive goes on with an export whose first store is the home in use.
+// copyLive continues an export whose first store is the home, which is copied while in use.
 func (c copier) copyLive(ctx context.Context) error {
 	live := decide.LiveExport{Home: c.Mover(c.Export.Stores[0]), Hold: c.Task.Want().Hold, Seen: *c.Task.Seen()}
 	for _, s := range c.Export.Stores[1:] {
@@ -108,7 +109,7 @@ func (c copier) copyLive(ctx context.Context) error {
 	if err := c.apply(ctx, live.Pause()); err != nil {
 		return err
 	}
-	// Only the thaw shows that the freeze has held.
+	// Only the thaw confirms that the freeze was not interrupted.
 	if decide.NextStore(c.Export.Stores) == nil && live.Seen.Frozen() {
 		c.Status.Wait("thawing the environment")
 		return nil
@@ -145,7 +146,7 @@ func (c copier) apply(ctx context.Context, p decide.Pause) error {
 	return c.Signal(ctx, p.Signal)
 }
 
-// orderBeside orders further movers together with the home's, and then keeps their URLs valid.
+// orderBeside orders additional movers together with the home's mover, and then keeps their URLs valid.
 func (c copier) orderBeside(ctx context.Context, home decide.Mover) error {
 	if want := c.Task.Want(); home.Copied || home.Ordered {
 		for i := range want.Beside {

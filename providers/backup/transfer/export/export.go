@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// An export is that of one environment, during one reconcile.
+// An export is the export of one environment, during one reconcile.
 type export struct {
 	dump.Writer
 	owner *v1alpha1.TenantExport
@@ -40,7 +40,7 @@ func newExport(p *run.Platform, owner *v1alpha1.TenantExport, e *v1alpha1.Enviro
 	return export{Writer: w, owner: owner}
 }
 
-// step takes the next step.
+// step runs the next step of the export.
 func (x export) step(ctx context.Context) error {
 	if err := x.observe(ctx); err != nil {
 		return err
@@ -65,7 +65,7 @@ func (x export) step(ctx context.Context) error {
 	}
 }
 
-// observe reads what an attempt under way needs.
+// observe reads the state that a running attempt needs.
 func (x export) observe(ctx context.Context) error {
 	if x.Export.Task == "" {
 		return nil
@@ -92,8 +92,8 @@ func (x export) openCatalog(ctx context.Context) error {
 	return nil
 }
 
-// readEnvironment puts the components whose removal waits for this export back into the claim as it was read. The bundle then has
-// their Secrets, and a claim that their data fits.
+// readEnvironment reads the claim, and adds back the components whose removal waits for this export. The bundle then contains their
+// Secrets, and a claim that matches their data.
 func (x export) readEnvironment(ctx context.Context) error {
 	if err := x.ReadEnvironment(ctx, x.Export.UID); err != nil || x.owner.Spec.Trigger != v1alpha1.TriggerDeletion {
 		return err
@@ -135,7 +135,7 @@ func (x export) begin(ctx context.Context) error {
 	return x.BeginAttempt(ctx, nil)
 }
 
-// runs reports whether the environment is not stopped, so that somebody may feel its pause.
+// runs reports whether the environment is not stopped, in which case a user may notice the pause.
 func (x export) runs(ctx context.Context) bool {
 	runtime := &runtimev1.Release{}
 	return x.Client.Get(ctx, x.Key(), runtime) == nil && runtime.Spec.ForProvider.Power != steading.PowerStopped
@@ -151,7 +151,7 @@ func forgetAttempt(e *v1alpha1.EnvironmentExport) {
 	e.Notes = nil
 }
 
-// prepare finds out whether a pod can write to the bucket, and which servers can be dumped.
+// prepare checks whether a pod can write to the bucket, and which servers can be dumped.
 func (x export) prepare(ctx context.Context) error {
 	in := x.Inventory()
 	jobs := []run.Job{x.TryBucket(ctx, true)}
@@ -160,7 +160,7 @@ func (x export) prepare(ctx context.Context) error {
 		case !s.Declaration.External() && (s.Host == "" || in.Stopped):
 		case s.Broken != "":
 			decide.LeaveOut(x.Status.Progress, s, s.Broken)
-		case s.Kind != stores.Command: // Its own commands have no login to try.
+		case s.Kind != stores.Command: // Custom commands have no login to test.
 			jobs = append(jobs, run.Job{Action: mover.Ask, Store: &s, Doing: "asking " + s.Describe()})
 		}
 	}
@@ -178,7 +178,7 @@ func (x export) plan(ctx context.Context) {
 	x.Plan(ctx, x.owner.Name, planned)
 }
 
-// retryWithoutFailedDump turns a dump that has failed into a further attempt without it, so that the rest of the environment is saved.
+// retryWithoutFailedDump turns a failed dump into another attempt without that dump, so that the rest of the environment is saved.
 func (x export) retryWithoutFailedDump(err error) error {
 	if !failure.OfServer(err) || x.Task == nil || x.Task.Taken == nil || x.Status.Attempts >= run.MaxAttempts {
 		return err

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 )
 
-// resume takes the step Resume. The Task runs afterBackup by itself, and the export only waits, so that it can say how the hooks have ended.
+// resume runs the Resume step. The Task runs afterBackup on its own. The export only waits, so that it can report the results of the hooks.
 func (c copier) resume(ctx context.Context) error {
 	e, seen := c.Export, c.Task.Seen()
 	restarted := e.Restarted
@@ -37,7 +37,7 @@ func (c copier) resume(ctx context.Context) error {
 	return c.Next(ctx)
 }
 
-// sayRunningHook names a hook that the pause waits for. The home's mover meanwhile reports only its size.
+// sayRunningHook shows the hook that the pause waits for in the status. The home's mover reports only its size during that time.
 func (c copier) sayRunningHook() {
 	for _, h := range c.Task.Seen().AllHooks() {
 		if h.Event == steading.BeforeBackup && h.State == runtimev1.HookRunning {
@@ -46,8 +46,8 @@ func (c copier) sayRunningHook() {
 	}
 }
 
-// omitHook notes that the bundle is made without a hook. The pause still gives it one moment, and that is better than no backup.
-// Its schedule does not count it as good.
+// omitHook records that the bundle is created without a hook. The pause still makes the bundle consistent, which is better than no backup.
+// The schedule does not count the bundle as good.
 func (c copier) omitHook(hook runtimev1.HookReference, why string) {
 	o := runtimev1.Omission{Name: hook.Describe(), Reason: string(steading.ReasonHookFailed), Message: why + "; the data was copied without it"}
 	if !slices.Contains(c.Export.NotIncluded, o) {
@@ -55,7 +55,7 @@ func (c copier) omitHook(hook runtimev1.HookReference, why string) {
 	}
 }
 
-// askForHooks has the Task run the hooks before a backup as its hold begins.
+// askForHooks requests that the Task run the beforeBackup hooks when its hold begins.
 func (c copier) askForHooks() {
 	in, want := c.Inventory(), c.Task.Want()
 	want.Hooks = decide.HooksBeforeBackup(in, want.DeclaredHooks)

@@ -24,8 +24,8 @@ func init() { metrics.Registry.MustRegister(exportsTotal, pauseSeconds) }
 
 func outcomeOf(p v1alpha1.Phase) string { return strings.ToLower(string(p)) }
 
-// measure counts an environment whose export has ended. It makes the tenant's series while the export runs, since Prometheus sees no
-// increase in the first value of a series.
+// measure updates the metrics for an environment whose export has finished. It creates the tenant's series while the export is still
+// running, because Prometheus does not count the first value of a series as an increase.
 func measure(namespace string, e v1alpha1.EnvironmentExport, ran bool) {
 	tenant, _ := names.TenantOf(namespace)
 	pauses := pauseSeconds.WithLabelValues(tenant)

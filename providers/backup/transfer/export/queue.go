@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// vacancies enqueues the exports that may start because a Task ends.
+// vacancies enqueues the exports that may be able to start because a Task is deleted.
 func vacancies(mgr manager.Manager, cache client.Reader) source.Source {
 	deleted := kit.Changed(func(before, now *runtimev1.Task) bool { return meta.WasDeleted(now) && !meta.WasDeleted(before) })
 	return kit.Watch(mgr, &runtimev1.Task{}, func(ctx context.Context, _ client.Object) []reconcile.Request {

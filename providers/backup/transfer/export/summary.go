@@ -14,7 +14,7 @@ import (
 // maxClaims bounds the bytes of claims in one status, which has to fit into etcd.
 const maxClaims = 512 << 10
 
-// Summarize derives an export's status from the first running environment, or else from the first failed one.
+// Summarize derives an export's status from the first running environment, or else from the first failed environment.
 func Summarize(owner *v1alpha1.TenantExport) {
 	status := &owner.Status
 	var size int64

@@ -1,4 +1,4 @@
-// Package failure has the errors that end an attempt of a transfer. All other errors are retried within the attempt.
+// Package failure defines the errors that abort an attempt of a transfer. All other errors are retried within the attempt.
 package failure
 
 import (
@@ -25,9 +25,9 @@ const (
 	NotOnKubernetes xpv2.ConditionReason = "NotOnKubernetes"
 	ClaimDiffers    xpv2.ConditionReason = "ClaimDiffers"
 	NoPath          xpv2.ConditionReason = "NoPath"
-	// SharedBucket keeps a copy from working on the objects of its source.
+	// SharedBucket prevents a copy from using the objects of its source.
 	SharedBucket xpv2.ConditionReason = "SharedBucket"
-	// AnotherPerson refuses a member an environment or a bundle.
+	// AnotherPerson denies a member access to an environment or a bundle.
 	AnotherPerson xpv2.ConditionReason = "AnotherPerson"
 )
 
@@ -38,15 +38,15 @@ type attemptError struct {
 
 func (e *attemptError) Error() string { return e.message }
 
-// New returns an error that ends the attempt.
+// New returns an error that aborts the attempt.
 func New(reason xpv2.ConditionReason, format string, args ...any) error {
 	return &attemptError{reason, fmt.Sprintf(format, args...)}
 }
 
-// Retry turns an error into a reason for another attempt.
+// Retry converts an error into one that triggers another attempt.
 func Retry(err error) error { return New(runtimev1.ReasonInterrupted, "%v", err) }
 
-// Reason returns the reason of an error that ends an attempt, or "" for other errors.
+// Reason returns the reason of an error that aborts an attempt, or "" for other errors.
 func Reason(err error) xpv2.ConditionReason {
 	var failed *attemptError
 	switch {
@@ -75,7 +75,7 @@ func OfServer(err error) bool {
 	return reason == steading.ReasonServerBroken || reason == mover.LoginFailed || reason == mover.CommandFailed
 }
 
-// NothingToExport reports whether an export has ended because backups do not reach any of the environment's data.
+// NothingToExport reports whether an export finished without a bundle because backups cover none of the environment's data.
 func NothingToExport(p v1alpha1.Progress) bool {
 	return p.Phase == v1alpha1.Skipped || p.Phase == v1alpha1.Failed && p.Reason == NoData
 }

@@ -16,25 +16,25 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Source is a bundle that was read in full, and fits the claim.
+// A Source is a bundle that has been read in full and is compatible with the claim.
 type Source struct {
 	*bundle.Bundle
 	// Wanted are the artifacts to restore.
 	Wanted []bundle.Artifact
-	// Differences are those of versions that did not lead to a refusal.
+	// Differences lists the version differences that did not cause a rejection.
 	Differences []v1alpha1.Difference
 
 	asked      steading.BackupSource
 	passedOver []string
 }
 
-// A Selector returns the artifacts of a bundle that a restore asks for, or says why there is none.
+// A Selector returns the artifacts of a bundle that a restore requests, or an error that explains why there are none.
 type Selector func(bundle.Manifest) ([]bundle.Artifact, error)
 
 // Everything selects all artifacts.
 func Everything(m bundle.Manifest) ([]bundle.Artifact, error) { return m.Artifacts, nil }
 
-// Find returns a bundle once it was compared with the claim and read in full, and nil until then.
+// Find returns a bundle once it has been compared with the claim and read in full. It returns nil until then.
 func Find(ctx context.Context, r *run.Run, from steading.BackupSource, selector Selector) (*Source, error) {
 	from.Environment = cmp.Or(from.Environment, r.Claim.Name)
 	b, passedOver, err := r.Catalog.Choose(ctx, from)
@@ -101,7 +101,7 @@ func Accept(ctx context.Context, r *run.Run, from *Source) error {
 	return nil
 }
 
-// notePassedOver says why the data is older than the newest backup.
+// notePassedOver adds a note that explains why the data is older than the newest backup.
 func notePassedOver(status *run.Status, passedOver []string) {
 	switch len(passedOver) {
 	case 0:
@@ -112,7 +112,7 @@ func notePassedOver(status *run.Status, passedOver []string) {
 	}
 }
 
-// noteLimits says what the owner has to know about a bundle, although it can be restored.
+// noteLimits adds notes about the limitations of a bundle that can nevertheless be restored.
 func noteLimits(r *run.Run, m bundle.Manifest) {
 	for _, o := range m.NotIncluded {
 		switch o.Reason {

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// startAfresh decides that a damaged server starts on empty volumes, and reports whether it can. That is tried once. All stores of
-// the server are restored afterwards, also those that already were.
+// startAfresh marks a damaged server to start on empty volumes, and reports whether that is possible. It is tried only once. All stores of
+// the server are restored afterwards, including those that were already restored.
 func (l Loader) startAfresh(s *v1alpha1.StoreProgress, damage string) bool {
 	in := l.Inventory()
 	server := *in.Find(s.StoreReference)

@@ -25,7 +25,7 @@ func (l Loader) checks() []decide.StoreCheck {
 	return decide.Checks(l.Inventory(), l.Status.Stores, l.rehearsal())
 }
 
-// record notes the bundle on the home's volume claim, and ends the restore.
+// record records the bundle on the home's volume claim, and finishes the restore.
 func (l Loader) record(ctx context.Context) error {
 	l.Task.Want().RestoredFrom = l.Status.Bundle
 	if l.Task.Seen().RestoredFrom != l.Status.Bundle {
@@ -50,7 +50,7 @@ func (l Loader) runChecks(ctx context.Context, checks []decide.StoreCheck, rehea
 			switch report, err := l.Task.Take(ctx, checking(c)); {
 			case failure.OfServer(err) && c.Advisory:
 				if l.Status.Note("the files are back, and their server does not work with them: %v", err) {
-					return false, nil // The note reaches the status before the next job is ordered.
+					return false, nil // Write the note to the status before the next job is ordered.
 				}
 			case !report.Done:
 				return false, err

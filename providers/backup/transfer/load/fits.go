@@ -26,7 +26,7 @@ func SpecOf(m bundle.Manifest) (steading.EnvironmentSpec, error) {
 	return claim.Spec, nil
 }
 
-// Fits refuses artifacts of a bundle that the claim's runtime or components could not use.
+// Fits returns an error if the claim's runtime or components could not use the wanted artifacts of a bundle.
 func Fits(m bundle.Manifest, wanted []bundle.Artifact, now steading.EnvironmentSpec) error {
 	then, err := SpecOf(m)
 	if err != nil {
@@ -49,7 +49,7 @@ func homeFits(a bundle.Artifact, then, now steading.EnvironmentSpec) error {
 		return failure.New(failure.ClaimDiffers, "the bundle has the home of %s, which %s would not find: set spec.runtime.image as it was",
 			cmp.Or(was.Image, "the default image"), cmp.Or(is.Image, "the default image"))
 	}
-	// Some storage classes let a volume hold more than its size, so a home that is as large as it was always passes.
+	// Some storage classes let a volume hold more than its size, so a home that has not shrunk always passes.
 	if size := homeSize(is); size < homeSize(was) && size < wholeSize(a) {
 		return failure.New(failure.ClaimDiffers, "the bundle's home has %s, and this one takes %s: raise spec.runtime.home.size",
 			catalog.Size(wholeSize(a)), catalog.Size(size))
@@ -67,7 +67,7 @@ func chartFits(a bundle.Artifact, now steading.EnvironmentSpec) error {
 	return nil
 }
 
-// volumeFits refuses a volume that is too small for its files. One that is as large as it was always passes.
+// volumeFits rejects a volume that is too small for its files. A volume that has not shrunk always passes.
 func volumeFits(a bundle.Artifact, found runtimev1.FoundStore) error {
 	if a.Kind == stores.Volume && found.Capacity < a.Capacity && found.Capacity < wholeSize(a) {
 		return failure.New(failure.ClaimDiffers, "%s has %s in the bundle, and its volume claim %s takes %s: enlarge it",

@@ -14,10 +14,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/programs"
 )
 
-// rehearsal reports whether the environment is a scratch one. It runs no hook, and leaves external buckets alone.
+// rehearsal reports whether the environment is the scratch environment of a rehearsal, which runs no hooks and does not touch external
+// buckets.
 func (l Loader) rehearsal() bool { return l.Rehearsal }
 
-// hooksFit refuses hooks that could not run, before any data changes.
+// hooksFit rejects hooks that could not run, before any data changes.
 func (l Loader) hooksFit() error {
 	for _, h := range l.Inventory().Hooks {
 		if h.Problem != "" && !l.rehearsal() {
@@ -27,8 +28,8 @@ func (l Loader) hooksFit() error {
 	return nil
 }
 
-// Hooks runs the claim's hooks one after the other, while the addresses are closed, and then ends the restore. An attempt that is
-// interrupted restores all data again, so afterRestore never sees its own changes.
+// Hooks runs the claim's hooks one after the other while the environment's URLs are closed, and then finishes the restore. An interrupted
+// attempt restores all data again, so afterRestore never sees its own changes.
 func (l Loader) Hooks(ctx context.Context) error {
 	want := l.Task.Want()
 	var hooks []decide.RestoreHook
@@ -39,7 +40,7 @@ func (l Loader) Hooks(ctx context.Context) error {
 		switch seen := l.Task.Seen().Hook(h.Of, h.Event); {
 		case i >= len(want.Hooks):
 			return l.askFor(ctx, h)
-		case seen == nil: // The Task may still speak of the hook before.
+		case seen == nil: // The Task's message may still refer to the previous hook.
 			l.Status.Wait(cmp.Or(l.Task.Failure(), "waiting to run "+h.Describe()))
 			return nil
 		case !seen.Ended():
@@ -68,7 +69,7 @@ func (l Loader) askFor(ctx context.Context, h decide.RestoreHook) error {
 	return nil
 }
 
-// variables name both ends of the restore. What is not known is empty.
+// variables returns the hook's environment variables, which describe the source and the target of the restore. Unknown values are empty.
 func (l Loader) variables(m bundle.Manifest, of string) []string {
 	end := func(prefix, tenant, environment, address string, all []bundle.Program) []string {
 		u, err := url.Parse(address)

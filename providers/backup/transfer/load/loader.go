@@ -1,4 +1,4 @@
-// Package load fills an environment's stores from a bundle, for a restore in place or for a clone.
+// Package load restores an environment's stores from a bundle, for a restore in place or for a clone.
 package load
 
 import (
@@ -20,20 +20,20 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A Loader has the steps that follow [Accept]. Only the package overwrite takes them, since it makes the safety copy.
+// A Loader implements the steps that follow [Accept]. Only package overwrite may run them, because it creates the safety copy first.
 type Loader struct {
 	*run.Run
 	// InPlace is true if the environment has data and Secrets of its own, which are replaced.
 	InPlace bool
 	// ExternalBuckets is true if the buckets outside the environment are restored too.
 	ExternalBuckets bool
-	// Saved are the stores of the safety copy. Only volumes among them are ever emptied.
+	// Saved holds the stores of the safety copy. Only volumes in Saved are ever emptied.
 	Saved []v1alpha1.StoreProgress
-	// NoSafetyCopy is true if the owner does without. Saved are then the stores that it would have had.
+	// NoSafetyCopy is true if the owner skips the safety copy. Saved then holds the stores that the copy would have contained.
 	NoSafetyCopy bool
 }
 
-// Begin begins an attempt. A store that an earlier attempt has touched may hold partial data.
+// Begin starts an attempt. A store that an earlier attempt has touched may hold partial data.
 func (l Loader) Begin(ctx context.Context) error {
 	var expected []runtimev1.StoreReference
 	for i := range l.Status.Stores {
@@ -48,7 +48,7 @@ func (l Loader) Begin(ctx context.Context) error {
 	return l.BeginAttempt(ctx, expected)
 }
 
-// Sort puts the stores in order, and omits those that the environment lacks. It comes before each of the later steps.
+// Sort orders the stores, and omits those that the environment does not have. It must be called before each of the later steps.
 func (l Loader) Sort() error {
 	sorted, omitted := decide.LoadOrder(l.Inventory(), l.Status.Stores)
 	var outside []runtimev1.Omission
@@ -56,7 +56,7 @@ func (l Loader) Sort() error {
 		sorted, outside = decide.WithoutExternalBuckets(l.Inventory(), sorted)
 	}
 	for _, o := range outside {
-		if l.rehearsal() { // It has not failed for that.
+		if l.rehearsal() { // This does not fail a rehearsal.
 			l.Status.Note("%s is outside the environment, and is not rehearsed", o.Name)
 		} else {
 			omitted = append(omitted, o)
@@ -74,7 +74,7 @@ func (l Loader) Sort() error {
 	}
 }
 
-// ownsBuckets refuses a copy that would work on the objects of its source. An environment that is restored in place uses them already.
+// ownsBuckets rejects a copy that would use the objects of its source. An environment that is restored in place already uses them.
 func (l Loader) ownsBuckets(m bundle.Manifest) error {
 	same := m.Tenant == l.Tenant() && m.Environment == l.Claim.Name
 	s := decide.SharedBucket(l.Inventory(), m.ExternalBuckets)
@@ -85,8 +85,8 @@ func (l Loader) ownsBuckets(m bundle.Manifest) error {
 		"Give the app and the store a bucket or prefix of their own, such as {environment}", s.Describe(), stores.Store(s.Declaration).Location(), m.Environment)
 }
 
-// Prepare finds out whether a pod reaches the bucket, each server's image can restore its dump, and each volume has room. If a
-// safety copy follows, the pod also has to write to the bucket.
+// Prepare checks that a pod can reach the bucket, that each server's image can restore its dump, and that each volume has room. If a safety
+// copy follows, the pod must also be able to write to the bucket.
 func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	in := l.Inventory()
 	b, err := l.Catalog.Bundle(ctx, l.Status.Bundle)
@@ -98,11 +98,11 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	}
 	noteAddress(l.Status.Progress, b.URL, in.URL)
 	var jobs []run.Job
-	if l.InPlace || writes { // A clone has nothing to pause in vain, so its first store shows whether the bucket is reached.
+	if l.InPlace || writes { // A clone has no pause to waste, so its first store serves as the bucket test.
 		jobs = append(jobs, l.TryBucket(ctx, writes))
 	}
 	for _, s := range l.Status.Stores {
-		// For a broken server this also shows that its image and its variables can be had.
+		// For a broken server, this also verifies that its image and its variables are available.
 		if found := in.Find(s.StoreReference); found.Host != "" && (stores.TraitsOf(s.Kind).Inspected || found.Broken != "") {
 			jobs = append(jobs, l.fetching(ctx, mover.Fit, found, "inspecting the dump of "+s.Describe()))
 		}
@@ -123,14 +123,14 @@ func (l Loader) Prepare(ctx context.Context, writes bool) error {
 	return secrets.HandToTask(ctx, l.Run, b)
 }
 
-// Load takes the next step for the volumes of a stack, or else for one store. It never waits for a damaged server: that one starts
-// afresh on empty volumes.
+// Load runs the next step for the volumes of a stack, or else for one store. It never waits for a damaged server, but restarts it on empty
+// volumes.
 func (l Loader) Load(ctx context.Context) error {
 	if together := decide.LoadedTogether(l.Status.Stores); slices.ContainsFunc(together, isUnfinished) {
 		return l.loadTogether(ctx, together)
 	}
 	s := decide.NextStore(l.Status.Stores)
-	if s == nil { // Sort has omitted the last one.
+	if s == nil { // Sort has omitted the last store.
 		return nil
 	}
 	if s.State == v1alpha1.StoreWaiting {
@@ -148,7 +148,7 @@ func (l Loader) Load(ctx context.Context) error {
 	}
 }
 
-// restoring is what the job of a store is doing.
+// restoring returns the description of the job that restores a store.
 func restoring(s *v1alpha1.StoreProgress) string {
 	if s.Emptied {
 		return "restoring " + s.Describe() + " afresh"
@@ -176,7 +176,7 @@ func (l Loader) restore(ctx context.Context, s *v1alpha1.StoreProgress, found *r
 	case err != nil && report.Damaged && l.startAfresh(s, strings.TrimPrefix(err.Error(), doing+": ")):
 		return nil
 	case err != nil && refused && !report.Changed && !s.Emptied && l.Status.Attempts == 1:
-		s.State = v1alpha1.StoreWaiting // Its data is as it was.
+		s.State = v1alpha1.StoreWaiting // The store's data is unchanged.
 	}
 	return err
 }
@@ -185,7 +185,7 @@ func (l Loader) pauseFor(next runtimev1.FoundStore) {
 	l.Task.Close(decide.ServersForLoad(l.Inventory(), next, l.Saved, l.Status.Stores))
 }
 
-// fetching is a job that reads a store's artifact.
+// fetching returns a job that reads a store's artifact.
 func (l Loader) fetching(ctx context.Context, action mover.Action, store *runtimev1.FoundStore, doing string) run.Job {
 	return run.Job{Action: action, Store: store, Doing: doing, Sign: func(o *mover.Order, _ map[string][]byte) error {
 		b, err := l.Catalog.Bundle(ctx, l.Status.Bundle)
@@ -197,7 +197,7 @@ func (l Loader) fetching(ctx context.Context, action mover.Action, store *runtim
 				return Download(ctx, l.Run, b, a, o)
 			}
 		}
-		return nil // The order is refused without a download.
+		return nil // An order without a download fails validation.
 	}}
 }
 

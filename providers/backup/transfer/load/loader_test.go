@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
-// loaderOf has an environment with these servers, and restores the dumps of its export or its cold copy.
+// loaderOf returns a Loader for an environment with these servers. It restores the dumps of an export, or a cold copy.
 func loaderOf(t *testing.T, cold bool, recipes ...string) Loader {
 	t.Helper()
 	c := apiserver.New(t, destination.Objects(t, s3memory.Start(t, (&lossy.Line{}).Write))...)
@@ -44,7 +44,7 @@ func loaderOf(t *testing.T, cold bool, recipes ...string) Loader {
 	return Loader{Run: r}
 }
 
-// answer ends the Task's job with a report.
+// answer completes the Task's job with a report.
 func answer(l Loader, report string) {
 	l.Task.Seen().Step = &runtimev1.StepObservation{ID: l.Task.Want().Step.ID, Exited: true, Report: report}
 }

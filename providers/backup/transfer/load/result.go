@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// AsOf says which moment the bundle of a restore holds. The data is in place by now, so an error only leaves that out.
+// AsOf returns a message suffix with the point in time of the restored bundle. The data is already restored, so on an error it returns "".
 func AsOf(ctx context.Context, r *run.Run) string {
 	b, err := r.Catalog.Bundle(ctx, r.Status.Bundle)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 )
 
-// loadTogether takes the next step for volumes that are restored side by side. Each has a pod, and all pods start at once.
+// loadTogether runs the next step for volumes that are restored concurrently. Each has its own pod, and all pods start at once.
 func (l Loader) loadTogether(ctx context.Context, all []*v1alpha1.StoreProgress) error {
 	if slices.ContainsFunc(all, isWaiting) {
 		for _, s := range all {
@@ -40,8 +40,8 @@ func (l Loader) loadTogether(ctx context.Context, all []*v1alpha1.StoreProgress)
 	return nil
 }
 
-// hasStepOf reports whether the Task's own step restores one of these stores. The others then run beside it. That step is what the
-// Task holds back until the workloads have stopped.
+// hasStepOf reports whether the Task's main step restores one of these stores. The other stores then run concurrently with it. The Task
+// delays the main step until the workloads have stopped.
 func (l Loader) hasStepOf(all []*v1alpha1.StoreProgress) bool {
 	return slices.ContainsFunc(all, func(s *v1alpha1.StoreProgress) bool { return l.Task.IsStep(restoring(s)) })
 }

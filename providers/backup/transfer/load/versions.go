@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/programs"
 )
 
-// compareVersions refuses data that is newer than a program which would read it, and returns the differences that it lets pass. The runtime
-// and the services count as one app: the schema in a database's dump is that of the service beside it.
+// compareVersions rejects data that is newer than the chart or image that would read it, and returns the differences that it allows. The
+// runtime and the services count as one app, because the schema in a database's dump belongs to the service that uses it.
 func compareVersions(m bundle.Manifest, wanted []bundle.Artifact, claim *steading.Environment, skip bool) ([]v1alpha1.Difference, error) {
 	if len(m.Programs) == 0 {
 		return []v1alpha1.Difference{{Reason: steading.ReasonVersionsUnknown, Message: "an earlier release made the backup, so its versions were not compared"}}, nil
@@ -56,7 +56,7 @@ func describe(p bundle.Program) string {
 	return strings.TrimSpace(p.Chart + p.Image + " " + cmp.Or(p.Version, "of an unknown version"))
 }
 
-// writersOf returns the programs that wrote a bundle. One of an earlier release has them in its claim only.
+// writersOf returns the charts and images that wrote a bundle. A bundle from an earlier release records them only in its claim.
 func writersOf(m bundle.Manifest) []bundle.Program {
 	if spec, err := SpecOf(m); err == nil && len(m.Programs) == 0 {
 		return programs.Of(&steading.Environment{Spec: spec})
@@ -64,7 +64,7 @@ func writersOf(m bundle.Manifest) []bundle.Program {
 	return m.Programs
 }
 
-// noteAddress says that the data was written under another address, if it was.
+// noteAddress records a difference if the data was written under another URL.
 func noteAddress(p *v1alpha1.Progress, then, now string) {
 	d := v1alpha1.Difference{Reason: steading.ReasonOtherAddress, Message: "the data was written at " + then + ", and may still name that address"}
 	if then != "" && then != now && !slices.Contains(p.Differences, d) {

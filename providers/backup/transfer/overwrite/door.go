@@ -1,4 +1,5 @@
-// Package overwrite is the one way by which a bundle replaces the data of whole stores. It saves that data first.
+// Package overwrite is the only code path through which a bundle replaces the data of whole stores. It creates a safety copy of that data
+// first.
 package overwrite
 
 import (
@@ -18,20 +19,21 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// A Door leads a restore in place or a clone through its safety copy to the data, during one reconcile.
+// A Door runs the safety copy and then the restore, for a restore in place or a clone, during one reconcile.
 type Door struct {
 	*run.Run
-	// From says what the owner consents to.
+	// From holds the options that the owner has agreed to.
 	From steading.BackupSource
 	// InPlace is false for a clone.
 	InPlace bool
-	// Safety is how far this attempt's safety copy is, and SafetyExport names the way back. The caller keeps both in its status.
+	// Safety is the progress of this attempt's safety copy, and SafetyExport names the export that undoes the restore. The caller stores
+	// both in its status.
 	Safety       *v1alpha1.EnvironmentExport
 	SafetyExport string
 }
 
-// Begin begins an attempt. Each makes its own safety copy, since the environment has run in between. SafetyExport goes on naming the
-// last one from before any data was changed.
+// Begin starts an attempt. Each attempt creates its own safety copy, since the environment has run in between. SafetyExport continues to
+// name the last copy from before any data was changed.
 func (d *Door) Begin(ctx context.Context) error {
 	d.Safety = nil
 	if !decide.Touched(d.Status.Stores) {
@@ -81,7 +83,7 @@ func (d *Door) loader() load.Loader {
 	return load.Loader{Run: d.Run, InPlace: d.InPlace, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy}
 }
 
-// atRisk returns what the safety copy takes.
+// atRisk returns the contents of the safety copy.
 func (d *Door) atRisk() decide.Dump {
 	if d.InPlace {
 		return decide.SafetyDump(d.Inventory(), d.Status.Stores)
@@ -110,7 +112,8 @@ func (d *Door) save(ctx context.Context) error {
 	return err
 }
 
-// verify accepts a safety copy with a defect: a volume that is lost has no data to save, and the restore is how it comes back.
+// verify reads the safety copy back. It accepts a copy with a defect, because a lost volume has no data to save, and the restore is the way
+// to recover it.
 func (d *Door) verify(ctx context.Context) error {
 	err := d.writer().Verify(ctx)
 	if failure.Reason(err) == mover.StoreRefused {
@@ -123,7 +126,8 @@ func (d *Door) verify(ctx context.Context) error {
 	return nil
 }
 
-// noteWayBack says what the safety copy lacks. It also names that of a clone, since owners cannot read an Origin.
+// noteWayBack adds a note if the safety copy is incomplete. It also adds a note that names a clone's safety copy, since owners cannot read
+// an Origin.
 func (d *Door) noteWayBack() {
 	if d.Safety != nil && d.Safety.Defect != nil {
 		d.Status.Note("the safety copy is incomplete, since %s", d.Safety.Defect.Message)

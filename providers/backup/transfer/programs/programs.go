@@ -1,4 +1,4 @@
-// Package programs says which charts and images an environment runs, and whether one is older than another. It does no I/O.
+// Package programs lists the charts and images that an environment runs, and compares their versions. It does no I/O.
 package programs
 
 import (
@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// Of returns what an environment runs, or will run. A version is empty if that is not certain.
+// Of returns the charts and images that an environment runs, or will run. A version is empty if it is not certain.
 func Of(claim *steading.Environment) (all []bundle.Program) {
 	claim = claim.DeepCopy()
 	claim.TakeUpdates()
@@ -32,10 +32,10 @@ func Of(claim *steading.Environment) (all []bundle.Program) {
 		p := bundle.Program{Name: c.Name, Version: claim.Spec.Version}
 		if c.Image != "" {
 			name, build := steading.SplitImage(c.Image)
-			p.Image = path.Base(name) // A mirror has the same program.
+			p.Image = path.Base(name) // The same image may come from a mirror.
 			p.Version = build.Version
 		}
-		if claim.Status.Rollback != nil { // The claim does not name what runs.
+		if claim.Status.Rollback != nil { // The claim does not name the running version.
 			p.Version = ""
 		}
 		all = append(all, p)
@@ -43,7 +43,7 @@ func Of(claim *steading.Environment) (all []bundle.Program) {
 	return all
 }
 
-// Named returns the program of a component or container. It is zero if there is none.
+// Named returns the chart or image of a component or container, or the zero value if there is none.
 func Named(all []bundle.Program, name string) bundle.Program {
 	if i := slices.IndexFunc(all, func(p bundle.Program) bool { return p.Name == name }); i >= 0 {
 		return all[i]
@@ -51,10 +51,10 @@ func Named(all []bundle.Program, name string) bundle.Program {
 	return bundle.Program{}
 }
 
-// An Order is how one program stands to another.
+// An Order is the result of comparing two versions.
 type Order int
 
-// Orders.
+// Results of [Compare].
 const (
 	Unknown Order = iota
 	Older
@@ -62,10 +62,10 @@ const (
 	NotOlder
 )
 
-// numbered is a tag that begins with a version, such as 16, v1.2.3 or 8.4-alpine. A longer first number may be a commit or a date.
+// numbered matches a tag that begins with a version, such as 16, v1.2.3 or 8.4-alpine. A longer first number may be a commit or a date.
 var numbered = regexp.MustCompile(`^v?([0-9]{1,4}(?:\.[0-9]{1,9}){0,3})([-_+].*)?$`)
 
-// Compare says how the program that runs now stands to the one that wrote the data.
+// Compare compares the chart or image that runs now with the one that wrote the data.
 func Compare(now, then bundle.Program) Order {
 	switch {
 	case now.Chart != then.Chart || now.Image != then.Image || now.Version == "" || then.Version == "":
@@ -80,7 +80,7 @@ func Compare(now, then bundle.Program) Order {
 }
 
 func compareCharts(now, then string) Order {
-	// A registry has the plus of a chart's version as an underscore.
+	// A registry stores the plus sign of a chart's version as an underscore.
 	is, err := semver.NewVersion(strings.ReplaceAll(now, "_", "+"))
 	was, failed := semver.NewVersion(strings.ReplaceAll(then, "_", "+"))
 	switch {
@@ -93,7 +93,8 @@ func compareCharts(now, then string) Order {
 	}
 }
 
-// compareTags goes by the numbers that both tags have. A tag such as 16 moves, so it is neither older nor newer than 16.4.
+// compareTags compares the version numbers that both tags have. A tag such as 16 is a moving tag, so it is neither older nor newer than
+// 16.4.
 func compareTags(now, then string) Order {
 	is, was := numbered.FindStringSubmatch(now), numbered.FindStringSubmatch(then)
 	if is == nil || was == nil {

@@ -17,15 +17,15 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// createdLater leaves out an environment that is newer than spec.all.createdBy.
+// createdLater is the reason for skipping an environment that is newer than spec.all.createdBy.
 const createdLater xpv2.ConditionReason = "CreatedLater"
 
-// current returns the index of the environment whose turn it is in a restore of all, or -1.
+// current returns the index of the first unfinished environment in a restore of all environments, or -1.
 func current(owner *v1alpha1.TenantRestore) int {
 	return slices.IndexFunc(owner.Status.Environments, func(e v1alpha1.EnvironmentRestore) bool { return !e.Phase.Final() })
 }
 
-// advanceAll takes a step of a restore of all environments. Each is restored as by a TenantRestore of its own.
+// advanceAll runs one step of a restore of all environments. Each environment is restored as if it had its own TenantRestore.
 func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRestore) time.Duration {
 	status := &owner.Status
 	i := current(owner)
@@ -44,7 +44,7 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	one.Spec.Environment = e.Name
 	one.Spec.EnvironmentUID = e.UID
 	one.Status = v1alpha1.TenantRestoreStatus{Progress: e.Progress, SafetyExport: e.SafetyExport, Safety: status.Safety}
-	for _, earlier := range status.Environments[:i] { // Its time to start begins with its turn.
+	for _, earlier := range status.Environments[:i] { // The start deadline counts from the end of the previous restore.
 		if earlier.CompletedAt != nil && earlier.Attempts > 0 {
 			one.CreationTimestamp = *earlier.CompletedAt
 		}
@@ -56,7 +56,7 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	if e.Phase.Final() {
 		status.Safety = nil
 	}
-	if e.Phase == v1alpha1.Failed && e.Bundle == "" { // It was refused before anything began.
+	if e.Phase == v1alpha1.Failed && e.Bundle == "" { // The restore was rejected before it started.
 		e.Phase = v1alpha1.Skipped
 	}
 	summarize(owner, &run.Status{Progress: &status.Progress, Now: p.Options.Clock.Now()})
@@ -64,7 +64,7 @@ func advanceAll(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	return again
 }
 
-// chooseEnvironments lists those that exist, and then those that only the backups have.
+// chooseEnvironments lists the existing environments, followed by those that exist only in the backups.
 func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) error {
 	claims, err := r.Environments(ctx, owner.Namespace)
 	if err != nil {
@@ -97,7 +97,7 @@ func chooseEnvironments(ctx context.Context, r *run.Run, owner *v1alpha1.TenantR
 	return nil
 }
 
-// summarize derives the status of a restore of all from its environments.
+// summarize derives the overall status of a restore of all environments.
 func summarize(owner *v1alpha1.TenantRestore, status *run.Status) {
 	status.StartedAt = cmp.Or(status.StartedAt, status.Time())
 	if i := current(owner); i >= 0 {
@@ -140,7 +140,7 @@ func summarize(owner *v1alpha1.TenantRestore, status *run.Status) {
 	setDifferences(owner)
 }
 
-// gather repeats what is worth knowing about one restored environment in the status of all.
+// gather copies the omissions, notes and differences of one restored environment into the overall status.
 func gather(status *run.Status, e v1alpha1.EnvironmentRestore) {
 	for _, o := range e.NotIncluded {
 		o.Name += " of " + e.Name

@@ -1,4 +1,5 @@
-// Package restore has the controller of TenantRestores. It replaces the data of an environment that exists, or of all, or gets one path back.
+// Package restore implements the TenantRestore controller. It replaces the data of one or all existing environments, or restores a single
+// path.
 package restore
 
 import (
@@ -34,7 +35,7 @@ func Setup(mgr manager.Manager, p *run.Platform) error {
 	}.Setup(mgr, p.Options)
 }
 
-// Reconciler takes one step of a TenantRestore.
+// Reconciler returns the reconciler, which runs one step of a TenantRestore per call.
 func Reconciler(p *run.Platform) reconcile.Func {
 	return func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 		owner := &v1alpha1.TenantRestore{}
@@ -80,7 +81,7 @@ func advanceOne(ctx context.Context, p *run.Platform, owner *v1alpha1.TenantRest
 	return again
 }
 
-// setDifferences gives a restore the condition SourceDiffers, if it has any.
+// setDifferences sets the condition SourceDiffers if the restore has differences.
 func setDifferences(owner *v1alpha1.TenantRestore) {
 	if reason, message := owner.Status.DescribeDifferences(); reason != "" {
 		owner.Status.SetConditions(xpv2.Condition{
@@ -99,7 +100,7 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 	if err := cmp.Or(r.ClosedTo(owner.Spec.From.Requester), r.WithoutData()); err != nil && status.Attempts == 0 {
 		return err
 	}
-	// A restore that somebody has given up on must not begin days later. Without a config, the default limit holds.
+	// A restore that its user has given up on must not start days later. Without a config, the default limit applies.
 	config, _ := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, owner)
 	if limit := cmp.Or(config.MaxRestore, "6h"); status.Task == "" && status.Now.Sub(owner.CreationTimestamp.Time) > limit.Duration() {
 		return failure.New(steading.ReasonWindowMissed, "it could not start within %s: %s", limit, cmp.Or(status.Message, "provider-backup did not run"))
@@ -117,7 +118,7 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 	return r.ReadTask(ctx)
 }
 
-// damage says which data is old and which is new after a failure.
+// damage returns a message that describes which data is old and which is new after a failure.
 func damage(status *v1alpha1.TenantRestoreStatus) string {
 	if !decide.Touched(status.Stores) {
 		return "no data was changed"

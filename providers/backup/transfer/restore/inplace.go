@@ -16,7 +16,7 @@ type inPlace struct {
 	owner *v1alpha1.TenantRestore
 }
 
-// step takes the next step.
+// step runs the next step of the restore.
 func (r inPlace) step(ctx context.Context) error {
 	status := &r.owner.Status
 	door := &overwrite.Door{Run: r.Run, From: r.owner.Spec.From, InPlace: true, Safety: status.Safety, SafetyExport: status.SafetyExport}

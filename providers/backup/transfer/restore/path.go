@@ -18,14 +18,14 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// A pathRestore gets one file or folder back. It makes no safety copy, and pauses the environment only if the volume cannot be
-// used beside its workload.
+// A pathRestore restores one file or folder. It creates no safety copy, and pauses the environment only if the volume cannot be used while
+// its workload runs.
 type pathRestore struct {
 	*run.Run
 	spec v1alpha1.TenantRestoreSpec
 }
 
-// step takes the next step.
+// step runs the next step of the restore.
 func (r pathRestore) step(ctx context.Context) error {
 	switch decide.Path(*r.Status.Progress, r.TaskObject()) {
 	case decide.Accept:
@@ -48,7 +48,7 @@ func (r pathRestore) accept(ctx context.Context) error {
 	if found.Mounted && !r.spec.Overwrite {
 		return failure.New(failure.NoPath, "%s is a whole volume, so nothing can be put beside it: name a file or folder in it, or overwrite it", r.spec.Path)
 	}
-	// A single path needs neither the room of the whole volume nor the same chart.
+	// A single path needs neither room for the whole volume nor the same chart.
 	m := found.Bundle.Manifest
 	if err := load.Fits(m, []bundle.Artifact{{Component: found.Artifact.Component, Name: found.Artifact.Name}}, r.Claim.Spec); err != nil {
 		return err

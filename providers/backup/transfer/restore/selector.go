@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/load"
 )
 
-// selector chooses the artifacts that a restore asks for.
+// selector returns the Selector for the artifacts that a restore requests.
 func selector(spec v1alpha1.TenantRestoreSpec) load.Selector {
 	return func(m bundle.Manifest) ([]bundle.Artifact, error) {
 		switch {

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// A bundle files the data of all services under the runtime's name. Its claim tells which of that belongs to one service, so this
-// works for the bundles of every release.
+// A bundle stores the data of all services under the runtime's name. The bundle's claim identifies the data of each service, so this works
+// for the bundles of every release.
 
 // serviceIn returns a service of a bundle's claim.
 func serviceIn(m bundle.Manifest, name string) (steading.Service, error) {
@@ -44,7 +44,7 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(s.Stores) > 0 { // A database that mounts a script of the project must not take all of the project's files back with it.
+	if len(s.Stores) > 0 { // Restoring a database that mounts a project script must not revert the whole project.
 		s.Mounts = slices.DeleteFunc(s.Mounts, func(mount steading.Mount) bool { return isSynced(spec, mount) })
 	}
 	var wanted []bundle.Artifact
@@ -64,7 +64,7 @@ func ofService(m bundle.Manifest, name string) ([]bundle.Artifact, error) {
 	return wanted, nil
 }
 
-// isSynced reports whether a mount is of the project's folder.
+// isSynced reports whether a mount refers to the project's folder.
 func isSynced(spec steading.EnvironmentSpec, mount steading.Mount) bool {
 	synced := steading.SyncedVolume(spec.Volumes)
 	return synced != nil && synced.Name == mount.Volume
@@ -75,7 +75,7 @@ func holds(a bundle.Artifact, mount steading.Mount) bool {
 	return a.Kind == stores.Volume && mount.Volume != "" && a.Name == names.PodVolume(mount.Volume)
 }
 
-// noteSharedVolumes says who else sees the volumes that are restored for a service.
+// noteSharedVolumes adds a note for each other container that mounts a volume that is restored for a service.
 func noteSharedVolumes(status *run.Status, spec steading.EnvironmentSpec, service string, restored []bundle.Artifact) {
 	for _, other := range spec.Containers() {
 		for _, mount := range other.Mounts {

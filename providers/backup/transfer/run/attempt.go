@@ -53,7 +53,7 @@ func (r *Run) Queued(ctx context.Context, from client.Reader) (bool, error) {
 	return false, client.IgnoreNotFound(err)
 }
 
-// BeginAttempt creates the Task, or takes the unused one that a crash has left. Expected are the stores that a restore will fill.
+// BeginAttempt creates the Task, or reuses an unused Task that a crash has left behind. expected lists the stores that a restore will fill.
 func (r *Run) BeginAttempt(ctx context.Context, expected []runtimev1.StoreReference) error {
 	r.admitting.Lock()
 	defer r.admitting.Unlock()
@@ -108,12 +108,12 @@ func (r *Run) ReadTask(ctx context.Context) error {
 	return r.Task.renew()
 }
 
-// UseTask makes a Task that of the run. Changes of its spec are written after the step.
+// UseTask sets the run's Task. Changes to its spec are written after the step.
 func (r *Run) UseTask(object *runtimev1.Task) {
 	r.Task = &Task{Object: object, before: object.DeepCopy(), platform: r.Platform, catalog: r.Catalog, status: r.Status}
 }
 
-// TaskObject returns nil unless a Task was read.
+// TaskObject returns the Task, or nil if none was read.
 func (r *Run) TaskObject() *runtimev1.Task {
 	if r.Task == nil {
 		return nil

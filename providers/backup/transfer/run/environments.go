@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Environments returns those of a tenant's namespace that a backup or a restore of all takes.
+// Environments returns the environments in a tenant's namespace that a backup or restore of all environments includes.
 func (p *Platform) Environments(ctx context.Context, namespace string) ([]steading.Environment, error) {
 	claims := &steading.EnvironmentList{}
 	if err := p.Uncached.List(ctx, claims, client.InNamespace(namespace)); err != nil {
@@ -25,7 +25,7 @@ func (p *Platform) Environments(ctx context.Context, namespace string) ([]steadi
 	}), err
 }
 
-// ReadRehearsal finds out whether the environment is the scratch one of its tenant's schedule.
+// ReadRehearsal sets Rehearsal if the environment is the scratch environment of its tenant's schedule.
 func (r *Run) ReadRehearsal(ctx context.Context) error {
 	schedule, err := r.readSchedule(ctx, r.Environment.Namespace)
 	r.Rehearsal = schedule.IsScratch(r.Environment.Name)

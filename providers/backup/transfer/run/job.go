@@ -24,7 +24,7 @@ type Job struct {
 	Action mover.Action
 	// Store is nil for a job that needs none.
 	Store *runtimev1.FoundStore
-	// Doing describes the job, and identifies it within its Task. A transfer under way finds its jobs by it after an upgrade.
+	// Doing describes the job, and identifies it within its Task. A running transfer finds its jobs by this text after an upgrade.
 	Doing string
 	// Beside runs the job at the same time as the Task's step.
 	Beside bool
@@ -37,7 +37,7 @@ func (t *Task) id(j Job) string {
 	return fmt.Sprintf("%.6x", sha256.Sum256([]byte(string(t.Object.UID)+j.Doing)))
 }
 
-// asked returns the step of a job that the Task has now, or nil.
+// asked returns the job's step in the Task's current spec, or nil.
 func (t *Task) asked(j Job) *runtimev1.Step {
 	for _, s := range t.Want().Steps() {
 		if s.ID == t.id(j) {
@@ -47,26 +47,27 @@ func (t *Task) asked(j Job) *runtimev1.Step {
 	return nil
 }
 
-// Ordered reports whether the Task has this job now.
+// Ordered reports whether the Task's spec currently contains this job.
 func (t *Task) Ordered(j Job) bool { return t.asked(j) != nil }
 
-// IsStep reports whether the Task's own step is the job that is doing this.
+// IsStep reports whether the Task's main step is the job with this description.
 func (t *Task) IsStep(doing string) bool {
 	step := t.Want().Step
 	return step != nil && step.ID == t.id(Job{Doing: doing})
 }
 
-// Remaining returns the jobs from the Task's current one on. They run in turn, so the earlier ones are done.
+// Remaining returns the jobs starting at the Task's current job. Jobs run in order, so the earlier ones are done.
 func (t *Task) Remaining(jobs []Job) []Job { return jobs[max(0, slices.IndexFunc(jobs, t.Ordered)):] }
 
-// Observe returns what was seen of a job, and its stage. Both are zero before the job has begun, and once another has replaced it.
+// Observe returns a job's observed status and its stage. Both are zero before the job has started, and after another job has replaced it.
 func (t *Task) Observe(j Job) (runtimev1.StepObservation, mover.Stage) {
 	seen := ptr.Deref(t.Seen().StepOf(t.id(j)), runtimev1.StepObservation{})
 	report, _ := mover.ParseReport([]byte(seen.Report)) // Without a report, there is no stage.
 	return seen, report.Stage
 }
 
-// Take orders a job or follows it, and returns its last report. A mover that has failed is an error.
+// Take orders a job, or checks its progress if it is already ordered, and returns its last report. It returns an error if the mover has
+// failed.
 func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	t.Taken = j.Store
 	if !t.Ordered(j) {
@@ -95,9 +96,9 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 	return report, nil
 }
 
-// Prepare takes the jobs that need no pause, in turn, and reports whether all are done. [Run.TryBucket] comes first. If excuse
-// is given, it is told of each server that fails, and reports whether that is news. News has to reach the status before the next job
-// is ordered.
+// Prepare runs the jobs that need no pause, in order, and reports whether all are done. [Run.TryBucket] comes first. If excuse is not nil,
+// it is called for each server that fails, and reports whether the failure is new. A new failure must be written to the status before the
+// next job is ordered.
 func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.FoundStore, error) bool) (bool, error) {
 	for _, j := range t.Remaining(jobs) {
 		switch report, err := t.Take(ctx, j); {
@@ -116,8 +117,8 @@ func (t *Task) Prepare(ctx context.Context, jobs []Job, excuse func(runtimev1.Fo
 	return true, nil
 }
 
-// TryBucket is the job that shows whether pods of the environment reach the bucket. A restore without a safety copy only has to
-// read from it.
+// TryBucket returns the job that tests whether pods of the environment can reach the bucket. A restore without a safety copy only needs
+// read access.
 func (r *Run) TryBucket(ctx context.Context, writes bool) Job {
 	return Job{
 		Action: mover.Reach, Doing: "trying the bucket from context " + r.Task.Want().Context,
@@ -133,7 +134,7 @@ func (r *Run) TryBucket(ctx context.Context, writes bool) Job {
 	}
 }
 
-// Link lets a mover read one file of a bundle.
+// Link returns a Download with which a mover can read one file of a bundle.
 func (r *Run) Link(ctx context.Context, b *bundle.Bundle, a bundle.Artifact) (*mover.Download, error) {
 	key, err := b.FileKey(ctx, a)
 	if err != nil {

@@ -19,8 +19,8 @@ import (
 // signerKey is the entry of an order's Secret that names the credential of its URLs.
 const signerKey = "signer"
 
-// Order writes a job's order, which is deleted with the Task, and asks the Task for the job. It keeps an order that was written
-// before a crash.
+// Order writes a job's order Secret, which is deleted with the Task, and adds the job to the Task's spec. It reuses an order that was
+// written before a crash.
 func (t *Task) Order(ctx context.Context, j Job) error {
 	step := runtimev1.Step{ID: t.id(j)}
 	if t.JobLimit > 0 {
@@ -54,10 +54,11 @@ func (t *Task) orderData(j Job) (map[string][]byte, error) {
 	}
 	data := map[string][]byte{}
 	if j.Sign != nil {
-		// The credential is noted first. If it changes while the URLs are signed, they are renewed once too often, and not once too seldom.
+		// Record the credential first. If it changes while the URLs are being signed, they are renewed unnecessarily rather than not at
+		// all.
 		signers := map[*bucket.Bucket]string{}
 		for _, b := range t.catalog.Buckets {
-			signers[b], _ = b.Signer() // Signing fails too, if it needs this bucket.
+			signers[b], _ = b.Signer() // On an error, signing with this bucket fails too.
 		}
 		if err := j.Sign(&order, data); err != nil {
 			return nil, err
@@ -88,8 +89,8 @@ func (t *Task) OrderSecret(ctx context.Context, j Job) (map[string][]byte, error
 	return secret.Data, err
 }
 
-// RefreshURLs gives a running step new presigned URLs once the bucket's credential has changed, since the old URLs end with their
-// credential. If that fails, the old URLs may work long enough.
+// RefreshURLs gives a running step new presigned URLs once the bucket's credential has changed, since the old URLs expire with their
+// credential. A failure is only logged, because the old URLs may stay valid long enough.
 func (t *Task) RefreshURLs(ctx context.Context, step *runtimev1.Step) {
 	if seen := t.Seen().StepOf(step.ID); seen == nil || seen.Exited {
 		return

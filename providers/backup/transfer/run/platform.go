@@ -1,4 +1,5 @@
-// Package run has what exports, restores and clones share: one reconcile of one transfer, its Task, and the jobs that the Task runs.
+// Package run contains the code that exports, restores and clones share: one reconcile of one transfer, its Task, and the jobs that the
+// Task runs.
 package run
 
 import (
@@ -29,20 +30,20 @@ import (
 )
 
 const (
-	// Poll is the time between two reconciles of a transfer that is under way. They renew its Task.
+	// Poll is the interval between two reconciles of a running transfer. The reconciles renew its Task.
 	Poll = 20 * time.Second
 	// AtOnce is the requeue delay after a step, which lets the cache catch up.
 	AtOnce = 20 * time.Millisecond
 )
 
-// A Platform is what the controllers of all transfers share.
+// A Platform holds the state that the controllers of all transfers share.
 type Platform struct {
 	Options  kit.Options
 	Client   client.Client
 	Uncached client.Reader
 	Catalogs *catalog.Catalogs
 	Readings *Readings
-	// admitting is held while Tasks are counted and one is added.
+	// admitting is held while Tasks are counted and a new Task is created.
 	admitting sync.Mutex
 	// written has the resource version of each object's last write.
 	written *utilcache.Expiring
@@ -53,7 +54,7 @@ func NewPlatform(o kit.Options, c client.Client, uncached client.Reader, catalog
 	return &Platform{Options: o, Client: c, Uncached: uncached, Catalogs: catalogs, Readings: newReadings(), written: utilcache.NewExpiring()}
 }
 
-// Holders enqueues the object of a kind that a Task works for. A Task that has outlived that object is then deleted.
+// Holders enqueues the object of the given kind that holds a Task, so that a Task that has outlived its holder is deleted.
 func Holders(mgr manager.Manager, kind string) source.Source {
 	return kit.Watch(mgr, &runtimev1.Task{}, func(_ context.Context, obj client.Object) []reconcile.Request {
 		task, ok := obj.(*runtimev1.Task)
@@ -65,8 +66,8 @@ func Holders(mgr manager.Manager, kind string) source.Source {
 	})
 }
 
-// Drive reconciles a TenantExport or a TenantRestore: it reads obj, lets it take a step, and writes its status. The step returns
-// the time until the next one, zero if there is none. It gets an empty obj if that is gone.
+// Drive reconciles a TenantExport or a TenantRestore: it reads obj, calls step, and writes the status. step returns the delay until the
+// next step, or zero if there is none. obj is empty if the object no longer exists.
 func (p *Platform) Drive(ctx context.Context, req reconcile.Request, obj client.Object, step func(context.Context) (time.Duration, error)) (reconcile.Result, error) {
 	if err := p.Client.Get(ctx, req.NamespacedName, obj); client.IgnoreNotFound(err) != nil {
 		return reconcile.Result{}, err
@@ -104,7 +105,7 @@ func (p *Platform) DeleteTasks(ctx context.Context, kind string, key client.Obje
 	return err
 }
 
-// deleteTask ends a Task, and the uploads of its last jobs.
+// deleteTask deletes a Task, and aborts the uploads of its last jobs.
 func (p *Platform) deleteTask(ctx context.Context, task *runtimev1.Task) error {
 	if err := keep.Delete(ctx, p.Client, task); err != nil {
 		return err

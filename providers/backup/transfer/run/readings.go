@@ -18,13 +18,13 @@ import (
 const (
 	// maxReadings is how many bundles are read at a time, for each kind of holder.
 	maxReadings = 2
-	// readingPoll is how soon a holder first asks for the result.
+	// readingPoll is the delay before a holder first polls for the result.
 	readingPoll = 300 * time.Millisecond
-	// readingLimit ends a reading whose connection hangs.
+	// readingLimit is the timeout for a read whose connection hangs.
 	readingLimit = 12 * time.Hour
 )
 
-// Readings read bundles in the background, since that takes longer than a reconcile may.
+// Readings tracks the bundles that are read in the background, because reading takes too long for a reconcile.
 type Readings struct {
 	mu      sync.Mutex
 	running map[string]int
@@ -61,8 +61,8 @@ func (r *Run) ReadBack(ctx context.Context, id string) (*bundle.Bundle, error) {
 	})
 }
 
-// InBackground returns the result of read once there is one, and nil until then. The name tells the readings of one transfer apart.
-// A result is kept for a while, a refusal longest: each new reading downloads the whole bundle.
+// InBackground runs read in the background. It returns the result once there is one, and nil until then. name distinguishes the reads of
+// one transfer. Results are cached, and rejections longest, because each new read downloads the whole bundle.
 func InBackground[T any](ctx context.Context, r *Run, name, doing string, read func(context.Context) (*T, error)) (*T, error) {
 	all, kind, key := r.Readings, r.Kind, string(r.Owner.GetUID())+name
 	all.mu.Lock()

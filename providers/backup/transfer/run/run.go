@@ -23,21 +23,21 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// MaxAttempts is how often a transfer is begun before it fails.
+// MaxAttempts is the number of attempts before a transfer fails.
 const MaxAttempts = 3
 
 // A Run is one reconcile of one environment's transfer.
 type Run struct {
 	*Platform
 	Status *Status
-	// Owner is the object that has asked for the transfer, and Kind is its kind.
+	// Owner is the object that requested the transfer, and Kind is its kind.
 	Owner       client.Object
 	Kind        string
 	Environment runtimev1.ClaimReference
 
 	// Catalog is set by OpenCatalog.
 	Catalog *catalog.Catalog
-	// Claim and the Release of its Runtime are set by ReadEnvironment.
+	// Claim and Runtime, the Release of the claim's runtime, are set by ReadEnvironment.
 	Claim   *steading.Environment
 	Runtime *runtimev1.Release
 	// Rehearsal is set by ReadRehearsal.
@@ -46,13 +46,13 @@ type Run struct {
 	Task *Task
 }
 
-// Start begins a reconcile.
+// Start returns the Run for one reconcile.
 func (p *Platform) Start(owner client.Object, kind string, environment runtimev1.ClaimReference, progress *v1alpha1.Progress) *Run {
 	status := &Status{Progress: progress, Now: p.Options.Clock.Now(), Again: AtOnce}
 	return &Run{Platform: p, Status: status, Owner: owner, Kind: kind, Environment: environment}
 }
 
-// Advance takes one step, writes the Task, and notes in the status what went wrong. It returns the time until the next step.
+// Advance runs one step, writes the Task, and records any error in the status. It returns the delay until the next step.
 func (r *Run) Advance(ctx context.Context, step func(context.Context) error) time.Duration {
 	status := r.Status
 	status.Phase = cmp.Or(status.Phase, v1alpha1.Pending)
@@ -68,7 +68,7 @@ func (r *Run) Advance(ctx context.Context, step func(context.Context) error) tim
 	case err == nil, kerrors.IsConflict(err):
 	case reason == "":
 		status.Wait(kit.CleanMessage(err.Error()))
-		if r.Task != nil { // The environment may be paused meanwhile.
+		if r.Task != nil { // Retry soon, since the environment may be paused.
 			status.Again = 2 * time.Second
 		}
 	case mayPass && status.Attempts < MaxAttempts:
@@ -122,13 +122,13 @@ func (r *Run) ReadEnvironment(ctx context.Context, uid types.UID) error {
 	return client.IgnoreNotFound(r.Client.Get(ctx, r.Key(), r.Runtime))
 }
 
-// precedesDeletion reports whether a deletion waits for this transfer. The data of a deleted claim stays for such an export alone.
+// precedesDeletion reports whether a deletion waits for this transfer. The data of a deleted claim is retained only for such an export.
 func (r *Run) precedesDeletion() bool {
 	export, ok := r.Owner.(*v1alpha1.TenantExport)
 	return ok && export.Spec.Trigger == v1alpha1.TriggerDeletion
 }
 
-// ClosedTo says why a member may neither copy nor replace the environment's data. A nil requester is an owner.
+// ClosedTo returns an error if a member may neither copy nor replace the environment's data. A nil requester is an owner.
 func (r *Run) ClosedTo(who *steading.Requester) error {
 	if err := r.Claim.Spec.CheckWork(r.Claim.Name, who); err != nil {
 		return failure.New(failure.AnotherPerson, "%v", err)
@@ -136,7 +136,7 @@ func (r *Run) ClosedTo(who *steading.Requester) error {
 	return nil
 }
 
-// WithoutData says why the environment has no data to copy or to replace.
+// WithoutData returns an error if the environment has no data to copy or to replace.
 func (r *Run) WithoutData() error {
 	switch {
 	case r.Claim.Spec.Builder != nil:
@@ -152,10 +152,10 @@ func (r *Run) WithoutData() error {
 	}
 }
 
-// Inventory returns what the Task has found. The step List comes first.
+// Inventory returns the Task's inventory. The List step must have completed.
 func (r *Run) Inventory() decide.Inventory {
 	return decide.Inventory{Inventory: *r.Task.Seen().Inventory, Stopped: r.Runtime.Spec.ForProvider.Power == steading.PowerStopped}
 }
 
-// Tenant is the name of the environment's tenant.
+// Tenant returns the name of the environment's tenant.
 func (r *Run) Tenant() string { return r.Catalog.Tenant.Tenant }

@@ -22,13 +22,13 @@ type Status struct {
 	Again time.Duration
 }
 
-// Wait says what the transfer waits for.
+// Wait sets the message that describes what the transfer waits for, and requeues after [Poll].
 func (s *Status) Wait(message string) {
 	s.Message = message
 	s.Again = Poll
 }
 
-// Finish ends the transfer.
+// Finish sets the final phase, reason and message of the transfer.
 func (s *Status) Finish(phase v1alpha1.Phase, reason xpv2.ConditionReason, message string) {
 	s.Phase = phase
 	s.Reason = reason
@@ -47,10 +47,10 @@ func (s *Status) Note(format string, args ...any) bool {
 	return true
 }
 
-// Time returns Now as the API takes it.
+// Time returns Now as a metav1.Time.
 func (s *Status) Time() *metav1.Time { return new(metav1.NewTime(s.Now)) }
 
-// Readiness is the condition Ready of an export or a restore.
+// Readiness returns the Ready condition of an export or a restore.
 func Readiness(obj client.Object, p v1alpha1.Progress) xpv2.Condition {
 	c := xpv2.Unavailable()
 	if p.Phase == v1alpha1.Complete {

@@ -22,18 +22,18 @@ import (
 const (
 	// lease is how long a Task outlives this process.
 	lease = 2 * time.Minute
-	// startLimit is how long a Task may take to begin its hold. One on a dead cluster then makes room for others.
+	// startLimit is how long a Task may take to begin its hold. A Task on an unreachable cluster then frees its slot.
 	startLimit = 10 * time.Minute
 )
 
-// A Task is that of an attempt, during one reconcile.
+// A Task wraps the Task object of an attempt, during one reconcile.
 type Task struct {
 	// Object has the desired spec, and before is the Task as it was read.
 	Object *runtimev1.Task
 	before *runtimev1.Task
-	// JobLimit is how long a job may take that begins before the hold.
+	// JobLimit is the time limit for a job that starts before the hold.
 	JobLimit time.Duration
-	// Taken is the store of the job that was taken last, if it has one.
+	// Taken is the store of the last job passed to Take, if that job has one.
 	Taken *runtimev1.FoundStore
 
 	platform *Platform
@@ -41,13 +41,13 @@ type Task struct {
 	status   *Status
 }
 
-// Want is what the Task is asked for.
+// Want returns the Task's desired parameters.
 func (t *Task) Want() *runtimev1.TaskParameters { return &t.Object.Spec.ForProvider }
 
-// Seen is what the Task has done.
+// Seen returns the Task's observed status.
 func (t *Task) Seen() *runtimev1.TaskObservation { return &t.Object.Status.AtProvider }
 
-// Says returns what the Task waits for, or why it fails.
+// Says returns the Task's error, or else the message that describes what it waits for.
 func (t *Task) Says() string {
 	return cmp.Or(t.Failure(), t.Object.GetCondition(xpv2.TypeReady).Message)
 }
@@ -57,20 +57,20 @@ func (t *Task) Failure() string {
 	return strings.TrimPrefix(t.Object.GetCondition(xpv2.TypeSynced).Message, "update failed: ")
 }
 
-// AwaitInventory is the step List.
+// AwaitInventory implements the List step.
 func (t *Task) AwaitInventory() { t.status.Wait(cmp.Or(t.Says(), listing)) }
 
-// Close stops all workloads but these, and closes the environment's addresses, as a restore needs it.
+// Close stops all workloads except those in up, and closes the environment's URLs, as a restore requires.
 func (t *Task) Close(up []string) {
 	t.Want().Hold = &runtimev1.Hold{Limit: metav1.Duration{Duration: t.catalog.Config.MaxRestore.Duration()}, Up: up, Closed: true}
 }
 
-// Owner makes an object go with the Task.
+// Owner returns an owner reference that causes an object to be deleted with the Task.
 func (t *Task) Owner() metav1.OwnerReference {
 	return metav1.OwnerReference{APIVersion: runtimev1.GroupVersion.String(), Kind: runtimev1.TaskKind, Name: t.Object.Name, UID: t.Object.UID}
 }
 
-// URLLife is how long the URLs of a job work: as long as its Task can, with room for clocks that differ. S3 allows a week.
+// URLLife returns the TTL of a job's URLs: the Task's maximum lifetime, plus a margin for clock skew. S3 allows at most a week.
 func (t *Task) URLLife() time.Duration {
 	return min(t.holdLimit()+t.JobLimit+time.Hour, 7*24*time.Hour)
 }
@@ -79,7 +79,7 @@ func (t *Task) holdLimit() time.Duration {
 	return ptr.Deref(t.Want().Hold, runtimev1.Hold{}).Limit.Duration
 }
 
-// renew extends the lease of a Task that has not ended, and notes the length of its pause.
+// renew extends the lease of a Task that has not ended, and records the length of its pause.
 func (t *Task) renew() error {
 	want, seen, status := t.Want(), t.Seen(), t.status
 	allowed := t.holdLimit() + startLimit

@@ -52,7 +52,7 @@ func readOfCharts(ctx context.Context, r *run.Run, b *bundle.Bundle) (chartsecre
 	return saved, nil
 }
 
-// HandToReleases leaves a bundle's Secrets where the Releases of a new environment look before their charts first render.
+// HandToReleases writes a bundle's Secrets to the place where the Releases of a new environment read them before their charts first render.
 func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v1alpha1.Origin) error {
 	saved, err := readOfCharts(ctx, r, b)
 	if len(saved) == 0 {
@@ -63,7 +63,7 @@ func HandToReleases(ctx context.Context, r *run.Run, b *bundle.Bundle, origin *v
 	return errors.Wrap(err, "cannot hand over the components' Secrets")
 }
 
-// HandToTask leaves the Secrets of the components whose data is replaced where the Task looks for them.
+// HandToTask writes the Secrets of the components whose data is replaced to the place where the Task reads them.
 func HandToTask(ctx context.Context, r *run.Run, b *bundle.Bundle) error {
 	saved, err := readOfCharts(ctx, r, b)
 	saved = slices.DeleteFunc(saved, func(secret corev1.Secret) bool {

@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// A saved Secret or ConfigMap of the tenant's namespace, as kubectl can apply it.
+// saved is a Secret or ConfigMap of the tenant's namespace, in a form that kubectl can apply.
 type saved = unstructured.Unstructured
 
 // named returns empty objects for the Secrets and ConfigMaps that a claim names.
@@ -56,7 +56,7 @@ func sameAs(a *saved) func(*saved) bool {
 	return func(b *saved) bool { return a.GetKind() == b.GetKind() && a.GetName() == b.GetName() }
 }
 
-// copyContent leaves out metadata, which belongs to the cluster and its tools.
+// copyContent copies the type and data, but not the metadata, which belongs to the cluster and its tools.
 func copyContent(to, from *saved) {
 	for _, field := range []string{"type", "data", "binaryData"} {
 		if content, ok := from.Object[field]; ok {
@@ -106,8 +106,8 @@ func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 	return put(ctx, r, m, catalog.ClaimSecrets, plain)
 }
 
-// CreateNamed creates what the claim names and the bundle has. What exists stays as it is. For a member it creates only personal
-// ones, so that what an owner has deleted stays deleted.
+// CreateNamed creates the missing Secrets and ConfigMaps that the claim names and the bundle contains. Existing objects are left unchanged.
+// For a member it creates only personal objects, so that objects that an owner has deleted stay deleted.
 func CreateNamed(ctx context.Context, r *run.Run, b *bundle.Bundle, from steading.BackupSource) error {
 	plain, err := read(ctx, b, catalog.ClaimSecrets)
 	if err != nil || plain == nil {
@@ -139,7 +139,8 @@ func isOf(person string, obj *saved) bool {
 	return person != "" && strings.HasPrefix(obj.GetName(), names.PersonalPrefix(person))
 }
 
-// withhold leaves another person's Secret deleted, since that person may have left. A clone could not be installed without it.
+// withhold does not recreate another user's deleted Secret, since that user may have left. It fails a clone, which could not be installed
+// without the Secret.
 func withhold(ctx context.Context, r *run.Run, obj *saved) error {
 	err := r.Uncached.Get(ctx, client.ObjectKeyFromObject(obj), obj)
 	if !kerrors.IsNotFound(err) {

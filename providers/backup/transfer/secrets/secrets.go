@@ -1,4 +1,4 @@
-// Package secrets copies Secrets into a bundle and out of one: those that a claim names, and those that charts have rendered.
+// Package secrets copies Secrets into and out of a bundle: the Secrets that a claim names, and the Secrets that charts have rendered.
 package secrets
 
 import (
@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 )
 
-// Save adds what the claim names to a bundle, and then what charts have rendered. Earlier versions read only the first.
+// Save adds the objects that the claim names to a bundle, and then the Secrets that charts have rendered. Earlier versions read only the
+// first of the two artifacts.
 func Save(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 	if err := saveNamed(ctx, r, m); err != nil {
 		return err

@@ -1,4 +1,4 @@
-// Package decidetest has an inventory for the tests of transfers.
+// Package decidetest provides an inventory for the tests of transfers.
 package decidetest
 
 import (
@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// Inventory has a home, and a component named after each recipe. All but openfga have a volume.
+// Inventory returns an inventory with a home, and a component named after each recipe. All components except openfga have a volume.
 func Inventory(recipes ...string) (in runtimev1.Inventory) {
 	in.Stores = append(in.Stores, volume(names.RuntimeContainer))
 	for _, recipe := range recipes {
