@@ -9,7 +9,7 @@ import (
 
 // Streams connect a caller to a process. Each may be nil. A terminal writes everything to Stdout.
 type Streams struct {
-	// Stdin's end closes the process's input. A call does not wait for it.
+	// Stdin is the process's input, which is closed at EOF. A call does not wait for Stdin to reach EOF.
 	Stdin          io.Reader
 	Stdout, Stderr io.Writer
 	// Resize changes the size of the terminal.
@@ -19,13 +19,13 @@ type Streams struct {
 // Size of a terminal.
 type Size struct{ Rows, Columns uint16 }
 
-// A Command runs in a workload. Zero values leave the workload's settings.
+// A Command is a command to run in a workload. Zero values inherit the workload's settings.
 type Command struct {
 	Args             []string
 	Env              map[string]string
 	User, WorkingDir string
 	TTY              bool
-	// Record, if set, gets the id for WaitExec before the command starts. Its error keeps the command from starting.
+	// Record, if set, is called with the ID for WaitExec before the command starts. If it returns an error, the command does not start.
 	Record func(execID string) error
 }
 
@@ -34,7 +34,7 @@ type LogOptions struct {
 	// Tail is the number of last lines.
 	Tail         int
 	Since, Until time.Time
-	// Follow goes on until the workload stops.
+	// Follow streams new lines until the workload stops.
 	Follow bool
 }
 
@@ -47,7 +47,7 @@ type File struct {
 	Mode fs.FileMode
 }
 
-// A Meter is an engine that can tell what a running workload uses.
+// A Meter is an engine that can report the resource usage of a running workload.
 type Meter interface {
 	Usage(ctx context.Context, id string) (Usage, error)
 }
@@ -55,5 +55,5 @@ type Meter interface {
 // Usage of a workload.
 type Usage struct {
 	CPUSeconds float64
-	Memory     uint64 // bytes, without the files that the kernel would drop first
+	Memory     uint64 // bytes, excluding the file cache that the kernel would reclaim first
 }

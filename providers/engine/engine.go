@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// Errors that callers tell apart with [errors.Is].
+// Errors that callers distinguish with [errors.Is].
 var (
 	// ErrNotFound means that the node has no such workload, image, file, command or network.
 	ErrNotFound = errors.New("it does not exist")
@@ -22,16 +22,16 @@ var (
 	ErrInvalid = errors.New("invalid argument")
 	// ErrPortInUse means that something else listens on a port of [Spec.Publish].
 	ErrPortInUse = errors.New("the port is in use")
-	// ErrUnsupported means that the node lacks something that workloads need.
+	// ErrUnsupported means that the node is missing something that workloads need.
 	ErrUnsupported = errors.New("the node cannot run workloads")
-	// ErrNotImplemented means that this kind of engine lacks a call or a setting. No engine ignores a setting.
+	// ErrNotImplemented means that this kind of engine does not support a call or a setting. No engine silently ignores a setting.
 	ErrNotImplemented = errors.New("this kind of node does not offer that")
-	// ErrHostKey means that the node showed a host key that is not pinned. The message has that key.
+	// ErrHostKey means that the node presented a host key that is not pinned. The message includes that key.
 	ErrHostKey = errors.New("the host key is not pinned")
 )
 
-// An Engine runs workloads on one node. It is safe for concurrent use. Each call ends with its context, and then returns the
-// context's error. An id is a [Workload.ID].
+// An Engine runs workloads on one node. It is safe for concurrent use. When a call's context is canceled, the call returns the context's
+// error. An id is a [Workload.ID].
 type Engine interface {
 	Lifecycle
 	Access
@@ -40,11 +40,11 @@ type Engine interface {
 
 	// Node describes the machine, or returns [ErrUnsupported].
 	Node(ctx context.Context) (Node, error)
-	// Ping is the cheapest call that the node has to answer.
+	// Ping checks that the node responds, using the cheapest possible call.
 	Ping(ctx context.Context) error
-	// Watch calls started once changes are reported, and then changed for each. It returns why it has ended.
+	// Watch calls started once the watch is established, and then calls changed for each change. It returns the reason why the watch ended.
 	Watch(ctx context.Context, started func(), changed func(Ref)) error
-	// Raw passes an operation on a workload to the node as it is.
+	// Raw passes an operation on a workload to the node unmodified.
 	Raw(ctx context.Context, id, operation string, params []byte) ([]byte, error)
 	// Close releases the connections.
 	Close() error
@@ -52,36 +52,37 @@ type Engine interface {
 
 // Lifecycle takes workloads from creation to removal. Start and Stop do nothing to a workload that is in that state already.
 type Lifecycle interface {
-	// Create creates a stopped workload from an image that the node has, and returns its id. An existing one is an [ErrConflict].
+	// Create creates a stopped workload from an image that the node has, and returns its id. If the workload exists, it returns
+	// [ErrConflict].
 	Create(ctx context.Context, ref Ref, spec Spec, limits Limits) (string, error)
 	// Inspect returns a workload, [ErrNotFound] or [ErrNotOurs].
 	Inspect(ctx context.Context, ref Ref) (Workload, error)
 	// Start runs a workload. It fails if the command cannot be executed.
 	Start(ctx context.Context, id string) error
-	// Stop asks a workload to exit, also a suspended one, and kills it after grace. Zero kills at once.
+	// Stop signals a running or suspended workload to exit, and kills it after grace. A zero grace kills it immediately.
 	Stop(ctx context.Context, id string, grace time.Duration) error
 	// Suspend freezes a running workload's processes.
 	Suspend(ctx context.Context, id string) error
 	// Resume thaws a suspended workload's processes.
 	Resume(ctx context.Context, id string) error
-	// Wait returns the exit code once the workload does not run. A signal gives 128 plus its number.
+	// Wait returns the exit code once the workload is not running. If a signal killed it, the code is 128 plus the signal number.
 	Wait(ctx context.Context, id string) (int, error)
-	// SetLimits replaces all limits without a restart. They also hold after one.
+	// SetLimits replaces all limits without a restart. The new limits persist across restarts.
 	SetLimits(ctx context.Context, id string, limits Limits) error
 	// Remove removes whatever exists of a workload, which may be nothing.
 	Remove(ctx context.Context, ref Ref, o RemoveOptions) error
 }
 
-// A Checker is an engine that refuses some settings. Ask it before removing a workload to replace it.
+// A Checker is an engine that rejects some settings. Call Check before removing a workload in order to replace it.
 type Checker interface {
-	// Check returns the error that Create, or CopyTo of the files, would refuse their arguments with. It may create a workload as
-	// scratch, which never runs, and is left only if the call is interrupted.
+	// Check returns the error with which Create, or CopyTo of the files, would reject their arguments. It may create a temporary workload
+	// named scratch, which never runs and is left behind only if the call is interrupted.
 	Check(ctx context.Context, scratch Ref, spec Spec, limits Limits, files []File) error
 }
 
-// A Restarter is an engine that can leave a workload stopped when it exits, as if it ran once.
+// A Restarter is an engine that can leave a workload stopped when it exits, as if [Spec.Once] were set.
 type Restarter interface {
-	// SetRestart says whether the node restarts a workload that does not run once.
+	// SetRestart sets whether the node restarts a workload when it exits. It applies to workloads without [Spec.Once].
 	SetRestart(ctx context.Context, id string, restart bool) error
 }
 
@@ -91,16 +92,16 @@ type Finder interface {
 	FindUID(ctx context.Context, namespace, name string) (string, error)
 }
 
-// Access reaches into workloads. A call returns when all output is written.
+// Access provides the logs, commands and files of workloads. A call returns when all output is written.
 type Access interface {
-	// Logs writes what a workload has printed. An engine that cannot tell the streams apart writes both to stdout.
+	// Logs writes a workload's output. An engine that cannot separate stdout from stderr writes both to stdout.
 	Logs(ctx context.Context, id string, o LogOptions, stdout, stderr io.Writer) error
 	// Attach connects to a running workload's main process until that exits. Input needs [Spec.Stdin].
 	Attach(ctx context.Context, id string, s Streams) error
 	// Exec runs a command within a running workload's root, variables and limits, and returns its exit code.
 	Exec(ctx context.Context, id string, c Command, s Streams) (int, error)
-	// WaitExec returns the exit code of a command whose Exec was interrupted, by what [Command.Record] got. A command that never
-	// started, or that the node has forgotten, is an [ErrNotFound].
+	// WaitExec returns the exit code of a command whose Exec was interrupted. execID is the ID that was passed to [Command.Record]. If the
+	// command never started, or the node no longer has its result, WaitExec returns [ErrNotFound].
 	WaitExec(ctx context.Context, id, execID string) (int, error)
 	// CopyTo writes a file of f.Size bytes, and creates missing parents. For a directory it sets owner and mode, and content is nil.
 	// Copies work in any state, also in volumes. Neither ".." nor a symlink leads out of the workload's root.
@@ -119,15 +120,16 @@ type Images interface {
 	RemoteDigest(ctx context.Context, name string, logins Logins) (string, error)
 	// Pull fetches an image.
 	Pull(ctx context.Context, name string, logins Logins) error
-	// Push uploads what Build or Commit has made.
+	// Push uploads an image that Build or Commit has created.
 	Push(ctx context.Context, name string, logins Logins) error
-	// RemoveImage removes a name or an ID, and the image with its last name. One that a workload uses is an [ErrConflict].
+	// RemoveImage removes an image name or ID. The image is deleted with its last name. If a workload uses the image, RemoveImage returns
+	// [ErrConflict].
 	RemoveImage(ctx context.Context, name string) error
 	// Prune removes unused images that have no name, and the cache of builds.
 	Prune(ctx context.Context) error
 	// Build builds an image from a Dockerfile.
 	Build(ctx context.Context, b Build, log io.Writer) error
-	// Commit makes an image of a workload's files, without its volumes.
+	// Commit creates an image from a workload's files, excluding its volumes.
 	Commit(ctx context.Context, id string, names []string) error
 }
 
@@ -146,11 +148,11 @@ type Node struct {
 	Type, Version   string
 	CPUs            int64
 	Memory, Storage int64 // bytes; zero is unknown
-	// Architecture as Go names it, such as amd64. Empty: the node runs no program of ours.
+	// Architecture is the machine's GOARCH, such as amd64. It is empty if the node runs none of Steading's binaries.
 	Architecture string
-	// Rootless is true if the workloads' networks are out of the reach of the machine's firewall.
+	// Rootless is true if the machine's firewall does not apply to the workloads' networks.
 	Rootless bool
-	// Resources are further documents of the node, by name.
+	// Resources are additional documents that the node reports, by name.
 	Resources map[string]string
 }
 

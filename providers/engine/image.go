@@ -15,15 +15,15 @@ import (
 // An Image that a node has.
 type Image struct {
 	ID string
-	// Names as package imagename writes them.
+	// Names are in the normalized form of package imagename.
 	Names []string
-	// Digests that registries know it by: sha256:hex.
+	// Digests are the image's digests in registries, as sha256:hex.
 	Digests []string
 	// Entrypoint and Cmd of its configuration. Only [Images.Image] has to fill them in.
 	Entrypoint, Cmd []string `json:",omitempty"`
 }
 
-// A Build makes an image.
+// A Build describes an image to build.
 type Build struct {
 	// Context is a tar archive with a Dockerfile at its top.
 	Context io.Reader
@@ -38,7 +38,7 @@ type Login = pullsecret.Login
 // Logins to registries. An engine uses the first that matches an image.
 type Logins = pullsecret.Logins
 
-// BuildContext returns a [Build.Context] of texts by path.
+// BuildContext returns a [Build.Context] that contains the given files, which map paths to content.
 func BuildContext(files map[string]string) (io.Reader, error) {
 	archive := &bytes.Buffer{}
 	w := tar.NewWriter(archive)

@@ -2,7 +2,7 @@ package engine
 
 import "reflect"
 
-// DefaultCPUWeight is the weight of a workload that names none.
+// DefaultCPUWeight is the CPU weight of a workload that specifies none.
 const DefaultCPUWeight = 100
 
 // Limits of a workload. Inspect returns them as they were given.
@@ -14,16 +14,16 @@ type Limits struct {
 	CPUSet, MemoryNodes string
 	// CPUWeight is as in cgroup v2, from 1 to 10000. The [DefaultCPUWeight] is written as zero.
 	CPUWeight int64 `json:",omitempty"`
-	// MemoryReservation is how many bytes the kernel reclaims last.
+	// MemoryReservation is the amount of memory, in bytes, that the kernel reclaims last.
 	MemoryReservation int64 `json:",omitempty"`
-	// IO has the rates by the path of a disk, and is nil without any.
+	// IO maps the path of a disk to its rate limits. It is nil if there are none.
 	IO map[string]Rates `json:",omitempty"`
 }
 
-// Rates are a second's operations and bytes on one disk. Zero is no limit.
+// Rates are the limits on operations and bytes per second for one disk. Zero means no limit.
 type Rates struct {
 	ReadIOPS, WriteIOPS, ReadBytes, WriteBytes int64
 }
 
-// Equal reports whether a workload with the limits l has nothing to change for other.
+// Equal reports whether the two sets of limits are the same.
 func (l Limits) Equal(other Limits) bool { return reflect.DeepEqual(l, other) }

@@ -5,7 +5,7 @@ import (
 	"sync"
 )
 
-// A Tail keeps the end of some output. It is safe for concurrent use.
+// A Tail is a writer that retains the last bytes written to it. It is safe for concurrent use.
 type Tail struct {
 	// Most is the number of bytes to keep.
 	Most int
@@ -22,7 +22,7 @@ func (t *Tail) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// String returns valid UTF-8.
+// String returns the retained bytes as valid UTF-8.
 func (t *Tail) String() string {
 	t.mu.Lock()
 	defer t.mu.Unlock()

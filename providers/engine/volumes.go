@@ -11,16 +11,16 @@ import (
 
 const imageVolumePrefix = "image_"
 
-// ImageVolume names the volume that keeps an image's VOLUME. Nodes store the name, so it must not change.
+// ImageVolume returns the name of the volume that stores an image's VOLUME at the given path. Nodes store the name, so it must not change.
 func ImageVolume(at string) string {
 	return fmt.Sprintf("%s%.8x", imageVolumePrefix, sha256.Sum256([]byte(path.Clean(at))))
 }
 
-// IsImageVolume reports whether a name is one of [ImageVolume]. No declared volume has an underscore in its name.
+// IsImageVolume reports whether a name was returned by [ImageVolume]. No declared volume has an underscore in its name.
 func IsImageVolume(name string) bool { return strings.HasPrefix(name, imageVolumePrefix) }
 
-// WithImageVolumes returns the spec's volumes, and one for each of the image's that nothing is mounted at. A workload without volumes
-// keeps nothing.
+// WithImageVolumes returns the spec's volumes, plus one for each VOLUME of the image at which nothing else is mounted. A workload without
+// volumes persists nothing, so it gets none.
 func (s Spec) WithImageVolumes(declared []string) map[string]string {
 	all := maps.Clone(s.Volumes)
 	if len(all) == 0 {
@@ -39,7 +39,7 @@ func (s Spec) WithImageVolumes(declared []string) map[string]string {
 	return all
 }
 
-// holdsFiles is false for the kernel's folders. Images with systemd declare /sys/fs/cgroup.
+// holdsFiles reports false for the kernel's virtual file systems. Images with systemd declare /sys/fs/cgroup as a VOLUME.
 func holdsFiles(at string) bool {
 	top, _, _ := strings.Cut(at[1:], "/")
 	return !slices.Contains([]string{"", "dev", "proc", "sys"}, top)

@@ -8,7 +8,7 @@ import (
 // A Ref identifies a workload before it exists, so that it is found again after a crash.
 type Ref struct{ Namespace, Name, UID string }
 
-// A Spec is what cannot change once a workload is created. Zero values leave the image's settings.
+// A Spec holds the settings that cannot change once a workload is created. Zero values inherit the image's settings.
 type Spec struct {
 	// Revision is stored with the workload, for Inspect.
 	Revision string
@@ -31,18 +31,19 @@ type Spec struct {
 	Stdin, TTY bool
 	Health     *HealthCheck
 
-	// Publish maps TCP ports to the node's addresses that they are reached at.
+	// Publish maps the workload's TCP ports to the IP addresses and ports on the node at which they are reachable.
 	Publish map[uint16]netip.AddrPort
-	// Volumes maps names to paths. A volume belongs to the Ref's UID, and starts with what the image has at its path. A workload
-	// that has any also gets one for each VOLUME of its image, named by [ImageVolume].
+	// Volumes maps volume names to paths. A volume belongs to the Ref's UID, and is initialized with the image's files at its path. A
+	// workload with at least one volume also gets one for each VOLUME of its image, named by [ImageVolume].
 	Volumes map[string]string
-	// Existing names volumes that hold data. Create returns [ErrNotFound] rather than make one of them anew.
+	// Existing names the volumes that already hold data. If one of them is missing, Create returns [ErrNotFound] instead of recreating it.
 	Existing []string
 	DNS      []netip.Addr
 
-	// CapDrop and then CapAdd change docker's default set, less NET_RAW. Names lack CAP_, and ALL drops all.
+	// CapDrop and then CapAdd modify Docker's default capability set without NET_RAW. Names have no CAP_ prefix, and ALL drops all
+	// capabilities.
 	CapDrop, CapAdd []string
-	// Setuid lets programs gain privileges, as sudo does.
+	// Setuid lets processes gain privileges, as sudo does.
 	Setuid bool
 
 	// The remaining fields give the workload access to the host.
@@ -58,29 +59,29 @@ type Bind struct {
 	ReadOnly       bool
 }
 
-// A HealthCheck runs in a workload, which is healthy once it exits with 0.
+// A HealthCheck is a command that runs in a workload. The workload is healthy once the command exits with 0.
 type HealthCheck struct {
 	Command           []string
 	Interval, Timeout time.Duration
 }
 
-// DefaultTasks is the limit of a Workload that sets none.
+// DefaultTasks is the limit on processes and threads for a Workload that sets none.
 const DefaultTasks = 4096
 
-// RemoveOptions say how far a removal goes.
+// RemoveOptions control what Remove does.
 type RemoveOptions struct {
-	// Force kills a workload that runs, which is an [ErrConflict] otherwise.
+	// Force kills a running workload. Without it, removing a running workload returns [ErrConflict].
 	Force bool
 	// KeepVolumes keeps the volumes for the next Create. A workload that has volumes is [Incomplete] meanwhile.
 	KeepVolumes bool
 }
 
-// A State says whether a workload runs.
+// A State is the run state of a workload.
 type State int
 
 // States of a workload.
 const (
-	// Incomplete is what an interrupted Create or Remove leaves. It has to be removed before it is created again.
+	// Incomplete is the state after an interrupted Create or Remove. The workload must be removed before it is created again.
 	Incomplete State = iota
 	Stopped
 	Running
@@ -96,17 +97,18 @@ type Workload struct {
 	Limits   Limits
 	// Program is the first word of its command line.
 	Program string
-	// User of the spec, or else of the image.
+	// User is the spec's user, or else the image's.
 	User string
-	// Volumes maps the names of its volumes to their paths. An Incomplete workload has the names of those that are left.
+	// Volumes maps the names of the workload's volumes to their paths. For an Incomplete workload, it has the names of the remaining
+	// volumes.
 	Volumes map[string]string
-	// Offline is true while it runs without its own network. A stop and a start connect it again.
+	// Offline is true while the workload runs without its own network. Stopping and starting it reconnects it.
 	Offline bool
-	// Ports that are published while it runs. A stopped workload has them too.
+	// Ports are the ports that are published while the workload runs. They are also set for a stopped workload.
 	Ports map[uint16]netip.AddrPort
-	// Networks that it has joined with Connect, and its addresses there while it runs.
+	// Networks maps the networks that the workload has joined with Connect to its IP addresses there while it runs.
 	Networks map[string]netip.Addr
-	// StartedAt goes by the node's clock. It is zero only if the workload never ran.
+	// StartedAt is according to the node's clock. It is zero only if the workload never ran.
 	StartedAt time.Time
 	// Restarts since Start.
 	Restarts int

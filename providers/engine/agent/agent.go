@@ -1,4 +1,4 @@
-// Package agent puts the shim into containers, and runs it there. Package inside has its commands.
+// Package agent copies the shim into containers, and runs it there as the agent. Package inside implements its commands.
 package agent
 
 import (
@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/agent/inside"
 )
 
-// maxAnswer bounds what is kept of the agent's output. The container's user can replace the agent.
+// maxAnswer limits how much of the agent's output is retained, because the container's user can replace the agent.
 const maxAnswer = 64 << 10
 
 // ErrAbsent means that provider-engine has no agent for a node.
@@ -31,7 +31,7 @@ type Container struct {
 	ID     string
 }
 
-// Find returns the file of a node's agent, or [ErrAbsent].
+// Find returns the path of the agent binary for a node's architecture, or [ErrAbsent].
 func Find(ctx context.Context, on engine.Engine) (string, error) {
 	node, err := on.Node(ctx)
 	if err != nil {
@@ -66,7 +66,7 @@ func (c Container) Copy(ctx context.Context) error {
 	return c.Engine.CopyTo(ctx, c.ID, engine.File{Path: inside.Path, Size: info.Size(), Mode: 0o555}, f)
 }
 
-// Install copies the agent into a running container, unless that has the present version.
+// Install copies the agent into a running container, unless the container already has the current version.
 func (c Container) Install(ctx context.Context) error {
 	if version, err := c.exec(ctx, "", "version"); err == nil && version == inside.Version {
 		return nil
@@ -74,8 +74,8 @@ func (c Container) Install(ctx context.Context) error {
 	return c.Copy(ctx)
 }
 
-// WithInit returns a command line that runs another behind the agent's init. Timeout is what the processes that outlive the command
-// get to end.
+// WithInit returns a command line that runs command under the agent's init. timeout is how long the remaining processes may take to exit
+// after the command has exited.
 func WithInit(command []string, timeout time.Duration) []string {
 	return slices.Concat([]string{inside.Path, "init", seconds(timeout)}, command)
 }
@@ -85,8 +85,8 @@ func WithSetup(command []string, plan string) []string {
 	return slices.Concat([]string{inside.Path, setup.Command, plan}, command)
 }
 
-// Stop ends the processes that the stop signal would not reach, as far as the user may. It reports whether that signal can end the
-// rest. The container may exit meanwhile.
+// Stop terminates the processes that the stop signal would not reach, as far as the user is permitted to. It reports whether the stop
+// signal can terminate the rest. The container may exit during the call.
 func (c Container) Stop(ctx context.Context, user string, timeout time.Duration) (signalWorks bool, _ error) {
 	if err := c.Install(ctx); err != nil {
 		return true, err
@@ -95,7 +95,7 @@ func (c Container) Stop(ctx context.Context, user string, timeout time.Duration)
 	return answer != inside.Deaf, err
 }
 
-// Kill kills the user's processes that have a variable, and their descendants.
+// Kill kills the user's processes that have the given environment variable, and their descendants.
 func (c Container) Kill(ctx context.Context, user, name, value string) error {
 	if err := c.Install(ctx); err != nil {
 		return err
@@ -104,7 +104,7 @@ func (c Container) Kill(ctx context.Context, user, name, value string) error {
 	return err
 }
 
-// Inspect asks the agent a question. It is called often, so it looks after the agent only when that fails.
+// Inspect queries the agent. Because it is called often, it installs or updates the agent only if the query fails.
 func (c Container) Inspect(ctx context.Context, q inside.Question) (f inside.Findings, _ error) {
 	question, err := json.Marshal(q)
 	if err != nil {

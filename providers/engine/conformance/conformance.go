@@ -1,4 +1,4 @@
-// Package conformance tests that an engine does what package engine promises. Every engine passes the same cases.
+// Package conformance tests that an engine satisfies the contract of package engine. Every engine must pass the same cases.
 package conformance
 
 import (
@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// timeout bounds a case. An emulated machine on a busy host needs much of it.
+// timeout limits each case. An emulated machine on a busy host needs most of this time.
 const timeout = 5 * time.Minute
 
-// A Feature is something that an engine may lack.
+// A Feature is an optional capability of an engine.
 type Feature string
 
-// An engine that lacks one of these has to answer [engine.ErrNotImplemented].
+// An engine that does not support one of these features must return [engine.ErrNotImplemented].
 const (
 	Build    Feature = "builds"
 	Commit   Feature = "commits"
@@ -32,20 +32,20 @@ const (
 	LiveRates Feature = "a change of IO limits"
 )
 
-// These are not tested where they are lacking.
+// Cases that need one of these features are skipped if the engine does not have it.
 const (
 	// Kernel means that workloads are real processes from real images.
 	Kernel Feature = "a kernel"
-	// Process means that a workload is a command with its files, and no virtual machine.
+	// Process means that a workload is a command with its files, not a virtual machine.
 	Process Feature = "a main process"
-	// Stderr means that logs and commands keep the two streams apart.
+	// Stderr means that logs and commands keep stdout and stderr separate.
 	Stderr Feature = "two streams"
 )
 
-// A Subject is an engine and its surroundings.
+// A Subject is an engine under test and its test environment.
 type Subject struct {
 	Engine engine.Engine
-	// Image has the program test/engine/guest as its entrypoint, at guest.Path.
+	// Image has the binary test/engine/guest as its entrypoint, at guest.Path.
 	Image string
 	// Repository is where the engine may push, with Logins.
 	Repository string

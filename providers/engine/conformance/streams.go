@@ -19,7 +19,7 @@ func noise() string {
 	return string(b)
 }
 
-// bothStreams checks the output of the guest's exit.
+// bothStreams checks the stdout and stderr of the guest's exit command.
 func (t *trial) bothStreams(stdout, stderr string) {
 	t.Helper()
 	if t.has(Stderr) {

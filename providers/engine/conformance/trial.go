@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/conformance/guest"
 )
 
-// hostile is text that a shell, systemd or a template would change.
+// hostile is text that a shell, systemd or a template would alter unless it is escaped correctly.
 const hostile = "a b=$(c) ${HOME} %n 'd' \"é\" \\ ; `e`\n--f"
 
 // A trial is one case on one subject.
@@ -86,7 +86,7 @@ func (t *trial) limits(times int64) engine.Limits {
 	return l
 }
 
-// spec runs a command of the guest once.
+// spec returns a Spec that runs a guest command once.
 func (t *trial) spec(args ...string) engine.Spec {
 	if !t.has(Process) {
 		return engine.Spec{Revision: "r1", Image: t.Image}
@@ -146,7 +146,7 @@ func (t *trial) log(ctx context.Context, w workload, o engine.LogOptions) string
 	return out.String()
 }
 
-// output returns what a command prints, without the last line break. It has to succeed.
+// output runs a command that must succeed, and returns its stdout without the final line break.
 func (t *trial) output(ctx context.Context, w workload, c engine.Command) string {
 	t.Helper()
 	var out, problems strings.Builder

@@ -10,7 +10,8 @@ import (
 	"strings"
 )
 
-// Bounds on what is decoded in memory. A JSON value of two bytes can decode to hundreds, so an untrusted daemon's are counted too.
+// Limits on responses that are decoded in memory. A two-byte JSON value can decode to hundreds of bytes, so the number of values from an
+// untrusted daemon is limited too.
 const (
 	maxAnswer          = 16 << 20
 	maxUntrustedAnswer = 4 << 20
@@ -21,7 +22,7 @@ func (o Options) bound(r *http.Response) {
 	switch asked := r.Request.URL.Path; {
 	case slices.Contains([]string{"archive", "build", "logs"}, path.Base(asked)):
 	// These are streamed.
-	case strings.HasSuffix(asked, "/images/create"), path.Base(asked) == "push": // Progress goes on for as long as they take.
+	case strings.HasSuffix(asked, "/images/create"), path.Base(asked) == "push": // Progress messages continue for the whole operation.
 		r.Body = &jsonBound{ReadCloser: r.Body, each: true}
 	case o.Untrusted:
 		r.Body = &jsonBound{ReadCloser: r.Body}
@@ -30,10 +31,10 @@ func (o Options) bound(r *http.Response) {
 	}
 }
 
-// A jsonBound fails once JSON has too many commas outside its strings, or too many bytes.
+// A jsonBound is a reader that fails once the JSON has too many bytes, or too many commas outside strings.
 type jsonBound struct {
 	io.ReadCloser
-	// each applies the bounds to each value of a stream, and not to all together.
+	// each applies the limits to each top-level value of a stream, instead of to the whole stream.
 	each bool
 
 	size, commas, depth int

@@ -32,7 +32,7 @@ func (e *Engine) Build(ctx context.Context, b engine.Build, log io.Writer) error
 	for name, value := range b.Args {
 		o.BuildArgs[name] = &value
 	}
-	for key := range b.Logins { // The builder knows neither paths nor wildcards.
+	for key := range b.Logins { // The builder supports neither paths nor wildcards.
 		host := pullsecret.HostOf(key)
 		login := b.Logins.For(host, "")[0]
 		if host == pullsecret.DockerHub {
@@ -65,7 +65,8 @@ func follow(messages *json.Decoder, log io.Writer) error {
 	}
 }
 
-// Commit keeps the container's command. Its variables, which may be secrets, are reset to the image's.
+// Commit saves a container as an image, with the container's command. Its environment variables, which may be secrets, are reset to those
+// of the original image.
 func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	if err := imagename.Check(names); err != nil {
 		return err

@@ -11,10 +11,11 @@ import (
 	moby "github.com/moby/moby/client"
 )
 
-// hijacking marks the context of a call that takes its connection over. The client ignores the context from then on.
+// hijacking marks the context of a call that hijacks its connection. The client ignores the context after that.
 type hijacking struct{}
 
-// newClient does TLS in the dialer. Given a TLS config, the client would dial by itself for exec and attach, past the address policy.
+// newClient returns a client whose dialer performs the TLS handshake. If the client had a TLS config, it would dial by itself for exec and
+// attach, bypassing the address policy.
 func newClient(o Options, received moby.ResponseHook) (*moby.Client, error) {
 	network, address, _ := strings.Cut(o.Endpoint, "://")
 	dial := o.Dialer.DialContext

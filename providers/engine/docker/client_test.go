@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// daemon answers pings, and leaves the rest to a handler. The engine's dialer counts its connections.
+// daemon starts a fake daemon that responds to pings and passes other requests to handle. The engine's dialer counts its connections.
 func daemon(t *testing.T, handle http.HandlerFunc) (*Engine, *atomic.Int64) {
 	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if w.Header().Set("Api-Version", "1.44"); r.URL.Path != "/_ping" {

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Start starts a container, and gives it its network back first.
+// Start reconnects a container to its network, and starts it.
 func (e *Engine) Start(ctx context.Context, id string) error {
 	if err := e.reconnect(ctx, id); err != nil {
 		return err
@@ -48,12 +48,12 @@ func (e *Engine) Resume(ctx context.Context, id string) error {
 	return failure(ctx, err, "unpause the container")
 }
 
-// Wait waits until a container does not run.
+// Wait waits until a container is not running, and returns its exit code.
 func (e *Engine) Wait(ctx context.Context, id string) (int, error) {
 	wait := e.api.ContainerWait(ctx, id, moby.ContainerWaitOptions{})
 	select {
 	case exit := <-wait.Result:
-		if exit.Error != nil && exit.StatusCode < 0 { // The daemon may answer so while a cancelled call closes its connection.
+		if exit.Error != nil && exit.StatusCode < 0 { // The daemon may respond this way while a canceled call closes its connection.
 			return 0, failure(ctx, errors.New(exit.Error.Message), "wait for the container")
 		}
 		return int(exit.StatusCode), ctx.Err()

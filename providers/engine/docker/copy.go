@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// CopyTo has the daemon unpack an archive of one entry, which it does within the container's root.
+// CopyTo sends the file as a single-entry archive, which the daemon unpacks within the container's root.
 func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content io.Reader) error {
 	r, w := io.Pipe()
 	defer r.Close() //nolint:errcheck // Closing unblocks the writer if the daemon refuses the archive.
@@ -41,7 +41,7 @@ func archive(to io.Writer, f engine.File, content io.Reader) error {
 // CopyFrom streams a file out of a container.
 func (e *Engine) CopyFrom(ctx context.Context, id, name string) (engine.File, io.ReadCloser, error) {
 	got, err := e.api.CopyFromContainer(ctx, id, moby.CopyFromContainerOptions{SourcePath: path.Clean("/" + name)})
-	if err == nil && got.Stat.Mode&fs.ModeSymlink != 0 { // The daemon has resolved the whole chain.
+	if err == nil && got.Stat.Mode&fs.ModeSymlink != 0 { // LinkTarget is the end of the whole symlink chain.
 		_ = got.Content.Close()
 		got, err = e.api.CopyFromContainer(ctx, id, moby.CopyFromContainerOptions{SourcePath: got.Stat.LinkTarget})
 	}

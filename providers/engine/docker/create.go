@@ -73,7 +73,7 @@ func configOf(ref engine.Ref, spec engine.Spec) *container.Config {
 	c := &container.Config{
 		Image: spec.Image, Cmd: spec.Args, Env: environ(spec.Env), User: spec.User, WorkingDir: spec.WorkingDir,
 		OpenStdin: spec.Stdin, StdinOnce: spec.Stdin && !spec.TTY, Tty: spec.TTY, Labels: labelsOf(ref), ExposedPorts: network.PortSet{},
-		Healthcheck: &container.HealthConfig{Test: []string{"NONE"}}, // The image's own check does not count, as in Kubernetes.
+		Healthcheck: &container.HealthConfig{Test: []string{"NONE"}}, // Ignore the image's health check, as Kubernetes does.
 	}
 	c.Labels[names.LabelRevision] = spec.Revision
 	if len(spec.Command) > 0 { // An empty list would clear the image's entrypoint.

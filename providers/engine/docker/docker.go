@@ -22,11 +22,11 @@ import (
 type Options struct {
 	// Endpoint is tcp://host:port or unix:///path.
 	Endpoint string
-	// Dialer makes every connection.
+	// Dialer opens every connection.
 	Dialer *net.Dialer
 	// TLS is nil for plain HTTP.
 	TLS *tls.Config
-	// Untrusted is set for a tenant's daemon, whose answers get tighter bounds.
+	// Untrusted is set for a tenant's daemon, whose responses get tighter size limits.
 	Untrusted bool
 	// LogDriver of new containers, local by default, and its options.
 	LogDriver  string
@@ -37,7 +37,7 @@ type Options struct {
 type Engine struct {
 	api     *moby.Client
 	options Options
-	// podman is whether the last answer came from Podman, which serves docker's API without its log driver.
+	// podman is true if the last response came from Podman, which serves Docker's API but does not have its log driver.
 	podman atomic.Bool
 }
 
@@ -108,5 +108,5 @@ func (*Engine) Raw(context.Context, string, string, []byte) ([]byte, error) {
 	return nil, fmt.Errorf("%w: docker has no raw operations", engine.ErrNotImplemented)
 }
 
-// Close releases idle connections. Calls in progress go on.
+// Close closes idle connections. Calls in progress continue.
 func (e *Engine) Close() error { return e.api.Close() }

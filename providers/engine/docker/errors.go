@@ -12,16 +12,16 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// A typedError has docker's message, and is one of package engine's errors.
+// A typedError has Docker's message, and matches one of package engine's errors.
 type typedError struct{ cause, kind error }
 
 func (e typedError) Error() string   { return e.cause.Error() }
 func (e typedError) Unwrap() []error { return []error{e.cause, e.kind} }
 
-// failure says what could not be done, and gives docker's error its type. It returns nil for nil.
+// failure wraps Docker's error with the failed action and the matching error of package engine. It returns nil for nil.
 func failure(ctx context.Context, err error, what string) error {
 	if request, ok := errors.AsType[*url.Error](err); ok {
-		err = request.Err // The URL would say http, because the dialer does the TLS.
+		err = request.Err // Drop the URL: it shows http, because the dialer does the TLS.
 	}
 	switch {
 	case err == nil:
@@ -35,7 +35,7 @@ func failure(ctx context.Context, err error, what string) error {
 	case errdefs.IsInvalidArgument(err):
 		err = typedError{err, engine.ErrInvalid}
 	case strings.Contains(err.Error(), "port is already allocated"), strings.Contains(err.Error(), "address already in use"):
-		err = typedError{err, engine.ErrPortInUse} // Docker has no status for it.
+		err = typedError{err, engine.ErrPortInUse} // Docker has no status code for this.
 	}
 	return fmt.Errorf("cannot %s: %w", what, err)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Exec runs a command in a container. Docker cannot kill one, so it goes on when ctx ends.
+// Exec runs a command in a container. Docker cannot kill an exec, so the command keeps running when ctx is canceled.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (int, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -36,7 +36,7 @@ func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine
 	return e.WaitExec(ctx, id, exec.ID)
 }
 
-// WaitExec polls, since docker has no call that waits for a command.
+// WaitExec waits for a command and returns its exit code. It polls, because Docker has no call that waits for an exec.
 func (e *Engine) WaitExec(ctx context.Context, _, execID string) (int, error) {
 	for pause := time.Millisecond; ; pause = min(2*pause, time.Second) {
 		exec, err := e.api.ExecInspect(ctx, execID, moby.ExecInspectOptions{})

@@ -15,7 +15,7 @@ import (
 
 // Image inspects an image.
 func (e *Engine) Image(ctx context.Context, name string) (engine.Image, error) {
-	if _, err := imagename.Parse(name); err != nil { // The client puts the name into a URL's path as it is.
+	if _, err := imagename.Parse(name); err != nil { // The client puts the name into a URL path unescaped.
 		return engine.Image{}, err
 	}
 	got, err := e.api.ImageInspect(ctx, name)
@@ -50,7 +50,7 @@ func imageOf(id string, tags, digests []string) engine.Image {
 	return image
 }
 
-// RemoteDigest has the daemon ask the registry.
+// RemoteDigest returns an image's digest in its registry, which the daemon queries.
 func (e *Engine) RemoteDigest(ctx context.Context, name string, logins engine.Logins) (string, error) {
 	auth, err := authFor(name, logins)
 	if err != nil {
@@ -60,7 +60,7 @@ func (e *Engine) RemoteDigest(ctx context.Context, name string, logins engine.Lo
 	return string(got.Descriptor.Digest), failure(ctx, err, "look up image "+name)
 }
 
-// Pull fetches an image. Errors also come within the stream of progress.
+// Pull pulls an image. It also returns errors that are reported in the progress stream.
 func (e *Engine) Pull(ctx context.Context, name string, logins engine.Logins) error {
 	auth, err := authFor(name, logins)
 	if err != nil {
@@ -88,7 +88,7 @@ func (e *Engine) Push(ctx context.Context, name string, logins engine.Logins) er
 	return failure(ctx, err, "push image "+name)
 }
 
-// authFor returns the header with the login to an image's registry, and to no other.
+// authFor returns the auth header with the credentials for an image's registry only.
 func authFor(name string, logins engine.Logins) (string, error) {
 	image, err := imagename.Parse(name)
 	if err != nil {
@@ -100,7 +100,7 @@ func authFor(name string, logins engine.Logins) (string, error) {
 
 // RemoveImage removes an image that no container uses.
 func (e *Engine) RemoveImage(ctx context.Context, name string) error {
-	if _, err := imagename.Parse(name); err != nil { // An ID reads as a name with a tag.
+	if _, err := imagename.Parse(name); err != nil { // An ID parses as a name with a tag.
 		return err
 	}
 	_, err := e.api.ImageRemove(ctx, name, moby.ImageRemoveOptions{PruneChildren: true})

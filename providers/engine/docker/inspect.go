@@ -28,7 +28,7 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	return e.remains(ctx, ref, err)
 }
 
-// remains returns what is left of a workload without a container, or absence if nothing is.
+// remains returns the leftover volumes and networks of a workload without a container, or the error absence if there are none.
 func (e *Engine) remains(ctx context.Context, ref engine.Ref, absence error) (engine.Workload, error) {
 	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
 	volumes, err := e.volumes(ctx, ref)
@@ -44,7 +44,7 @@ func (e *Engine) remains(ctx context.Context, ref engine.Ref, absence error) (en
 	return engine.Workload{}, absence
 }
 
-// FindUID reads the labels of the container with that name.
+// FindUID returns a workload's UID from the labels of the container with that name.
 func (e *Engine) FindUID(ctx context.Context, namespace, name string) (string, error) {
 	c, err := e.inspect(ctx, names.Container(namespace, name))
 	if err != nil {
@@ -74,10 +74,10 @@ func (e *Engine) inspect(ctx context.Context, id string) (container.InspectRespo
 	return c, failure(ctx, err, "inspect the container")
 }
 
-// absent reports whether err says that the workload has no container.
+// absent reports whether err means that the workload has no container.
 func absent(err error) bool { return errdefs.IsNotFound(err) || errors.Is(err, engine.ErrNotOurs) }
 
-// states leaves out dead and removing, which are incomplete.
+// states maps Docker's states to the engine's. It omits dead and removing, which therefore map to Incomplete.
 var states = map[container.ContainerState]engine.State{
 	container.StateCreated:    engine.Stopped,
 	container.StateExited:     engine.Stopped,

@@ -16,21 +16,22 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// cpuPeriod is in microseconds. Limits are a quota of it, because docker refuses NanoCPUs above the machine's count.
+// cpuPeriod is the CFS period, in microseconds. CPU limits are set as a quota of this period, because Docker rejects NanoCPUs above the
+// machine's CPU count.
 const cpuPeriod = 100_000
 
 const (
-	// defaultShares is docker's number for the default CPU weight.
+	// defaultShares is Docker's CPU shares value for the default CPU weight.
 	defaultShares = 1024
-	// noReservation is the least that docker takes. It cannot unset a reservation.
+	// noReservation is the smallest memory reservation that Docker accepts. It represents none, because Docker cannot unset a reservation.
 	noReservation = 6 << 20
 )
 
-// openFiles is what bare machines allow too.
+// openFiles is the limit on open files. The process engine uses the same value.
 const openFiles = 65535
 
-// ulimits raise the 1,024 open files that Docker gives since version 29, whose API is 1.52. Older daemons pass on their own limit,
-// which is higher or cannot be raised.
+// ulimits returns the ulimits that raise the default of 1,024 open files, which Docker applies since version 29 (API 1.52). Older daemons
+// pass on their own limit, which is either higher or cannot be raised.
 func (e *Engine) ulimits(ctx context.Context) ([]*container.Ulimit, error) {
 	daemon, err := e.api.Ping(ctx, moby.PingOptions{})
 	if err != nil || versions.LessThan(daemon.APIVersion, "1.52") {
@@ -52,7 +53,7 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 	if err != nil || maps.Equal(ratesOf(c.HostConfig.Resources), limits.IO) {
 		return failure(ctx, err, "change the container's limits")
 	}
-	// Most daemons answer with success and ignore the rates: moby/moby#52650.
+	// Most daemons report success but ignore the rates: moby/moby#52650.
 	if c, err = e.inspect(ctx, id); err == nil && !maps.Equal(ratesOf(c.HostConfig.Resources), limits.IO) {
 		err = fmt.Errorf("%w: this docker sets IO limits only on a new container: set host.io back, or replace the container by changing a variable",
 			engine.ErrNotImplemented)
@@ -60,7 +61,8 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 	return err
 }
 
-// update spells out what is to be unset, since docker keeps a value for which it gets zero.
+// update returns the resources for a container update. It sets explicit defaults for values to unset, because Docker treats zero as
+// "unchanged".
 func update(have container.Resources, want engine.Limits) container.Resources {
 	r := resourcesOf(want)
 	if have.CPUShares != 0 {

@@ -45,8 +45,8 @@ func offline(c container.InspectResponse) bool {
 	return string(c.HostConfig.NetworkMode) == own && c.NetworkSettings.Networks[own] == nil
 }
 
-// reconnect attaches a stopped container to its own network, which a prune may have removed. The container keeps its files, which a
-// new one would not.
+// reconnect attaches a stopped container to its own network, which a prune may have removed. Unlike recreating the container, this
+// preserves its files.
 func (e *Engine) reconnect(ctx context.Context, id string) error {
 	c, err := e.inspect(ctx, id)
 	if err != nil {
@@ -88,7 +88,7 @@ func (e *Engine) removeNetworks(ctx context.Context, ref engine.Ref) error {
 	return err
 }
 
-// ListNetworks leaves out the networks of single workloads.
+// ListNetworks returns the node's shared networks. It omits the private networks of individual workloads.
 func (e *Engine) ListNetworks(ctx context.Context) (all []engine.Network, _ error) {
 	got, err := e.api.NetworkList(ctx, moby.NetworkListOptions{})
 	for _, n := range got.Items {
@@ -117,7 +117,7 @@ func (e *Engine) Connect(ctx context.Context, id, name string, address netip.Add
 	return failure(ctx, err, "join network "+name)
 }
 
-// checkShared is needed because docker lets a stopped container join a network that does not exist.
+// checkShared verifies that a shared network exists, because Docker lets a stopped container join a network that does not exist.
 func (e *Engine) checkShared(ctx context.Context, name string) error {
 	all, err := e.ListNetworks(ctx)
 	if err != nil {

@@ -61,12 +61,12 @@ func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error 
 	return failure(ctx, err, "attach to the container")
 }
 
-// relay connects streams to a process until its output ends. The end of ctx closes the connection.
+// relay connects streams to a process until its output ends. Canceling ctx closes the connection.
 func relay(ctx context.Context, conn moby.HijackedResponse, tty bool, s engine.Streams, resize func(moby.ContainerResizeOptions)) error {
 	if s.Stdin != nil {
 		go func() {
-			_, _ = io.Copy(conn.Conn, s.Stdin) // The process need not read all.
-			if !tty {                          // Docker would end a terminal's output too.
+			_, _ = io.Copy(conn.Conn, s.Stdin) // The process need not read all input.
+			if !tty {                          // With a terminal, Docker would close the output too.
 				_ = conn.CloseWrite()
 			}
 		}()
@@ -87,8 +87,8 @@ func relay(ctx context.Context, conn moby.HijackedResponse, tty bool, s engine.S
 	return cmp.Or(split(conn.Reader, tty, s.Stdout, s.Stderr), ctx.Err())
 }
 
-// split takes docker's multiplexed stream apart. Docker's stdcopy allocates whatever size a frame claims, and takes a stream that
-// breaks off within a frame for a whole one.
+// split demultiplexes Docker's output stream. It replaces Docker's stdcopy, which allocates whatever size a frame claims, and treats a
+// stream that is truncated within a frame as complete.
 func split(from io.Reader, tty bool, stdout, stderr io.Writer) error {
 	stdout, stderr = cmp.Or(stdout, io.Discard), cmp.Or(stderr, io.Discard)
 	if tty {

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// mustExist is an option that docker's volume driver does not know. Docker ignores it for a volume that exists, and refuses to create
-// one with it. No check beforehand could do that, since a prune may run at any moment.
+// mustExist is an option that Docker's volume driver does not support. Docker ignores it for an existing volume, and fails to create a
+// volume with it. Checking for the volume beforehand would be racy, because a prune may run at any moment.
 const mustExist = "steading-must-exist"
 
 // volumeMounts mounts a workload's volumes, and one for each VOLUME of its image. Docker would mount an anonymous volume there, which
@@ -55,7 +55,7 @@ func volumeMount(ref engine.Ref, name, at string) mount.Mount {
 	}
 }
 
-// listVolumes goes by name and not by label, so that it finds a volume which the machine's owner has restored.
+// listVolumes lists a workload's volumes by name instead of by label, so that it also finds a volume that the machine's owner has restored.
 func (e *Engine) listVolumes(ctx context.Context, ref engine.Ref) ([]volume.Volume, error) {
 	prefix := names.ContainerVolume(ref.UID, "")
 	got, err := e.api.VolumeList(ctx, moby.VolumeListOptions{Filters: moby.Filters{}.Add("name", prefix)})
@@ -83,8 +83,8 @@ func (e *Engine) volumes(ctx context.Context, ref engine.Ref) (map[string]volume
 	return all, err
 }
 
-// volumesOf returns the paths of a container's volumes by name, and the anonymous ones among them. A container has such volumes if
-// it was created before every VOLUME was kept, or replaces one that was.
+// volumesOf returns the paths of a container's volumes by name, and the anonymous volumes among them. A container has anonymous volumes if
+// it was created before the engine persisted every VOLUME, or if it replaces such a container.
 func volumesOf(c container.InspectResponse) (paths, anonymous map[string]string) {
 	paths, anonymous = map[string]string{}, map[string]string{}
 	for _, m := range c.Mounts {
@@ -98,14 +98,14 @@ func volumesOf(c container.InspectResponse) (paths, anonymous map[string]string)
 		}
 		paths[name] = path.Clean(m.Destination)
 	}
-	if len(paths) == len(anonymous) { // A workload without volumes keeps nothing.
+	if len(paths) == len(anonymous) { // A workload without named volumes persists nothing.
 		return nil, nil
 	}
 	return paths, anonymous
 }
 
-// keepAnonymous notes a container's anonymous volumes for the next container, and reports whether there are any. Docker can neither
-// rename nor label a volume, so each gets an empty one that stands for it.
+// keepAnonymous records a container's anonymous volumes for the next container, and reports whether there are any. Docker can neither
+// rename nor relabel a volume, so each gets an empty placeholder volume whose label points to it.
 func (e *Engine) keepAnonymous(ctx context.Context, ref engine.Ref, c container.InspectResponse) (bool, error) {
 	_, anonymous := volumesOf(c)
 	for name, source := range anonymous {
@@ -118,7 +118,7 @@ func (e *Engine) keepAnonymous(ctx context.Context, ref engine.Ref, c container.
 	return len(anonymous) > 0, nil
 }
 
-// removeVolumes removes a workload's volumes. With onlyStale it removes only those that stand for a volume which is gone.
+// removeVolumes removes a workload's volumes. With onlyStale, it removes only the placeholders of anonymous volumes that no longer exist.
 func (e *Engine) removeVolumes(ctx context.Context, ref engine.Ref, onlyStale bool) error {
 	listed, err := e.listVolumes(ctx, ref)
 	for _, v := range listed {

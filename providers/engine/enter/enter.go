@@ -22,7 +22,7 @@ import (
 
 const inspectTimeout = 30 * time.Second
 
-// API returns the subresources.
+// API returns the relay API that serves the subresources.
 func API(c client.Reader, engines *node.Engines) relay.API {
 	s := &server{client: c, engines: engines}
 	return relay.API{Group: names.MachineRelay, Subresources: map[string]relay.Subresource{
@@ -45,7 +45,7 @@ type container struct {
 	engine.Workload
 	ref    engine.Ref
 	engine engine.Engine
-	// raw is true if it runs on the host's own files.
+	// raw is true if the workload runs on the host's file system.
 	raw bool
 }
 
@@ -54,7 +54,8 @@ type (
 	handler func(http.ResponseWriter, *http.Request, container) error
 )
 
-// inContainer opens an engine for each request. Only the leader keeps its engines current, and streams must not delay its calls.
+// inContainer returns a handler that finds the container and calls serve. It opens a new engine for each request, because only the leader
+// keeps its engines current, and streams must not delay the leader's calls.
 func (s *server) inContainer(find finder, serve handler) func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 	return func(w http.ResponseWriter, r *http.Request, tenant, name string) error {
 		ctx, cancel := context.WithTimeout(r.Context(), inspectTimeout)
@@ -82,7 +83,7 @@ func (s *server) inContainer(find finder, serve handler) func(w http.ResponseWri
 	}
 }
 
-// ofEnvironment returns an environment's Workload. An operator's Workload of the same name does not count.
+// ofEnvironment returns an environment's Workload. It does not match an operator's Workload with the same name.
 func (s *server) ofEnvironment(ctx context.Context, tenant, name string) (*v1alpha1.Workload, error) {
 	w := &v1alpha1.Workload{}
 	if err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(tenant, name)}, w); client.IgnoreNotFound(err) != nil {
@@ -94,7 +95,8 @@ func (s *server) ofEnvironment(ctx context.Context, tenant, name string) (*v1alp
 	return w, nil
 }
 
-// ofOperators returns a Workload that has a node. Its refusals are never NotFound, which callers take for a relay that is not registered.
+// ofOperators returns an operator's Workload that is placed on a node. It never returns NotFound, which callers interpret as an
+// unregistered relay.
 func (s *server) ofOperators(ctx context.Context, _, name string) (*v1alpha1.Workload, error) {
 	w := &v1alpha1.Workload{}
 	if err := s.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, w); client.IgnoreNotFound(err) != nil {

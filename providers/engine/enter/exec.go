@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/relay"
 )
 
-// serveExec reads command, stdin and tty, which mean the same as for pods. A container gets the agent when SSH is asked for.
+// serveExec serves an exec request. The parameters command, stdin and tty mean the same as for pods. The agent is installed in the
+// container when SSH is requested.
 func (s *server) serveExec(w http.ResponseWriter, r *http.Request, c container) error {
 	query := r.URL.Query()
 	command := engine.Command{Args: query["command"], TTY: query.Get("tty") == "true"}

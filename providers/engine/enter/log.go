@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/relay"
 )
 
-// serveLog uses a stream, which unlike a plain body can end with an error. It merges both outputs, as a pod's log does.
+// serveLog serves a container's log over a stream, which unlike a plain response body can end with an error. It merges stdout and stderr,
+// as a pod's log does.
 func serveLog(w http.ResponseWriter, r *http.Request, c container) error {
 	o, err := logOptions(r.URL.Query(), time.Now())
 	if err != nil {

@@ -23,8 +23,8 @@ const installTimeout = 2 * time.Minute
 
 var errNoForwarder = errors.New("cannot run " + inside.Path + " in the container, which may be out of memory or processes")
 
-// servePort connects the caller to a port on the container's loopback. Docker's API has no call for that, and published ports are
-// often out of the provider's reach. So a command in the container makes the connection.
+// servePort connects the caller to a port on the container's loopback interface. Docker's API has no call for that, and the provider often
+// cannot reach published ports, so a command in the container opens the connection.
 func (s *server) servePort(w http.ResponseWriter, r *http.Request, c container) error {
 	port := r.URL.Query().Get("port")
 	if n, err := strconv.ParseUint(port, 10, 16); err != nil || n == 0 {
@@ -45,7 +45,7 @@ func (s *server) servePort(w http.ResponseWriter, r *http.Request, c container) 
 	return nil
 }
 
-// connect leaves the streams untouched until the forwarder has greeted, so that it can be called again.
+// connect forwards the streams to a port. It does not touch them until the forwarder has reported success, so that the call can be retried.
 func (c container) connect(ctx context.Context, port string, s relay.Streams) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -73,7 +73,8 @@ func (c container) connect(ctx context.Context, port string, s relay.Streams) er
 	return err
 }
 
-// install gives a container the agent. Browsers and editors open several connections at once, and may drop the first.
+// install installs the agent in a container. Concurrent calls share one installation that ignores cancellation, because browsers and
+// editors open several connections at once, and may drop the first.
 func (s *server) install(ctx context.Context, c container) error {
 	_, err, _ := s.installs.Do(c.ref.UID, func() (any, error) {
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), installTimeout)

@@ -1,4 +1,5 @@
-// Package group reconciles EngineGroups: it sums their nodes, and keeps the images there. Package workload does the placing.
+// Package group reconciles EngineGroups: it sums the capacity and usage of their nodes, and pulls and prunes the nodes' images. Package
+// workload places the workloads.
 package group
 
 import (

@@ -19,13 +19,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// images pulls a group's images ahead, and prunes the others.
+// images pre-pulls a group's images, and prunes unused images.
 type images struct {
 	client  client.Client
 	engines *node.Engines
 	pulls   *pull.Pulls
 	now     func() time.Time
-	// unused has the time since when each image of a node was seen unused. A restart of the provider only delays pruning.
+	// unused records, for each image of a node, when it was first seen unused. A restart of the provider only delays pruning.
 	unused *utilcache.Expiring
 }
 
@@ -111,7 +111,7 @@ func (i *images) needed(ctx context.Context, on engine.Images, n *v1alpha1.Engin
 	return ids, nil
 }
 
-// remove leaves an image that some other container uses.
+// remove removes an image, unless another container uses it.
 func remove(ctx context.Context, on engine.Images, image engine.Image) error {
 	for _, name := range slices.Concat(image.Names, []string{image.ID}) {
 		if err := on.RemoveImage(ctx, name); err != nil && !errors.Is(err, engine.ErrConflict) && !errors.Is(err, engine.ErrNotFound) {

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// recount is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for
-// those that wait for room.
+// recount is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for those
+// that are waiting for capacity.
 const recount = time.Second
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]

@@ -1,5 +1,5 @@
-// Package imagename parses the names of images. It is apart from package engine to keep its regular expressions out of the shim,
-// which would compile them twice at each start of a workload.
+// Package imagename parses image names. It is separate from package engine to keep its regular expressions out of the shim, which would
+// compile them twice at each start of a workload.
 package imagename
 
 import (
@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Parse checks a name, and completes it: redis is docker.io/library/redis:latest.
+// Parse validates and normalizes an image name: redis becomes docker.io/library/redis:latest.
 func Parse(name string) (reference.Named, error) {
 	named, err := reference.ParseDockerRef(name)
 	if err != nil {
@@ -32,7 +32,7 @@ func Check(names []string) error {
 	return nil
 }
 
-// Login returns the first login for an image, or the zero one.
+// Login returns the first login that matches an image, or the zero Login.
 func Login(image reference.Named, logins engine.Logins) engine.Login {
 	if all := logins.For(reference.Domain(image), reference.Path(image)); len(all) > 0 {
 		return all[0]

@@ -18,7 +18,7 @@ import (
 // An Amount is a quantity of CPU and memory.
 type Amount struct{ MilliCPU, Memory int64 }
 
-// AmountOf converts resources. Nil is nothing.
+// AmountOf converts resources to an Amount. Nil yields the zero Amount.
 func AmountOf(r *v1alpha1.Resources) Amount {
 	if r == nil {
 		return Amount{}
@@ -26,7 +26,7 @@ func AmountOf(r *v1alpha1.Resources) Amount {
 	return Amount{r.CPU.MilliValue(), r.Memory.Value()}
 }
 
-// Resources converts an amount back.
+// Resources converts an Amount to the API type.
 func (a Amount) Resources() *v1alpha1.Resources {
 	return &v1alpha1.Resources{CPU: *resource.NewMilliQuantity(a.MilliCPU, resource.DecimalSI), Memory: *resource.NewQuantity(a.Memory, resource.BinarySI)}
 }
@@ -49,7 +49,7 @@ type entry struct {
 	amount Amount
 }
 
-// A Ledger is safe for concurrent use.
+// A Ledger tracks the workloads' reservations on each node. It is safe for concurrent use.
 type Ledger struct {
 	mu      sync.Mutex
 	loaded  bool
@@ -158,7 +158,7 @@ func (l *Ledger) On(node string) []client.ObjectKey {
 	return slices.Collect(maps.Keys(l.byNode[node]))
 }
 
-// NodeOf returns the node of a workload, or the empty name.
+// NodeOf returns the name of a workload's node, or "".
 func (l *Ledger) NodeOf(workload client.ObjectKey) string {
 	l.mu.Lock()
 	defer l.mu.Unlock()

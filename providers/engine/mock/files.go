@@ -16,7 +16,7 @@ type file struct {
 	content []byte
 }
 
-// locate returns where a path is kept: with the workload, or with its volumes.
+// locate returns the map and key under which a path is stored: in the workload's files, or in its volumes.
 func (e *Engine) locate(w *workload, name string) (files map[string]file, key string) {
 	name = path.Clean("/" + name)
 	for volume, at := range w.spec.Volumes {
@@ -27,7 +27,7 @@ func (e *Engine) locate(w *workload, name string) (files map[string]file, key st
 	return w.files, name
 }
 
-// CopyTo keeps a file.
+// CopyTo stores a file in memory.
 func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content io.Reader) error {
 	var b bytes.Buffer
 	if _, err := io.CopyN(&b, content, f.Size); err != nil {

@@ -44,7 +44,7 @@ func (e *Engine) ListImages(ctx context.Context) ([]engine.Image, error) {
 	return slices.Collect(maps.Values(e.images)), ctx.Err()
 }
 
-// RemoteDigest asks no registry.
+// RemoteDigest returns a digest derived from the name, without querying a registry.
 func (*Engine) RemoteDigest(ctx context.Context, name string, _ engine.Logins) (string, error) {
 	image, err := imageOf(name)
 	return image.ID, cmp.Or(err, ctx.Err())
@@ -61,7 +61,7 @@ func (e *Engine) Push(ctx context.Context, name string, _ engine.Logins) error {
 	return err
 }
 
-// RemoveImage forgets an image.
+// RemoveImage removes a recorded image.
 func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	image, err := imageOf(name)
 	if err != nil {
@@ -82,7 +82,7 @@ func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	})
 }
 
-// Prune finds nothing, since each image has a name.
+// Prune does nothing, because every image has a name.
 func (*Engine) Prune(ctx context.Context) error { return ctx.Err() }
 
 // Build records the names.

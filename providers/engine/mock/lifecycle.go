@@ -79,7 +79,7 @@ func (e *Engine) Start(ctx context.Context, id string) error {
 	})
 }
 
-// Stop ends the simulated process at once.
+// Stop stops the simulated process immediately.
 func (e *Engine) Stop(ctx context.Context, id string, _ time.Duration) error {
 	return e.with(ctx, id, func(w *workload) error {
 		e.end(w, killed)
@@ -124,7 +124,7 @@ func (e *Engine) SetLimits(ctx context.Context, id string, limits engine.Limits)
 	})
 }
 
-// Remove forgets a workload.
+// Remove removes a recorded workload.
 func (e *Engine) Remove(ctx context.Context, ref engine.Ref, o engine.RemoveOptions) error {
 	return e.locked(ctx, func() error {
 		if w := e.byName[nameOf(ref)]; w != nil && w.ref == ref {

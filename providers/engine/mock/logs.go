@@ -32,7 +32,7 @@ func (l logWriter) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// Logs writes what the program has printed.
+// Logs writes the simulated process's output.
 func (e *Engine) Logs(ctx context.Context, id string, o engine.LogOptions, stdout, stderr io.Writer) error {
 	to := map[bool]io.Writer{false: cmp.Or(stdout, io.Discard), true: cmp.Or(stderr, io.Discard)}
 	for next := 0; ; time.Sleep(tick) {
@@ -57,7 +57,7 @@ func (e *Engine) Logs(ctx context.Context, id string, o engine.LogOptions, stdou
 	}
 }
 
-// Attach feeds the program's input, and follows its log.
+// Attach forwards input to the simulated process, and follows its log.
 func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error {
 	since := time.Now()
 	err := e.with(ctx, id, func(w *workload) error {

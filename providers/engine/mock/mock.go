@@ -26,7 +26,8 @@ type Engine struct {
 	watchers     map[*func(engine.Ref)]bool
 }
 
-// New returns an empty machine. Without a program, commands and single runs succeed at once, and other workloads run until stopped.
+// New returns an engine with no workloads. If p is nil, commands and run-once workloads succeed immediately, and other workloads run until
+// stopped.
 func New(p Program) *Engine {
 	return &Engine{
 		program: p, byID: map[string]*workload{}, byName: map[string]*workload{}, volumes: map[string]map[string]file{},

@@ -30,7 +30,7 @@ func (e *Engine) Connect(ctx context.Context, id, network string, address netip.
 	})
 }
 
-// Disconnect forgets the recorded address.
+// Disconnect removes the recorded address.
 func (e *Engine) Disconnect(ctx context.Context, id, network string) error {
 	return e.with(ctx, id, func(w *workload) error {
 		delete(w.Networks, network)

@@ -35,7 +35,7 @@ func (p *process) wait(ctx context.Context) (int, error) {
 	}
 }
 
-// play runs a workload's program, again and again unless it runs once. The caller holds the lock.
+// play runs a workload's Program, and restarts it unless the workload runs once. The caller must hold the lock.
 func (e *Engine) play(ctx context.Context, w *workload) {
 	p := &process{done: make(chan struct{})}
 	ctx, p.kill = context.WithCancel(ctx)

@@ -22,7 +22,7 @@ import (
 // errCredential marks a Secret that is missing or unusable.
 var errCredential = errors.New("cannot use the credentials")
 
-// access is all that a connection depends on.
+// access holds all the inputs of a connection to a node.
 type access struct {
 	endpoint *url.URL
 	hostKeys []string
@@ -48,7 +48,7 @@ func (e *Engines) accessTo(ctx context.Context, n *v1alpha1.EngineNode) (access,
 	return e.accessWith(ctx, n, secret.Data)
 }
 
-// secretOf returns the empty name for a node without credentials.
+// secretOf returns the key of a node's credentials Secret. The name is empty for a node without credentials.
 func secretOf(n *v1alpha1.EngineNode) client.ObjectKey {
 	if n.Spec.ForProvider.Context != nil {
 		return claimed(n).Kept()
@@ -76,7 +76,8 @@ func (e *Engines) accessWith(ctx context.Context, n *v1alpha1.EngineNode, secret
 	return a, err
 }
 
-// ConfigOf returns an object's provider config. The default one may be absent. A tenant's machine gets only what is safe to show it.
+// ConfigOf returns an object's provider config. The default config need not exist. For a tenant's machine, the result has only the settings
+// that are safe to expose to the tenant.
 func ConfigOf(ctx context.Context, c client.Client, obj client.Object) (v1alpha1.ProviderConfigSpec, error) {
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c, obj)
 	if _, key := kit.ConfigRef(obj); key == (client.ObjectKey{Name: names.DefaultProviderConfig}) {
@@ -91,9 +92,9 @@ func ConfigOf(ctx context.Context, c client.Client, obj client.Object) (v1alpha1
 	return config, err
 }
 
-// digest changes when a connection has to be opened again.
+// digest returns a hash that changes when the connection must be reopened.
 func (a access) digest() [sha256.Size]byte {
-	if a.endpoint.Scheme == "mock" { // Its workloads live in the engine.
+	if a.endpoint.Scheme == "mock" { // Reopening a mock engine would lose its workloads.
 		return sha256.Sum256([]byte(a.endpoint.String()))
 	}
 	c := a.config

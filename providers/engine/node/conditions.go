@@ -23,7 +23,7 @@ import (
 
 var errGone = errors.New("an operator has declared the machine gone: delete its remaining Workloads, and then the node")
 
-// report sets Reachable and Ready. Workloads check Reachable, because they still need a node whose Ready says Deleting.
+// report sets the Reachable and Ready conditions. Workloads check Reachable, because they still need a node whose Ready reason is Deleting.
 func report(n *v1alpha1.EngineNode, err error) {
 	c := xpv2.Available().WithObservedGeneration(n.Generation)
 	if err != nil {
@@ -42,7 +42,7 @@ func report(n *v1alpha1.EngineNode, err error) {
 	n.SetConditions(c)
 }
 
-// drainProgress is empty unless the node is draining.
+// drainProgress returns a message about the progress of a drain, or "" if the node is not draining.
 func drainProgress(n *v1alpha1.EngineNode) string {
 	switch usage := n.Status.AtProvider.Usage; {
 	case n.Spec.ForProvider.Availability != v1alpha1.NodeDrain || usage == nil:
@@ -76,7 +76,7 @@ func explain(err error, endpoint string) (xpv2.ConditionReason, string) {
 	case errors.Is(err, errGone), !strings.HasPrefix(endpoint, "tcp://"):
 		return steading.ReasonTargetUnreachable, ""
 	default:
-		// With TLS 1.3 a refused client certificate may look like any other closed connection.
+		// With TLS 1.3, a rejected client certificate may look like any other closed connection.
 		return steading.ReasonTargetUnreachable, "check that the daemon runs, and accepts the Secret's tls.crt: "
 	}
 }

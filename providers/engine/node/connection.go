@@ -16,9 +16,9 @@ import (
 )
 
 const (
-	// sweep is the time between two pings, and the longest between two tries to connect.
+	// sweep is the interval between pings, and the maximum delay between connection attempts.
 	sweep = 10 * time.Second
-	// answerTimeout is how long a node may take to answer a ping, or to describe itself.
+	// answerTimeout is how long a node may take to respond to a ping, or to describe itself.
 	answerTimeout = 30 * time.Second
 )
 
@@ -37,7 +37,7 @@ func (c *connection) get() (engine.Engine, error) {
 	return c.engine, nil
 }
 
-// follow watches the node until ctx is done. It calls turned when a watch starts, and when the node fails in a new way.
+// follow watches the node until ctx is done. It calls turned when a watch starts, and when the node fails with a different error.
 func (c *connection) follow(ctx context.Context, turned func(), changed func(engine.Ref)) {
 	defer c.engine.Close() //nolint:errcheck // No caller is left to report the error to.
 	for pause := time.Second; ; pause = min(2*pause, sweep) {
@@ -62,7 +62,8 @@ func (c *connection) follow(ctx context.Context, turned func(), changed func(eng
 
 var errSilent = errors.New("the node does not answer")
 
-// watch also ends when a ping fails: the events of a hung node look like those of an idle one.
+// watch watches the node's events until the watch or a ping fails. The ping is needed because a hung node, like an idle one, sends no
+// events.
 func (c *connection) watch(ctx context.Context, started func(), changed func(engine.Ref)) error {
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/mock"
 )
 
-// hanging is a node that may accept calls and answer none.
+// hanging is a node that can be set to accept calls without ever responding.
 type hanging struct {
 	engine.Engine
 	hangs, closed atomic.Bool

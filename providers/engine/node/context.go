@@ -16,7 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// tenantNode is one reconcile of a node that a Context composes. It adds the claim's credential and status to that of any node.
+// tenantNode handles one reconcile of a node that a Context composes. In addition to the logic for any node, it manages the claim's
+// credential and status.
 type tenantNode struct {
 	*external
 	credentials
@@ -28,7 +29,7 @@ func claimOf(n *v1alpha1.EngineNode) kit.Claim {
 	return kit.ContextClaim(cmp.Or(n.Spec.ForProvider.Context, &v1alpha1.NodeContext{}).Claim)
 }
 
-// tenantOf is empty for an operator's node.
+// tenantOf returns a node's tenant, or "" for an operator's node.
 func tenantOf(n *v1alpha1.EngineNode) string {
 	return cmp.Or(n.Spec.ForProvider.Context, &v1alpha1.NodeContext{}).Identity.Tenant
 }
@@ -61,7 +62,7 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit
 	return kit.Unknown, fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %s%w", advice, refused)
 }
 
-// remains reports whether anything of a deleted node is left on the control plane.
+// remains reports whether any object that belongs to a deleted node still exists on the control plane.
 func (e *tenantNode) remains(ctx context.Context, n *v1alpha1.EngineNode) (kit.State, error) {
 	right, found, err := keep.Find(ctx, e.uncached, readerOf(n))
 	if e.kept != nil || found && right.GetDeletionTimestamp() == nil && kit.Ours(right, claimed(n).Identity, "") == nil {
@@ -82,8 +83,8 @@ func (e *tenantNode) Delete(ctx context.Context, n *v1alpha1.EngineNode) error {
 	return e.claims.Deleting(ctx, claimOf(n))
 }
 
-// waitForEnvironments lists the machine's remaining environments on the claim. The deletion counts as blocked while somebody has to
-// act.
+// waitForEnvironments lists the machine's remaining environments on the claim. The deletion is reported as blocked while any of them still
+// has to be deleted by a user.
 func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.EngineNode) error {
 	var all, staying kit.Standing
 	for _, name := range e.workloads {

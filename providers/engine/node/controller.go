@@ -1,4 +1,4 @@
-// Package node reconciles EngineNodes, and keeps the connections to them.
+// Package node reconciles EngineNodes, and maintains the connections to them.
 package node
 
 import (
@@ -38,7 +38,7 @@ func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
 	if err := mgr.Add(secrets); err != nil {
 		return nil, errors.Wrap(err, "cannot watch Secrets")
 	}
-	// Management policies may skip Delete, so the connection ends with the object.
+	// Management policies may skip Delete, so close the connection when the object is removed.
 	forget := func(ctx context.Context, n client.Object) []reconcile.Request {
 		engines.forget(n.GetName())
 		secrets.Of(ctx, n.GetName())
@@ -134,7 +134,7 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	o := &n.Status.AtProvider
 	o.Type, o.Version, o.CPUs, o.Resources = fmt.Sprintf("%.32s", seen.Type), fmt.Sprintf("%.128s", seen.Version), seen.CPUs, seen.Resources
 	o.Architecture = fmt.Sprintf("%.32s", seen.Architecture)
-	if n.Spec.ForProvider.Context != nil { // A tenant's machine may report anything.
+	if n.Spec.ForProvider.Context != nil { // Data from a tenant's machine is untrusted.
 		o.Resources = nil
 	}
 	o.Memory, o.Storage = resource.NewQuantity(seen.Memory, resource.BinarySI), nil

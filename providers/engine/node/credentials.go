@@ -24,7 +24,8 @@ import (
 )
 
 const (
-	// keptType is the only type of Secret that this provider may write.
+	// keptType is the type of the Secrets that store the last working credential. It is the only type of Secret that this provider may
+	// write.
 	keptType corev1.SecretType = "steading.dev/machine-credential"
 	// tryTimeout leaves a reconcile enough time to fall back to the last good credential.
 	tryTimeout = 20 * time.Second
@@ -50,7 +51,7 @@ func newCredentials(mgr manager.Manager, claims *kit.ClaimReporter, watches *ten
 	}
 }
 
-// claimed is the Context of a composed node.
+// claimed returns the Context that a composed node belongs to.
 func claimed(n *v1alpha1.EngineNode) credential.Context {
 	p, c := n.Spec.ForProvider, n.Spec.ForProvider.Context
 	return credential.Context{
@@ -59,13 +60,13 @@ func claimed(n *v1alpha1.EngineNode) credential.Context {
 	}
 }
 
-// readerOf is the binding by which the provider reads in the tenant's namespace.
+// readerOf returns the RoleBinding that lets the provider read in the tenant's namespace.
 func readerOf(n *v1alpha1.EngineNode) *rbacv1.RoleBinding {
 	c := n.Spec.ForProvider.Context
 	return tenantrefs.Right(names.ProviderEngine, c.Claim.Namespace, names.MachineReader(c.Claim.Name), names.MachineReaderRole, c.Identity)
 }
 
-// renew keeps the claim's credential if it is new and the machine accepts it.
+// renew stores the claim's credential if it is new and the machine accepts it.
 func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 	c := claimed(n)
 	of, refused := e.offer(ctx, n)
@@ -74,14 +75,14 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 			return e.keeper.Keep(ctx, c, e.kept, of)
 		}
 	}
-	// A kept Secret that was adopted gets our identity, and one that somebody deleted is made anew.
+	// Stamp an adopted credential Secret with this Context's identity, and recreate one that was deleted.
 	if e.kept != nil && (!kit.Stamped(e.kept, c.Identity) || meta.WasDeleted(e.kept) && !meta.WasDeleted(n)) {
 		return cmp.Or(e.keeper.Keep(ctx, c, e.kept, credential.Offer{Data: e.kept.Data, Version: e.kept.Annotations[credential.AnnotationSource]}), refused)
 	}
 	return refused
 }
 
-// offer reads the claim's credential, and watches it. It has only the keys that the endpoint needs.
+// offer reads and watches the claim's credential. The result has only the keys that the endpoint needs.
 func (e *tenantNode) offer(ctx context.Context, n *v1alpha1.EngineNode) (of credential.Offer, _ error) {
 	c := claimed(n)
 	// Ciphertext needs no RoleBinding, but reading the variables of environments does.
@@ -112,7 +113,7 @@ func (e *tenantNode) offer(ctx context.Context, n *v1alpha1.EngineNode) (of cred
 	return of, nil
 }
 
-// try connects with a credential, beside the connection that is in use.
+// try tests a credential on a separate connection, without affecting the connection that is in use.
 func (e *tenantNode) try(ctx context.Context, n *v1alpha1.EngineNode, of credential.Offer) error {
 	a, err := e.engines.accessWith(ctx, n, of.Data)
 	if err != nil {
@@ -128,7 +129,7 @@ func (e *tenantNode) try(ctx context.Context, n *v1alpha1.EngineNode, of credent
 	return on.Ping(ctx)
 }
 
-// release deletes all that was made to read and keep the credential.
+// release deletes all objects that were created to read and store the credential.
 func (e *tenantNode) release(ctx context.Context, n *v1alpha1.EngineNode) error {
 	e.watches.Of(ctx, n.Name)
 	if err := e.source.Unrequest(ctx, claimed(n)); err != nil {

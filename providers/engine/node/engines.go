@@ -20,14 +20,14 @@ import (
 )
 
 const (
-	// recount is how long changes of a node's usage are gathered for one write.
+	// recount is how long changes of a node's usage are batched into one status write.
 	recount = time.Second
 	// recountSpacing is the extra delay for each other node with a pending recount. A burst spreads over all nodes, and would otherwise
 	// cost a write for each workload.
 	recountSpacing = 250 * time.Millisecond
 )
 
-// Engines keeps one engine for each EngineNode, and turns its events into reconciles.
+// Engines maintains one engine for each EngineNode, and turns its events into reconciles.
 type Engines struct {
 	// Workloads enqueues the Workloads that changed on their nodes.
 	Workloads kit.Trigger
@@ -44,7 +44,7 @@ type Engines struct {
 	open map[string]*connection // by the node's name
 }
 
-// Of returns a node's engine, or why it does not answer.
+// Of returns a node's engine, or the error that makes the node unreachable.
 func (e *Engines) Of(ctx context.Context, n *v1alpha1.EngineNode) (_ engine.Engine, err error) {
 	e.mu.Lock()
 	c, ok := e.open[n.Name]
@@ -86,7 +86,7 @@ func (e *Engines) refresh(ctx context.Context, n *v1alpha1.EngineNode) (*connect
 			e.Workloads.EnqueueKey(w)
 		}
 	}, func(ref engine.Ref) {
-		// A tenant's machine may report anything.
+		// Events from a tenant's machine are untrusted, so accept only those for the node's own workloads.
 		if w := (client.ObjectKey{Namespace: ref.Namespace, Name: ref.Name}); e.Ledger.NodeOf(w) == name {
 			e.Workloads.EnqueueKey(w)
 		}
@@ -134,7 +134,7 @@ func NameOf(w *v1alpha1.Workload) string {
 	return cmp.Or(w.Spec.ForProvider.Node, w.Status.AtProvider.Node)
 }
 
-// Open returns a further engine of a node, which the caller closes. Unlike [Engines.Of] it works on every replica.
+// Open opens a new engine for a node, which the caller must close. Unlike [Engines.Of], it works on every replica.
 func (e *Engines) Open(ctx context.Context, n *v1alpha1.EngineNode) (engine.Engine, error) {
 	a, err := e.accessTo(ctx, n)
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/ledger"
 )
 
-// Reachable reports whether a node answered when it was last asked.
+// Reachable reports whether a node responded to the last check.
 func Reachable(n *v1alpha1.EngineNode) bool {
 	return n.GetCondition(steading.ConditionReachable).Status == corev1.ConditionTrue && n.Spec.ForProvider.Availability != v1alpha1.NodeGone
 }
@@ -35,7 +35,7 @@ func Active(ctx context.Context, r client.Reader, group string) (map[string]*v1a
 	return active, errors.Wrap(err, "cannot list EngineNodes")
 }
 
-// Capacity returns what a group may grant of a node.
+// Capacity returns the resources of a node that a group may grant.
 func Capacity(n *v1alpha1.EngineNode, g *v1alpha1.EngineGroup) ledger.Amount {
 	seen, p := n.Status.AtProvider, g.Spec.ForProvider
 	memory := ptr.Deref(seen.Memory, resource.Quantity{})

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// scrapeTimeout is half of Prometheus' default. Workloads that have not answered by then are left out.
+// scrapeTimeout is half of Prometheus' default. Workloads that have not responded by then are omitted.
 const scrapeTimeout = 5 * time.Second
 
 var (
@@ -25,7 +25,8 @@ var (
 		"Working set of the running workloads of a docker or process node.", []string{"node"}, nil)
 )
 
-// meters queries the nodes at each scrape. Keeping these figures in a status would cost a write for each change.
+// meters is a Prometheus collector that queries the nodes at each scrape. Storing these values in a status would cost a write for each
+// change.
 type meters struct {
 	engines *Engines
 
@@ -33,18 +34,19 @@ type meters struct {
 	nodes map[string]*nodeUse
 }
 
-// nodeUse sums the usage of a node's workloads. Series by workload would grow with each runner's job.
+// nodeUse sums the usage of a node's workloads. A series per workload would add a series for every runner job.
 type nodeUse struct {
 	mu          sync.Mutex
 	cpu, memory float64
-	// The CPU seconds of each workload at the scrape before, and at this one.
+	// The CPU seconds of each workload at the previous scrape and at the current one.
 	before, now map[string]float64
 }
 
 // next begins a scrape.
 func (u *nodeUse) next() { u.before, u.now, u.memory = u.now, map[string]float64{}, 0 }
 
-// add counts only what a workload has used since the scrape before, so the sum does not fall when one goes.
+// add adds only the CPU time that a workload has used since the previous scrape, so that the sum does not decrease when a workload is
+// removed.
 func (u *nodeUse) add(id string, cpu, memory float64) {
 	u.mu.Lock()
 	defer u.mu.Unlock()
@@ -62,7 +64,7 @@ func (*meters) Describe(to chan<- *prometheus.Desc) {
 	to <- memoryUsed
 }
 
-// Collect asks for all workloads at once, since docker 20.10 takes up to a second for each.
+// Collect queries all workloads concurrently, because Docker 20.10 takes up to a second for each.
 func (m *meters) Collect(to chan<- prometheus.Metric) {
 	m.mu.Lock()
 	defer m.mu.Unlock()

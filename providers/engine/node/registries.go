@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// internalNetworks are private although [netip.Addr.IsPrivate] does not say so. Clusters use them for pods and services.
+// internalNetworks are private, although [netip.Addr.IsPrivate] reports false for them. Clusters use them for pods and services.
 var internalNetworks = []netip.Prefix{
 	netip.MustParsePrefix("100.64.0.0/10"), netip.MustParsePrefix("198.18.0.0/15"), netip.MustParsePrefix("240.0.0.0/4"),
 	netip.MustParsePrefix("64:ff9b:1::/48"),
@@ -17,12 +17,13 @@ var internalNetworks = []netip.Prefix{
 // nat64 addresses end in an IPv4 address.
 var nat64 = netip.MustParsePrefix("64:ff9b::/96")
 
-// registryDialer keeps a tenant from copying images out of the provider's network to its own machine.
+// registryDialer returns a dialer for registries. It prevents a tenant from copying images from the provider's private network to the
+// tenant's own machine.
 func (a access) registryDialer() *net.Dialer {
 	dialer := a.policy.Dialer(dialTimeout)
 	check := dialer.Control
 	dialer.Control = func(network, to string, c syscall.RawConn) error {
-		at, _ := netip.ParseAddrPort(to) // The policy refuses what does not parse.
+		at, _ := netip.ParseAddrPort(to) // The policy rejects an unparsable address.
 		ip := at.Addr().Unmap().WithZone("")
 		if b := ip.As16(); nat64.Contains(ip) {
 			ip = netip.AddrFrom4([4]byte(b[12:]))

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/sampling"
 )
 
-// cpuWindow is the time between the two readings of a CPU counter. Kubernetes' metrics-server has the same.
+// cpuWindow is the interval between the two readings of a CPU counter. Kubernetes' metrics-server uses the same interval.
 const cpuWindow = 15 * time.Second
 
 // SetupSampler adds the sampler of the environments on machines to the manager.
@@ -62,7 +62,7 @@ func (e *Engines) measure(ctx context.Context, c clock.Clock) ([]sampling.Figure
 	return figures, errors.Join(failures...)
 }
 
-// meterOf returns nil if the node does not answer, or its engine has no figures.
+// meterOf returns a node's meter, or nil if the node is unreachable or its engine does not report usage.
 func (e *Engines) meterOf(node string) engine.Meter {
 	e.mu.Lock()
 	c := e.open[node]

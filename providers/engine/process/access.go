@@ -9,17 +9,17 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// Logs writes the output that the node has kept.
+// Logs writes the output that the node has stored.
 func (e *Engine) Logs(ctx context.Context, id string, o engine.LogOptions, stdout, stderr io.Writer) error {
 	return e.exchange(ctx, wire.Request{Op: wire.Logs, ID: id, Logs: o}, nil, nil, stdout, stderr)
 }
 
-// Attach passes input on, and follows the output from now on.
+// Attach forwards input to the main process, and streams its new output.
 func (e *Engine) Attach(ctx context.Context, id string, s engine.Streams) error {
 	return e.exchange(ctx, wire.Request{Op: wire.Attach, ID: id}, input(s, true), nil, s.Stdout, s.Stderr)
 }
 
-// Exec runs a command in the workload's unit. One that cannot be executed says why on stderr, and exits with 126.
+// Exec runs a command in the workload's unit. If the command cannot be executed, the reason is written to stderr and the exit code is 126.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (code int, err error) {
 	command := wire.Command{Args: c.Args, Env: c.Env, User: c.User, WorkingDir: c.WorkingDir, TTY: c.TTY}
 	if c.Record != nil {
@@ -36,7 +36,7 @@ func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine
 	return code, err
 }
 
-// input sends stdin and sizes. Without stdin it ends the process's input, unless keepOpen.
+// input returns an upload that sends stdin and terminal sizes. If there is no stdin, it closes the process's input, unless keepOpen is set.
 func input(s engine.Streams, keepOpen bool) upload {
 	return func(ctx context.Context, stream *wire.Stream) (err error) {
 		sent, sizes := make(chan error, 1), s.Resize
@@ -62,7 +62,7 @@ func input(s engine.Streams, keepOpen bool) upload {
 	}
 }
 
-// WaitExec returns a command's exit code. The node forgets it after a day, or when the workload's run ends.
+// WaitExec returns a command's exit code. The node discards the code after a day, or when the workload's run ends.
 func (e *Engine) WaitExec(ctx context.Context, id, execID string) (int, error) {
 	return get[int](ctx, e, wire.Request{Op: wire.WaitExec, ID: id, Command: wire.Command{ID: execID}})
 }

@@ -13,14 +13,14 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// Bounds on what the provider holds in memory of an image, which may be a tenant's.
+// Limits on the parts of an image that the provider holds in memory. The image may come from a tenant.
 const (
 	maxManifest = 128 << 10
 	maxConfig   = 4 << 20
 	maxWindow   = 32 << 20
 )
 
-// smallManifests bounds manifests and indexes. The library would decode 100 MiB.
+// smallManifests is a transport that limits the size of manifests and indexes. The library would decode up to 100 MiB.
 type smallManifests struct{ next http.RoundTripper }
 
 func (t smallManifests) RoundTrip(r *http.Request) (*http.Response, error) {

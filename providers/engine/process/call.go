@@ -10,14 +10,14 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// A call is a request whose answer is being read.
+// A call is a request whose response is being read.
 type call struct {
 	wire.Stream
 
 	end func()
 }
 
-// An upload sends what follows a request. Its error fails the call.
+// An upload sends the data that follows a request. If it returns an error, the call fails.
 type upload func(context.Context, *wire.Stream) error
 
 // do makes a call that has no result.
@@ -40,7 +40,7 @@ func (e *Engine) exchange(ctx context.Context, r wire.Request, send upload, resu
 	return c.Await(result, stdout, stderr)
 }
 
-// download makes a call that answers with a header and a file.
+// download makes a call whose response is a header and a file.
 func (e *Engine) download(ctx context.Context, r wire.Request, header any) (io.ReadCloser, error) {
 	c, err := e.open(ctx, r, nil)
 	if err != nil {
@@ -64,7 +64,7 @@ func (d downloaded) Close() error {
 	return nil
 }
 
-// open returns once the shim begins to answer.
+// open sends a request, and returns once the shim begins to respond.
 func (e *Engine) open(ctx context.Context, r wire.Request, send upload) (*call, error) {
 	conn, err := e.connection(ctx)
 	if err != nil {
@@ -102,7 +102,7 @@ func requestBody(ctx context.Context, r wire.Request, send upload, fail context.
 		if err == nil && send != nil {
 			err = send(ctx, stream)
 		}
-		// The pipe closes when the shim answers early, and that answer says why.
+		// The pipe is closed if the shim responds early, and that response contains the reason.
 		if err != nil && !errors.Is(err, io.ErrClosedPipe) {
 			fail(err)
 		}

@@ -20,7 +20,8 @@ const (
 	connectTimeout = 5 * time.Minute
 )
 
-// An attempt to connect is shared by all calls, and outlasts one that gives up. Its results are set once done is closed.
+// An attempt is a connection attempt. It is shared by all calls, and continues if a call is canceled. Its results are set once done is
+// closed.
 type attempt struct {
 	done   chan struct{}
 	hangUp context.CancelFunc
@@ -91,7 +92,7 @@ func (e *Engine) connect(ctx context.Context, a *attempt) error {
 	context.AfterFunc(ctx, func() { _ = tcp.Close() })
 	_ = tcp.SetDeadline(time.Now().Add(loginTimeout))
 	c, channels, requests, err := ssh.NewClientConn(tcp, address, e.login)
-	if err != nil && strings.Contains(err.Error(), "unable to authenticate") { // The library has no type for it.
+	if err != nil && strings.Contains(err.Error(), "unable to authenticate") { // The library has no error type for this.
 		return fmt.Errorf("%w: add the public key to the authorized_keys of user %s", ErrLogin, e.login.User)
 	}
 	if err != nil {
@@ -110,7 +111,7 @@ func (e *Engine) connect(ctx context.Context, a *attempt) error {
 	return tcp.SetDeadline(time.Time{})
 }
 
-// Close ends the connection and all calls. Workloads go on.
+// Close closes the connection and cancels all calls. Workloads keep running.
 func (e *Engine) Close() error {
 	e.mu.Lock()
 	defer e.mu.Unlock()

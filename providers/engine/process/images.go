@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// nameOrID completes a name, and leaves an ID as it is.
+// nameOrID normalizes an image name, and returns an image ID unchanged.
 func nameOrID(name string) (string, error) {
 	if _, err := v1.NewHash(name); err == nil {
 		return name, nil
@@ -59,10 +59,10 @@ func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	return e.do(ctx, wire.Request{Op: wire.RemoveImage, Name: name})
 }
 
-// Prune also deletes what interrupted pulls have left.
+// Prune removes unused images without a name, and the leftovers of interrupted pulls.
 func (e *Engine) Prune(ctx context.Context) error { return e.do(ctx, wire.Request{Op: wire.Prune}) }
 
-// Commit copies a workload's files, and freezes it meanwhile.
+// Commit creates an image from a workload's files. The workload is frozen during the copy.
 func (e *Engine) Commit(ctx context.Context, id string, names []string) error {
 	if len(names) == 0 {
 		return fmt.Errorf("%w: the image needs a name", engine.ErrInvalid)

@@ -29,7 +29,7 @@ func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, 
 	return get[engine.Workload](ctx, e, wire.Request{Op: wire.Inspect, Ref: ref})
 }
 
-// FindUID searches the records. Of several workloads with that name it takes the one that started last.
+// FindUID searches the node's workload records. If several workloads have that name, it returns the UID of the one that started last.
 func (e *Engine) FindUID(ctx context.Context, namespace, name string) (string, error) {
 	return get[string](ctx, e, wire.Request{Op: wire.FindUID, Ref: engine.Ref{Namespace: namespace, Name: name}})
 }
@@ -44,7 +44,7 @@ func (e *Engine) Stop(ctx context.Context, id string, grace time.Duration) error
 	return e.do(ctx, wire.Request{Op: wire.Stop, ID: id, Grace: grace})
 }
 
-// SetRestart holds for the present run. Start restarts a workload in any case.
+// SetRestart applies only to the current run. The next Start enables restarts again.
 func (e *Engine) SetRestart(ctx context.Context, id string, restart bool) error {
 	return e.do(ctx, wire.Request{Op: wire.SetRestart, ID: id, Restart: restart})
 }
@@ -59,7 +59,7 @@ func (e *Engine) Resume(ctx context.Context, id string) error {
 	return e.do(ctx, wire.Request{Op: wire.Resume, ID: id})
 }
 
-// Wait returns the exit code. It is 137 if the machine went down under the workload.
+// Wait returns the exit code. It is 137 if the machine went down while the workload was running.
 func (e *Engine) Wait(ctx context.Context, id string) (int, error) {
 	return get[int](ctx, e, wire.Request{Op: wire.Wait, ID: id})
 }

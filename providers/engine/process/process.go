@@ -1,7 +1,7 @@
-// Package process is the engine of bare machines: it runs workloads as transient systemd units, over SSH.
+// Package process implements the engine for machines without a container runtime. It runs workloads as transient systemd units, over SSH.
 //
-// The engine uploads one static program, the shim, and keeps one session to it that carries all calls. Nothing of a workload passes
-// through a shell. Images come through the provider, so that a node needs neither a route nor a login to a registry.
+// The engine uploads one static binary, the shim, and maintains one session to it that carries all calls. No workload data passes through a
+// shell. Images are streamed through the provider, so a node needs neither a route to a registry nor registry credentials.
 package process
 
 import (
@@ -27,25 +27,26 @@ import (
 // A Dialer opens connections.
 type Dialer = func(ctx context.Context, network, address string) (net.Conn, error)
 
-// Options say how a machine is reached.
+// Options specify how to connect to a machine.
 type Options struct {
 	// Endpoint is process://[user@]host[:port].
 	Endpoint *url.URL
-	// User logs in unless the endpoint names one. Default root; any other needs sudo without a password.
+	// User is the SSH user, unless the endpoint names one. The default is root. Any other user needs passwordless sudo.
 	User string
 	// PrivateKey of that user, without a passphrase.
 	PrivateKey []byte
-	// HostKeys that the machine may show, each as "type base64". Without any, every call fails with [engine.ErrHostKey].
+	// HostKeys are the host keys that the machine may present, each as "type base64". If there are none, every call fails with
+	// [engine.ErrHostKey].
 	HostKeys []string
-	// Dial reaches the machine.
+	// Dial connects to the machine.
 	Dial Dialer
-	// DialRegistry reaches registries. Default Dial.
+	// DialRegistry connects to registries. It defaults to Dial.
 	DialRegistry Dialer
 	// Root is the machine's folder for workloads and images. Default /var/lib/steading.
 	Root string
 	// PlainHTTPRegistries are the hosts of registries that may be reached without TLS.
 	PlainHTTPRegistries []string
-	// Shims is the folder with steading-shim-amd64 and its like. Default: that of this program.
+	// Shims is the directory with steading-shim-amd64 and the shims for other architectures. It defaults to the directory of this binary.
 	Shims string
 }
 
@@ -73,12 +74,12 @@ var ErrPrivateKey = errors.New("ssh-privatekey has to be a private key without a
 // ErrLogin means that the machine does not accept the private key.
 var ErrLogin = errors.New("the node refuses the login")
 
-// plainPath needs no escaping for systemd or overlayfs.
+// plainPath matches paths that need no escaping for systemd or overlayfs.
 var plainPath = regexp.MustCompile(`^(/\w[\w.-]*)+$`)
 
 const defaultRoot = "/var/lib/steading"
 
-// VolumeFolder returns where a machine with an [Options.Root] has a workload's volume.
+// VolumeFolder returns the directory of a workload's volume on a machine whose [Options.Root] is root.
 func VolumeFolder(root string, ref engine.Ref, name string) string {
 	return (&store.Workload{Root: store.Root(cmp.Or(root, defaultRoot)), ID: store.IDOf(ref)}).Volume(name)
 }
@@ -98,7 +99,7 @@ func New(o Options) (*Engine, error) {
 	return &Engine{options: o, login: login, registries: newRegistryTransport(o.DialRegistry)}, nil
 }
 
-// Node describes the machine, or lists all that it lacks.
+// Node describes the machine, or returns an error that lists its missing requirements.
 func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 	return get[engine.Node](ctx, e, wire.Request{Op: wire.Node})
 }
@@ -124,23 +125,23 @@ func (e *Engine) Watch(ctx context.Context, started func(), changed func(engine.
 	}
 }
 
-// Raw is not offered.
+// Raw is not implemented.
 func (*Engine) Raw(context.Context, string, string, []byte) ([]byte, error) {
 	return nil, fmt.Errorf("%w: raw operations need a virt node", engine.ErrNotImplemented)
 }
 
-// Build is not offered.
+// Build is not implemented.
 func (*Engine) Build(context.Context, engine.Build, io.Writer) error {
 	return fmt.Errorf("%w: Dockerfiles are built on docker nodes", engine.ErrNotImplemented)
 }
 
 var errNoNetworks = fmt.Errorf("%w: a process node has no networks to join", engine.ErrNotImplemented)
 
-// ListNetworks is not offered.
+// ListNetworks is not implemented.
 func (*Engine) ListNetworks(context.Context) ([]engine.Network, error) { return nil, errNoNetworks }
 
-// Connect is not offered.
+// Connect is not implemented.
 func (*Engine) Connect(context.Context, string, string, netip.Addr) error { return errNoNetworks }
 
-// Disconnect is not offered.
+// Disconnect is not implemented.
 func (*Engine) Disconnect(context.Context, string, string) error { return errNoNetworks }

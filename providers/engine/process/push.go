@@ -26,7 +26,7 @@ func (e *Engine) Push(ctx context.Context, image string, logins engine.Logins) e
 }
 
 func (e *Engine) push(ctx context.Context, name string, logins engine.Logins) error {
-	ctx, cancel := context.WithCancel(ctx) // Ends the export if the registry has the layer.
+	ctx, cancel := context.WithCancel(ctx) // Cancels the export if the registry already has the layer.
 	defer cancel()
 	ref, options, err := e.locate(ctx, name, logins)
 	if err != nil {

@@ -22,7 +22,7 @@ func newRegistryTransport(dial Dialer) *http.Transport {
 	return &http.Transport{DialContext: dial, TLSHandshakeTimeout: 30 * time.Second, IdleConnTimeout: time.Minute, ForceAttemptHTTP2: true}
 }
 
-// tlsOnly refuses plain HTTP, which the library would fall back to for every private address.
+// tlsOnly is a transport that rejects plain HTTP, which the library would fall back to for every private IP address.
 type tlsOnly struct {
 	next   http.RoundTripper
 	except []string
@@ -35,7 +35,8 @@ func (t tlsOnly) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.next.RoundTrip(r)
 }
 
-// locate returns where an image is, and how to get there. The reference prints as [imagename.Parse] writes it.
+// locate returns an image's reference, and the options for accessing its registry. The reference prints in the normalized form of
+// [imagename.Parse].
 func (e *Engine) locate(ctx context.Context, image string, logins engine.Logins) (name.Reference, []remote.Option, error) {
 	named, err := imagename.Parse(image)
 	if err != nil {
@@ -56,7 +57,7 @@ func (e *Engine) locate(ctx context.Context, image string, logins engine.Logins)
 	return ref, options, nil
 }
 
-// RemoteDigest asks the registry, without the node.
+// RemoteDigest queries the registry directly, without involving the node.
 func (e *Engine) RemoteDigest(ctx context.Context, image string, logins engine.Logins) (string, error) {
 	ref, options, err := e.locate(ctx, image, logins)
 	if err != nil {
@@ -69,7 +70,8 @@ func (e *Engine) RemoteDigest(ctx context.Context, image string, logins engine.L
 	return found.Digest.String(), nil
 }
 
-// registryError leaves out the body of an answer: a tenant could name any server that the provider reaches.
+// registryError wraps an error from a registry. It omits the response body, because a tenant could name any server that the provider can
+// reach.
 func registryError(ctx context.Context, verb, image string, err error) error {
 	switch refusal, refused := errors.AsType[*transport.Error](err); {
 	case err == nil:

@@ -30,7 +30,7 @@ const (
 
 var architectures = map[string]string{"Linux x86_64": "amd64", "Linux aarch64": "arm64"}
 
-// startShim returns a connection to this version's shim, which it uploads if the node lacks it.
+// startShim returns a connection to this version's shim, which it uploads if the node does not have it.
 func (e *Engine) startShim(client *ssh.Client) (conn net.Conn, architecture string, err error) {
 	answer, err := run(client, nil, "sh", "-c", probeScript)
 	if err != nil {

@@ -49,7 +49,7 @@ func newLogin(o Options) (*ssh.ClientConfig, error) {
 
 func keyText(key ssh.PublicKey) string { return string(bytes.TrimSpace(ssh.MarshalAuthorizedKey(key))) }
 
-// commandLine quotes arguments for the user's shell. Every remote command is made here.
+// commandLine quotes arguments for the user's shell. Every remote command line is built by this function.
 func commandLine(args []string) string {
 	words := make([]string, len(args))
 	for i, arg := range args {
@@ -58,7 +58,7 @@ func commandLine(args []string) string {
 	return strings.Join(words, " ")
 }
 
-// run runs a command, and returns its last line. Earlier ones may be the shell's greeting.
+// run runs a command, and returns the last line of its output. Earlier lines may come from the login shell.
 func run(client *ssh.Client, stdin io.Reader, args ...string) (string, error) {
 	session, err := client.NewSession()
 	if err != nil {
@@ -73,7 +73,7 @@ func run(client *ssh.Client, stdin io.Reader, args ...string) (string, error) {
 	return stdout.String(), nil
 }
 
-// lastLine keeps at most 512 bytes of what a node prints.
+// lastLine is a writer that retains the last 512 bytes of a node's output.
 type lastLine struct {
 	mu   sync.Mutex
 	text []byte

@@ -16,7 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Logins reads Secrets of type kubernetes.io/dockerconfigjson. For each host the last one wins, and empty names are left out.
+// Logins reads registry logins from Secrets of type kubernetes.io/dockerconfigjson. For each host, the last Secret wins. Empty names are
+// skipped.
 func Logins(ctx context.Context, r client.Reader, namespace string, secrets ...string) (engine.Logins, error) {
 	all := engine.Logins{}
 	for _, name := range secrets {
@@ -36,11 +37,11 @@ func Logins(ctx context.Context, r client.Reader, namespace string, secrets ...s
 	return all, nil
 }
 
-// withEachLogin pulls with one matching login after the other, as the kubelet does. It returns the first error if none works.
+// withEachLogin tries to pull with each matching login in turn, as the kubelet does. It returns the first error if none works.
 func withEachLogin(ctx context.Context, on engine.Images, image string, logins engine.Logins) (first error) {
 	named, err := imagename.Parse(image)
 	if err != nil {
-		return on.Pull(ctx, image, nil) // A virt node has names of its own.
+		return on.Pull(ctx, image, nil) // A virt node uses its own image name format.
 	}
 	host := reference.Domain(named)
 	matching := logins.For(host, reference.Path(named))

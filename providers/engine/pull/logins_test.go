@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/imagename"
 )
 
-// refusing is a node whose registry accepts only the password "right". It notes those that it was sent.
+// refusing is a node whose registry accepts only the password "right". It records the passwords that it receives.
 type refusing struct {
 	engine.Images
 

@@ -1,4 +1,4 @@
-// Package pull brings images to nodes. Pulls run in the background, because a large image takes longer than a reconcile may.
+// Package pull pulls images to nodes. Pulls run in the background, because a large image takes longer than a reconcile may.
 package pull
 
 import (
@@ -17,14 +17,15 @@ import (
 
 const (
 	timeout = 30 * time.Minute
-	// again is the time until a failed pull is repeated.
+	// again is the delay before a failed pull is retried.
 	again = time.Minute
 )
 
 // ErrUnderWay means that the node is still pulling.
 var ErrUnderWay = errors.New("the node is pulling image")
 
-// A Request for an image. Requests of different objects are kept apart, since each has its own logins.
+// A Request identifies a pull of an image to a node. Requests of different objects are tracked separately, because each object has its own
+// logins.
 type Request struct {
 	For         client.ObjectKey
 	Node, Image string
@@ -37,10 +38,10 @@ type Pulls struct {
 	slots   slots
 }
 
-// New returns Pulls that enqueue an object when its pull ends, and when a failed one may be repeated.
+// New returns Pulls that enqueue an object when its pull finishes, and when a failed pull may be retried.
 func New(enqueue func(client.ObjectKey)) *Pulls { return &Pulls{enqueue: enqueue} }
 
-// Ensure returns nil if the node has the image. Otherwise it returns [ErrUnderWay], or why the last pull failed.
+// Ensure returns nil if the node has the image. Otherwise it returns [ErrUnderWay], or the error of the last pull.
 func (p *Pulls) Ensure(ctx context.Context, on engine.Images, r Request, logins func() (engine.Logins, error)) error {
 	if _, err := on.Image(ctx, r.Image); !errors.Is(err, engine.ErrNotFound) {
 		return err
@@ -66,7 +67,7 @@ func (p *Pulls) fetch(ctx context.Context, on engine.Images, r Request, logins e
 	defer cancel()
 	err := withEachLogin(ctx, on, r.Image, logins)
 	if err == nil {
-		_, err = on.Image(ctx, r.Image) // A node that only claims success must not cause a busy loop.
+		_, err = on.Image(ctx, r.Image) // Prevents a busy loop if the node falsely reports success.
 	}
 	for key := range p.slots.release(r.Node) {
 		p.enqueue(key)

@@ -18,7 +18,7 @@ const takes = 5 * time.Minute
 
 var errRefused = errors.New("refused")
 
-// slow is a node whose registry wants a login.
+// slow is a node whose registry requires a login.
 type slow struct{ engine.Images }
 
 func (s slow) Pull(ctx context.Context, name string, logins engine.Logins) error {

@@ -9,8 +9,8 @@ import (
 // maxPulls limits the concurrent pulls on one node.
 const maxPulls = 4
 
-// slots limits the concurrent pulls of each node. An object that gets no slot asks again later, so no pull is queued for an image
-// that it no longer needs.
+// slots limits the concurrent pulls of each node. An object that gets no slot retries later instead of being queued, so that no pull starts
+// for an image that is no longer needed.
 type slots struct {
 	mu      sync.Mutex
 	taken   map[string]int

@@ -56,7 +56,7 @@ func (t targets) prepareBuild(ctx context.Context, obj *v1alpha1.ImageBuild) (jo
 	return b.run, err
 }
 
-// builder returns the node of a group that can build, and has most CPU left.
+// builder returns the node of a group that can build images and has the most unreserved CPU.
 func (t targets) builder(ctx context.Context, group string) (on target, _ error) {
 	active, err := node.Active(ctx, t.client, group)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package run reconciles the kinds that do one thing at most once: Execution, ImageBuild and RawOperation. The status records the
+// Package run reconciles the kinds that perform an action at most once: Execution, ImageBuild and RawOperation. The status records the
 // start before the work begins in the background. Work that a crash has interrupted is never repeated.
 package run
 
@@ -32,18 +32,18 @@ const (
 
 var errInterrupted = errors.New("the provider restarted meanwhile, so the outcome is unknown: create another one to repeat it")
 
-// A job does the work, and notes the results in the status of its own copy of the object.
+// A job does the work, and records the results in the status of its own copy of the object.
 type job[T any] func(ctx context.Context, obj T, output io.Writer) error
 
-// A kind says what is particular to one kind of run.
+// A kind holds the behavior that is specific to one kind of run.
 type kind[T xpresource.ModernManaged] struct {
 	record  func(T) *v1alpha1.Run
 	timeout func(T) int32 // seconds
-	// prepare returns the job, or what it waits for.
+	// prepare returns the job, or an error that describes what the run is waiting for.
 	prepare func(context.Context, T) (job[T], error)
-	// resume takes the place of a job that was interrupted. It may be nil.
+	// resume replaces a job that was interrupted. It may be nil.
 	resume job[T]
-	// abort ends what a job has left running at its timeout. It may be nil.
+	// abort terminates anything that a job left running when it timed out. It may be nil.
 	abort func(context.Context, T) error
 	// adopt copies a job's results.
 	adopt func(to, from T)
@@ -65,7 +65,7 @@ func (k kind[T]) setup(mgr manager.Manager, o kit.Options) error {
 	}.Setup(mgr, o)
 }
 
-// A launched job's object and error may be read once it is done.
+// A launched is a job that has been started. obj and err may be read once done is true.
 type launched[T any] struct {
 	cancel context.CancelFunc
 	done   atomic.Bool
@@ -94,7 +94,7 @@ func (e *external[T]) Observe(ctx context.Context, obj T) (_ kit.State, err erro
 		return kit.Missing, nil
 	case r.FinishedAt != nil:
 		e.jobs.Delete(obj.GetUID())
-		e.RequeueAfter(24 * time.Hour) // A failed run is not ready, and would be polled as such.
+		e.RequeueAfter(24 * time.Hour) // Otherwise a failed run would be polled as not ready.
 	case known && l.done.Load():
 		e.kind.adopt(obj, l.obj)
 		e.finish(obj, l.err)
@@ -145,7 +145,7 @@ func (e *external[T]) launch(ctx context.Context, obj T, work job[T]) {
 	}()
 }
 
-// timedOut aborts a job whose context has ended, unless a deletion was the cause.
+// timedOut returns the error for a job whose context is done. It aborts the job first, unless a deletion canceled the context.
 func (k kind[T]) timedOut(ctx context.Context, obj T, limit time.Duration) error {
 	if k.abort == nil || !errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return errors.Errorf("it did not end within %s", limit)
@@ -160,7 +160,7 @@ func (k kind[T]) timedOut(ctx context.Context, obj T, limit time.Duration) error
 
 func (e *external[T]) finish(obj T, err error) {
 	e.kind.record(obj).FinishedAt = new(metav1.Now())
-	e.RequeueNow() // The job is forgotten once its results are stored.
+	e.RequeueNow() // The next reconcile drops the job, once its results are stored.
 	if err != nil {
 		kit.MarkNotReady(obj, v1alpha1.ReasonFailed, kit.Clean(err).Error())
 		return

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/agent"
 )
 
-// executionVariable marks the processes of an Execution with its UID. Docker has no call that kills a command, so the agent finds
-// them by it.
+// executionVariable is the environment variable that marks the processes of an Execution with its UID. Docker has no call that kills a
+// command, so the agent finds the processes by this variable.
 const executionVariable = "STEADING_EXECUTION"
 
 func (t targets) executions() kind[*v1alpha1.Execution] {
@@ -87,8 +87,8 @@ func (t targets) resumeExecution(ctx context.Context, x *v1alpha1.Execution, _ i
 	return t.awaitExit(ctx, x, errInterrupted)
 }
 
-// awaitExit asks the node for the exit code of an interrupted command, until the timeout. Further output is lost. It returns the
-// interruption if the node does not know the command.
+// awaitExit polls the node for the exit code of an interrupted command, until the timeout. Further output is lost. If the node has no
+// record of the command, awaitExit returns interruption.
 func (t targets) awaitExit(ctx context.Context, x *v1alpha1.Execution, interruption error) error {
 	if x.Status.AtProvider.ID == "" {
 		return interruption

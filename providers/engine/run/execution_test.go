@@ -37,7 +37,7 @@ func (discarded) Patch(context.Context, client.Object, client.Patch, ...client.S
 	return nil
 }
 
-// breaking is a node whose connection breaks during each command. WaitExec then gives the answers in turn.
+// breaking is a node whose connection breaks during each command. WaitExec then returns the configured results in order.
 type breaking struct {
 	engine.Engine
 

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/node"
 )
 
-// targets finds what runs act on.
+// targets finds the workloads and nodes that runs act on.
 type targets struct {
 	client  client.Client
 	engines interface {

@@ -57,10 +57,10 @@ func receive(to io.Writer, chunks grpc.ServerStreamingClient[yavirt.Chunk], limi
 	return fmt.Errorf("it has more than %d bytes", limit)
 }
 
-// failedCommand is how yavirtd reports an exit code other than 0.
+// failedCommand matches the error with which yavirtd reports a non-zero exit code.
 var failedCommand = regexp.MustCompile(`(?s)return (\d{1,3}); stdout: (.*); stderr: (.*): exec return code is non-zero`)
 
-// Exec has the guest's agent run a command as root. Its output comes at the end, all on stdout.
+// Exec runs a command as root through the guest's agent. All output is written to stdout after the command has finished.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (code int, _ error) {
 	if len(c.Env) > 0 || c.User != "" || c.WorkingDir != "" || c.TTY || s.Stdin != nil {
 		return 0, lacks("a command in a virtual machine has no variables, user, folder, input or terminal")
@@ -82,7 +82,7 @@ func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine
 	return code, e.failed(ctx, "run the command", err)
 }
 
-// WaitExec finds no command, because yavirtd names one only in its answer.
+// WaitExec always returns [engine.ErrNotFound], because yavirtd identifies a command only in the response to it.
 func (*Engine) WaitExec(context.Context, string, string) (int, error) {
 	return 0, fmt.Errorf("the result of an interrupted command: %w", engine.ErrNotFound)
 }
@@ -100,7 +100,7 @@ func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content i
 	if err != nil {
 		return e.failed(ctx, "write "+f.Path, err)
 	}
-	for more := true; more; { // An empty file needs a message too. The answer says why a message was not taken.
+	for more := true; more; { // An empty file needs a message too. The response reports why a send failed.
 		chunk := rest.Next(chunkSize)
 		more = stream.Send(&yavirt.GuestFile{Id: id, Path: path.Join("/", f.Path), Content: chunk, Size: int64(len(chunk))}) == nil && rest.Len() > 0
 	}

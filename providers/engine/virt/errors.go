@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// failed explains a call's error, or returns nil. It matches on the message, because yavirtd uses no status codes.
+// failed wraps a call's error with the failed action and the matching error of package engine, or returns nil for nil. It matches on the
+// message, because yavirtd uses no status codes.
 func (e *Engine) failed(ctx context.Context, what string, err error) error {
 	if err == nil {
 		return nil
@@ -24,7 +25,7 @@ func (e *Engine) failed(ctx context.Context, what string, err error) error {
 	switch words := strings.TrimLeft(status.Convert(err).Message(), ": "); {
 	case ctx.Err() != nil:
 		err = ctx.Err()
-	case limited && !time.Now().Before(deadline): // The daemon's timer may fire before ours.
+	case limited && !time.Now().Before(deadline): // The daemon's timer may fire before the local one.
 		err = context.DeadlineExceeded
 	case status.Code(err) == codes.Unavailable && e.unreachable != nil:
 		err = e.unreachable

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/virt/yavirt"
 )
 
-// Inspect returns a guest. yavirtd does not record starts, so StartedAt is when a guest that has run was created.
+// Inspect returns a guest's state. yavirtd does not record starts, so for a guest that has run, StartedAt is its creation time.
 func (e *Engine) Inspect(ctx context.Context, ref engine.Ref) (engine.Workload, error) {
 	guests, err := e.guestsOf(ctx, ref)
 	if err != nil {
@@ -48,7 +48,7 @@ func stateOf(g *yavirt.Guest) engine.State {
 	}
 }
 
-// guestsOf returns a workload's guests. There is a second one only if a Create was given up and still succeeded; it comes last.
+// guestsOf returns a workload's guests. There is a second guest only if a Create was abandoned but still succeeded. That guest comes last.
 func (e *Engine) guestsOf(ctx context.Context, ref engine.Ref) ([]*yavirt.Guest, error) {
 	candidates, err := e.guests(ctx, func(owner engine.Ref) bool { return owner == ref })
 	var used, unused []*yavirt.Guest
@@ -109,7 +109,8 @@ func (e *Engine) owner(id string) (engine.Ref, bool) {
 	return ref, known
 }
 
-// forgetAllBut drops the cached owners of other guests, but only once there are many: a removal's event still needs the owner.
+// forgetAllBut drops the cached owners of guests that are not in ids. It does so only once there are many, because the event for a removed
+// guest still needs its owner.
 func (e *Engine) forgetAllBut(ids []string) {
 	e.mu.Lock()
 	defer e.mu.Unlock()

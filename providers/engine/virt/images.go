@@ -49,7 +49,7 @@ func (e *Engine) ListImages(ctx context.Context) ([]engine.Image, error) {
 	return all, e.failed(ctx, "list the images", err)
 }
 
-// Pull has yavirtd fetch an image from its hub, with its own login.
+// Pull makes yavirtd fetch an image from its hub, with yavirtd's own credentials.
 func (e *Engine) Pull(ctx context.Context, name string, _ engine.Logins) error {
 	name, err := fullName(name)
 	if err != nil {
@@ -59,7 +59,7 @@ func (e *Engine) Pull(ctx context.Context, name string, _ engine.Logins) error {
 	return e.failed(ctx, "pull "+name, err)
 }
 
-// RemoveImage checks that no guest uses the image, which yavirtd does not.
+// RemoveImage removes an image. It first checks that no guest uses the image, because yavirtd does not.
 func (e *Engine) RemoveImage(ctx context.Context, name string) error {
 	image, err := e.Image(ctx, name)
 	if err != nil {

@@ -15,28 +15,28 @@ var (
 	errRegistry = lacks("images in registries")
 )
 
-// Attach is not offered.
+// Attach is not implemented.
 func (*Engine) Attach(context.Context, string, engine.Streams) error { return lacks("a main process") }
 
-// ListNetworks is not offered.
+// ListNetworks is not implemented.
 func (*Engine) ListNetworks(context.Context) ([]engine.Network, error) { return nil, errNetworks }
 
-// Connect is not offered.
+// Connect is not implemented.
 func (*Engine) Connect(context.Context, string, string, netip.Addr) error { return errNetworks }
 
-// Disconnect is not offered.
+// Disconnect is not implemented.
 func (*Engine) Disconnect(context.Context, string, string) error { return errNetworks }
 
-// RemoteDigest is not offered.
+// RemoteDigest is not implemented.
 func (*Engine) RemoteDigest(context.Context, string, engine.Logins) (string, error) {
 	return "", errRegistry
 }
 
-// Push is not offered.
+// Push is not implemented.
 func (*Engine) Push(context.Context, string, engine.Logins) error { return errRegistry }
 
-// Build is not offered.
+// Build is not implemented.
 func (*Engine) Build(context.Context, engine.Build, io.Writer) error { return errRegistry }
 
-// Commit is not offered.
+// Commit is not implemented.
 func (*Engine) Commit(context.Context, string, []string) error { return errRegistry }

@@ -34,7 +34,7 @@ func (e *Engine) Create(ctx context.Context, ref engine.Ref, spec engine.Spec, l
 	return created.GetId(), e.failed(ctx, "create the guest", err)
 }
 
-// Check refuses what a guest cannot have.
+// Check rejects the settings that a guest does not support.
 func (*Engine) Check(_ context.Context, _ engine.Ref, spec engine.Spec, limits engine.Limits, files []engine.File) error {
 	err := cmp.Or(checkSpec(spec), checkLimits(limits))
 	for _, f := range files {
@@ -43,7 +43,7 @@ func (*Engine) Check(_ context.Context, _ engine.Ref, spec engine.Spec, limits e
 	return err
 }
 
-// checkSpec refuses every setting but the image, including fields that are added to Spec later.
+// checkSpec rejects every setting except the image, including fields that are added to Spec later.
 func checkSpec(spec engine.Spec) error {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		empty := value.IsZero() || (value.Kind() == reflect.Map || value.Kind() == reflect.Slice) && value.Len() == 0
@@ -65,7 +65,7 @@ func checkLimits(l engine.Limits) error {
 	}
 }
 
-// resourcesOf is the document of eru's cpumem plugin. yavirtd resizes by it alone.
+// resourcesOf returns the resources in the format of eru's cpumem plugin. yavirtd uses only this document when it resizes a guest.
 func resourcesOf(l engine.Limits) map[string][]byte {
 	return map[string][]byte{"cpumem": fmt.Appendf(nil, `{"cpu":%d,"memory":%d}`, l.MilliCPU/1000, l.Memory)}
 }
@@ -135,7 +135,7 @@ func (e *Engine) Remove(ctx context.Context, ref engine.Ref, o engine.RemoveOpti
 		return fmt.Errorf("the guest runs: %w", engine.ErrConflict)
 	}
 	for _, g := range guests {
-		err = cmp.Or(err, e.control(ctx, g.GetId(), "destroy", true)) // Without force yavirtd refuses a guest that never ran.
+		err = cmp.Or(err, e.control(ctx, g.GetId(), "destroy", true)) // Without force, yavirtd does not destroy a guest that never ran.
 	}
 	return err
 }

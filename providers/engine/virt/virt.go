@@ -1,4 +1,4 @@
-// Package virt is the engine of yavirt hosts. A workload there is a virtual machine that boots its image, so it has no command,
+// Package virt implements the engine for yavirt hosts. A workload there is a virtual machine that boots its image, so it has no command,
 // variables or ports.
 package virt
 
@@ -17,14 +17,14 @@ import (
 	"github.com/steading-dev/steading/providers/engine/virt/yavirt"
 )
 
-// Options say how yavirtd is reached.
+// Options specify how to connect to yavirtd.
 type Options struct {
 	// Address is host:port.
 	Address string
 	Dialer  *net.Dialer
-	// TLS verifies the daemon. Nil is plain text.
+	// TLS verifies the daemon. If it is nil, the connection is unencrypted.
 	TLS *tls.Config
-	// Login is the daemon's, if it asks for one. It needs TLS.
+	// Login holds the credentials for the daemon, if it requires them. It needs TLS.
 	Login engine.Login
 }
 
@@ -34,9 +34,9 @@ type Engine struct {
 	api  yavirt.YavirtdRPCClient
 
 	mu sync.Mutex
-	// owners of the guests that were seen, by ID. Somebody else's guest has the zero Ref.
+	// owners caches the owners of the guests that were seen, by ID. A guest that Steading did not create has the zero Ref.
 	owners map[string]engine.Ref
-	// unreachable is why the last connection failed. gRPC would keep only its text.
+	// unreachable is the error of the last failed connection attempt. gRPC would keep only its text.
 	unreachable error
 }
 
@@ -77,19 +77,19 @@ func (e *Engine) Node(ctx context.Context) (engine.Node, error) {
 	return n, e.failed(ctx, "describe the host", err)
 }
 
-// Ping asks for the daemon's version.
+// Ping requests the daemon's version.
 func (e *Engine) Ping(ctx context.Context) error {
 	_, err := e.api.Ping(ctx, &yavirt.Nothing{})
 	return e.failed(ctx, "reach yavirtd", err)
 }
 
-// Raw passes an operation on, such as vm-get-vnc-port.
+// Raw passes an operation, such as vm-get-vnc-port, to yavirtd.
 func (e *Engine) Raw(ctx context.Context, id, operation string, params []byte) ([]byte, error) {
 	answer, err := e.api.RawEngine(ctx, &yavirt.Operation{Id: id, Name: operation, Params: params})
 	return answer.GetData(), e.failed(ctx, "run "+operation, err)
 }
 
-// Close ends the connection.
+// Close closes the connection.
 func (e *Engine) Close() error { return e.conn.Close() }
 
 func (e *Engine) connected(err error) error {
@@ -99,7 +99,7 @@ func (e *Engine) connected(err error) error {
 	return err
 }
 
-// handshakes tells the engine how TLS handshakes end.
+// handshakes wraps transport credentials to report the result of each TLS handshake to the engine.
 type handshakes struct {
 	credentials.TransportCredentials
 
@@ -111,7 +111,7 @@ func (h handshakes) ClientHandshake(ctx context.Context, authority string, raw n
 	return conn, info, h.engine.connected(err)
 }
 
-// A login is sent as a header that has the user's name.
+// A login is sent as a header whose name is the username and whose value is the password.
 type login engine.Login
 
 func (l login) GetRequestMetadata(context.Context, ...string) (map[string]string, error) {

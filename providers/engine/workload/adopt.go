@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// wellFormedUID is checked because a tenant's machine may report anything.
+// wellFormedUID matches valid UIDs. Data from a tenant's machine is untrusted.
 var wellFormedUID = regexp.MustCompile(`^[0-9a-f-]{36}$`)
 
-// find inspects a workload. An environment without a container adopts that of an earlier environment of its name, if an operator
-// allows it. The machine does not record composites, so any value of the annotation will do.
+// find inspects a workload. An environment without a container adopts the container of an earlier environment with the same name, if an
+// operator allows it with an annotation. The machine does not record composites, so any value of the annotation is accepted.
 func (e *external) find(ctx context.Context, w *v1alpha1.Workload) (engine.Workload, error) {
 	have, inspectErr := e.engine.Inspect(ctx, refOf(w))
 	absent := errors.Is(inspectErr, engine.ErrNotFound) || errors.Is(inspectErr, engine.ErrNotOurs)

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// idle is a node that confirms steps without taking them.
+// idle is a node that reports success for each step without performing it.
 type idle struct{ engine.Engine }
 
 func (idle) Start(context.Context, string) error                            { return nil }

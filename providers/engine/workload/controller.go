@@ -1,4 +1,4 @@
-// Package workload reconciles Workloads. Their status records the node. There a container is found again by its name and labels.
+// Package workload reconciles Workloads. A Workload's status records its node, on which the container is found by its name and labels.
 package workload
 
 import (
@@ -64,7 +64,8 @@ type external struct {
 	have   engine.Workload
 }
 
-// A waitError is something that a workload has to wait for. It goes into Ready, where other errors go into Synced.
+// A waitError describes something that a workload must wait for. It is reported in the Ready condition, whereas other errors are reported
+// in Synced.
 type waitError struct {
 	reason  xpv2.ConditionReason
 	message string
@@ -128,7 +129,8 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (ki
 	return e.inspectDeleted(ctx, w)
 }
 
-// inspectDeleted adopts nothing: the deletion would destroy the home of an earlier environment.
+// inspectDeleted inspects a deleted Workload. It adopts no container, because the deletion would destroy the home of an earlier
+// environment.
 func (e *external) inspectDeleted(ctx context.Context, w *v1alpha1.Workload) (_ kit.State, err error) {
 	if e.have, err = e.engine.Inspect(ctx, refOf(w)); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
 		return kit.Missing, nil
@@ -157,7 +159,7 @@ func (e *external) connect(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// nodeName names the node by the object that its owner has written.
+// nodeName returns the node's name for messages: the name of its Context if it has one, because that is the object that its owner wrote.
 func (e *external) nodeName() string {
 	if of := e.node.Spec.ForProvider.Context; of != nil {
 		return "Context " + of.Claim.Name
@@ -175,7 +177,7 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	} else if err != nil && !missing {
 		return kit.Unknown, err
 	}
-	if refOf(w) != before { // An adoption is stored before any step, since a step may remove the container that it was found by.
+	if refOf(w) != before { // Store the adoption first: a step may remove the container that identified it.
 		e.RequeueNow()
 		return kit.Unknown, waiting(v1alpha1.ReasonUpdating, "adopting the container")
 	}
@@ -188,7 +190,7 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	if e.want.moveTo = e.reserveElsewhere(ctx, w); e.want.moveTo != "" {
 		return kit.Differs, nil
 	}
-	// A workload that cannot grow is still kept at its old size.
+	// A workload that cannot be resized is still reconciled at its old size.
 	if err := e.grant(ctx, w); err != nil && (w.Status.AtProvider.Granted == nil || e.want.next(e.have) == nothing) {
 		return kit.Unknown, err
 	}
@@ -208,7 +210,8 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	return kit.CurrentIf(e.want.next(e.have) == nothing), nil
 }
 
-// unprepared lets a workload count as stopped although its next container cannot be made yet. Only its start has to wait.
+// unprepared reports a workload that should be stopped as Stopped, even though its next container cannot be created yet. Only its next
+// start has to wait.
 func (e *external) unprepared(w *v1alpha1.Workload, why error) (kit.State, error) {
 	if w.Spec.ForProvider.State != v1alpha1.WorkloadStopped || !errors.As(why, new(*waitError)) {
 		return kit.Unknown, why
@@ -218,7 +221,7 @@ func (e *external) unprepared(w *v1alpha1.Workload, why error) (kit.State, error
 	return kit.Current, nil
 }
 
-// Apply takes one step. The next reconcile sees what came of it.
+// Apply performs one step. The next reconcile observes the result.
 func (e *external) Apply(ctx context.Context, w *v1alpha1.Workload) error {
 	switch err := e.takeStep(ctx, w); {
 	case errors.Is(err, errStopping):

@@ -24,7 +24,7 @@ import (
 // minReady is how long an environment's container must run to be ready without a check, which rules out one that exits at once.
 const minReady = 5 * time.Second
 
-// ofEnvironment is one reconcile of a workload that an Environment composes. It tells the claim about a deletion.
+// ofEnvironment handles one reconcile of a workload that an Environment composes. It reports the progress of a deletion on the claim.
 type ofEnvironment struct {
 	*external
 	visits *cache.Expiring // the last visit, by UID
@@ -37,7 +37,7 @@ func claimOf(w *v1alpha1.Workload) kit.Claim {
 	return kit.EnvironmentClaim(cmp.Or(w.Spec.ForProvider.Environment, &v1alpha1.WorkloadEnvironment{}).Claim)
 }
 
-// shareOf groups all machines of a tenant, so that slow ones delay nobody else.
+// shareOf puts the workloads on all of a tenant's machines in one share, so that slow machines do not delay other tenants.
 func shareOf(w *v1alpha1.Workload) string {
 	if env := w.Spec.ForProvider.Environment; env != nil {
 		return "tenant " + env.Identity.Tenant
@@ -64,7 +64,7 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.S
 	return state, err
 }
 
-// unready says why a container that runs as it should is not ready. The reason is empty if it is ready.
+// unready returns the reason and message for a container that is running but not ready. The reason is empty if the container is ready.
 func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before xpv2.Condition) (xpv2.ConditionReason, string) {
 	v, wasReady := e.visit(ctx, w), before.Status == corev1.ConditionTrue
 	switch ran := e.now().Sub(e.have.StartedAt); {
@@ -84,7 +84,7 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 	}
 }
 
-// observeLeaving stops waiting for a container that cannot be removed, once an operator has abandoned it.
+// observeLeaving observes a deleted Workload. It stops waiting for a container that cannot be removed once an operator has abandoned it.
 func (e ofEnvironment) observeLeaving(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
 	if w.GetCondition(steading.ConditionDeletionBlocked).Status == corev1.ConditionTrue {
 		abandoned, err := e.claims.Abandoned(ctx, claimOf(w), w.Spec.ForProvider.Environment.Identity.UID)

@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// words name things as the person who reads a workload's messages knows them: by the Environment, or else by the Workload.
+// words holds the field names and hints for a workload's messages. They refer to the Environment if there is one, and otherwise to the
+// Workload.
 type words struct{ fields, memory, address, login, log string }
 
 func wordsFor(w *v1alpha1.Workload) words {
@@ -27,7 +28,7 @@ func wordsFor(w *v1alpha1.Workload) words {
 	}
 }
 
-// logOf says where the log of a Workload without an environment is. The relay serves none of a runner's.
+// logOf returns a hint on where to find the log of a Workload without an environment. The relay does not serve the logs of runners.
 func logOf(w *v1alpha1.Workload) string {
 	if w.Namespace != names.SystemNamespace {
 		return "see its log on the node"
@@ -37,19 +38,19 @@ func logOf(w *v1alpha1.Workload) string {
 
 func (s words) field(name string) string { return s.fields + name }
 
-// afterExit says what to do about a container that keeps exiting.
+// afterExit returns the remedy for a container that keeps exiting.
 func (s words) afterExit(have engine.Workload) string {
 	switch {
 	case have.OutOfMemory:
 		return "raise " + s.memory + ", or " + s.log
-	case have.ExitCode == 127: // A shell or the init found no such program.
+	case have.ExitCode == 127: // A shell or the init did not find the command.
 		return "check that the image has the program of " + s.field("command") + ", and " + s.log
 	default:
 		return s.log
 	}
 }
 
-// An advice is a cause and its remedy, for the errors that have one of some phrases. Docker gives most errors no type.
+// An advice is a cause and its remedy, for errors that contain one of the phrases. Most Docker errors have no type to match on.
 type advice struct {
 	phrases []string
 	text    string
@@ -121,7 +122,7 @@ func (s words) onPulls() []advice {
 	}
 }
 
-// explain puts the cause and the remedy before a step's error, if they are known.
+// explain prefixes a step's error with the cause and the remedy, if they are known.
 func explain(w *v1alpha1.Workload, err error) error { return advise(wordsFor(w).onSteps(), err) }
 
 // explainPull is explain for the pull of an image.
@@ -130,7 +131,7 @@ func explainPull(w *v1alpha1.Workload, image string, err error) error {
 	if image != w.Status.AtProvider.PinnedImage {
 		return advise(s.onPulls(), err)
 	}
-	// Docker 29 gives a digest also to an image that was built on the machine, and forgets the digest when the tag is built again.
+	// Docker 29 also assigns a digest to an image that was built on the machine, and drops the digest when the tag is rebuilt.
 	return fmt.Errorf("the machine no longer has the image that this tag first named, and cannot pull it: "+
 		"wait if the registry is away, or else name another tag in %s (%w)", s.field("image"), err)
 }

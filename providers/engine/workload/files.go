@@ -15,7 +15,7 @@ import (
 
 const maxImageFile = 1 << 30
 
-// furnish gives a container's volumes to its user, and writes its files.
+// furnish makes a container's user the owner of its volumes, and writes its files.
 func (e *external) furnish(ctx context.Context, w *v1alpha1.Workload) error {
 	p := w.Spec.ForProvider
 	if len(p.Files)+len(p.Volumes) == 0 {
@@ -28,7 +28,7 @@ func (e *external) furnish(ctx context.Context, w *v1alpha1.Workload) error {
 	for _, v := range p.Volumes {
 		if uid == 0 {
 			break
-		} // Root can write anywhere, and the image may have given the folder to a user that its entrypoint switches to.
+		} // Root can write anywhere, and the image may have assigned the directory to a user that its entrypoint switches to.
 		if err := e.engine.CopyTo(ctx, e.have.ID, engine.File{Path: v.Path, UID: uid, GID: gid, Mode: fs.ModeDir | 0o755}, nil); err != nil {
 			return err
 		}
@@ -61,12 +61,13 @@ func modeOf(f v1alpha1.File) fs.FileMode {
 	}
 }
 
-// donorOf identifies the container that a workload's files are copied from. No Workload has an underscore in its name.
+// donorOf returns the Ref of the temporary container that a workload's files are copied from. The name cannot collide, because no Workload
+// has an underscore in its name.
 func donorOf(w *v1alpha1.Workload) engine.Ref {
 	return engine.Ref{Namespace: w.Namespace, Name: w.Name + "_files", UID: digest([]byte(w.UID))}
 }
 
-// donorSpec has no network of its own, since a donor never starts.
+// donorSpec returns the spec of that temporary container. It needs no network of its own, because it never starts.
 func donorSpec(image string) engine.Spec {
 	return engine.Spec{Image: image, Command: []string{"/dev/null"}, Once: true, HostNetwork: true}
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/agent/inside"
 )
 
-// addInit puts the agent's init in front of a new container's command, if that is to have one. The default is no part of the
-// settings' digest, so a container without an init is not replaced to get one.
+// addInit prepends the agent's init to a new container's command, if the container should have an init. The default choice is not part of
+// the settings digest, so an existing container without an init is not replaced to add one.
 func (e *external) addInit(ctx context.Context, w *v1alpha1.Workload, spec *engine.Spec) error {
 	p := w.Spec.ForProvider
 	if !ptr.Deref(p.Init, p.Environment != nil) {
@@ -57,7 +57,7 @@ func (e *external) commandLine(ctx context.Context, spec engine.Spec) ([]string,
 	return slices.Concat(image.Entrypoint, image.Cmd), err
 }
 
-// copyInit gives a container the agent that its command line names.
+// copyInit copies the agent into a container whose command line starts with it.
 func (e *external) copyInit(ctx context.Context) error {
 	if e.have.Program != inside.Path {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process"
 )
 
-// maxVolumes bounds the status, like the length of a name or path.
+// Limits on the status: maxVolumes on the number of volumes, and maxName on the length of a name or path.
 const (
 	maxVolumes = 64
 	maxName    = 1024
@@ -30,8 +30,8 @@ func usedVolumes(have engine.Workload) *v1alpha1.UsedVolumes {
 	return used
 }
 
-// lostVolumes returns the volumes that held data and that the next container would get anew. Only a node without the container can
-// have lost one.
+// lostVolumes returns the volumes that held data but no longer exist, so that the next container would get empty ones. Volumes can be lost
+// only if the node no longer has the container.
 func lostVolumes(w *v1alpha1.Workload, have engine.Workload) []string {
 	used := w.Status.AtProvider.Volumes
 	if used == nil || have.State != engine.Incomplete {
@@ -44,7 +44,8 @@ func lostVolumes(w *v1alpha1.Workload, have engine.Workload) []string {
 	})
 }
 
-// loss says which files are lost and how to go on. It is empty if none are, or if the owner has accepted that.
+// loss returns a message that lists the lost files and explains how to proceed. It returns "" if nothing is lost, or if the owner has
+// accepted the loss.
 func (e *external) loss(w *v1alpha1.Workload) string {
 	lost := lostVolumes(w, e.have)
 	if len(lost) == 0 {
@@ -68,7 +69,7 @@ func (e *external) loss(w *v1alpha1.Workload) string {
 		"Restore %.300s there, or to go on without them %s", strings.Join(paths, ", "), e.placesOf(w, lost), accept)
 }
 
-// placesOf names volumes as the machine's owner sees them.
+// placesOf returns the volumes' names or directories as they appear on the machine.
 func (e *external) placesOf(w *v1alpha1.Workload, volumes []string) string {
 	var all []string
 	for _, name := range volumes {

@@ -12,13 +12,13 @@ import (
 // lost is the exit code of a run whose container has disappeared.
 const lost = -1
 
-// withdrawn reports whether a single run is asked to stop, or not to begin.
+// withdrawn reports whether a RunOnce workload is set to Stopped, so that it must stop or not start.
 func withdrawn(w *v1alpha1.Workload) bool {
 	return w.Spec.ForProvider.RunOnce && w.Spec.ForProvider.State == v1alpha1.WorkloadStopped
 }
 
-// observeOnce reports whether the reconcile of a single run ends here. Its container starts only after the status has recorded
-// the id, so a recorded container that is missing may have run.
+// observeOnce observes a RunOnce workload, and reports whether the reconcile is finished. The container starts only after the status has
+// recorded its ID, so a recorded container that is missing may have run.
 func (e *external) observeOnce(ctx context.Context, w *v1alpha1.Workload, recorded string) bool {
 	switch {
 	case recorded != "" && e.have.State == engine.Incomplete:

@@ -21,7 +21,7 @@ func ownerOf(spec string, read func(file string) (string, error)) (uid, gid int,
 	return uid, gid, err
 }
 
-// lookUp returns the number of a name, and the field after it. A number needs no entry.
+// lookUp returns the numeric ID for a name in file, and the field after the ID. A numeric name needs no entry.
 func lookUp(name, file string, read func(string) (string, error)) (id int, next string, _ error) {
 	table, err := read(file)
 	if err != nil {

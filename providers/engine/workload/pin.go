@@ -14,7 +14,7 @@ import (
 // maxDigests bounds the calls that a tenant's machine can cause.
 const maxDigests = 16
 
-// pin records the digest of an environment's image, so that a moved tag does not change what runs. The node resolves the tag,
+// pin records the digest of an environment's image, so that a moved tag does not change the running image. The node resolves the tag,
 // because the control plane may have no route to the registry. An image that was built on the node has no digest.
 func (e *external) pin(ctx context.Context, w *v1alpha1.Workload) error {
 	name := pull.ImageOf(w)

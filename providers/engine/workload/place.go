@@ -31,7 +31,7 @@ func (e *external) hold(w *v1alpha1.Workload, amount ledger.Amount) {
 	e.engines.Ledger.Set(client.ObjectKeyFromObject(w), seen.Node, amount)
 }
 
-// place gives a workload a node of its group.
+// place assigns a workload to a node of its group.
 func (e *external) place(ctx context.Context, w *v1alpha1.Workload) error {
 	to, err := e.reserve(ctx, w)
 	if err == nil {
@@ -47,7 +47,7 @@ func (e *external) settle(w *v1alpha1.Workload, on string) {
 	e.RequeueNow()
 }
 
-// reserve takes room on an active node of the workload's group.
+// reserve reserves capacity on an active node of the workload's group, and returns the node's name.
 func (e *external) reserve(ctx context.Context, w *v1alpha1.Workload) (string, error) {
 	e.RequeueAfter(retry)
 	g, err := e.groupOf(ctx, w)
@@ -90,7 +90,8 @@ func (e *external) groupOf(ctx context.Context, w *v1alpha1.Workload) (*v1alpha1
 	return g, errors.Wrap(err, "cannot read the EngineGroup")
 }
 
-// grant reserves the spec's resources, or the container's current ones if they are larger. Without room, the limits stay as granted.
+// grant reserves the spec's resources, or the container's current resources if they are larger. If the node has no capacity for that, the
+// limits stay as previously granted.
 func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 	p, seen := w.Spec.ForProvider, w.Status.AtProvider
 	held, need := ledger.AmountOf(seen.Granted), ledger.AmountOf(&p.Resources).Max(ledger.AmountOf(seen.Resources))
@@ -125,7 +126,8 @@ func (e *external) draining(w *v1alpha1.Workload) bool {
 	return e.node.Spec.ForProvider.Availability == v1alpha1.NodeDrain && e.movable(w)
 }
 
-// reserveElsewhere reserves room for a workload that has to leave its node. Until there is some, the workload stays and runs.
+// reserveElsewhere reserves capacity on another node for a workload that must leave its node. Until capacity is available, the workload
+// keeps running where it is.
 func (e *external) reserveElsewhere(ctx context.Context, w *v1alpha1.Workload) (to string) {
 	if e.draining(w) && manages(w) {
 		to, _ = e.reserve(ctx, w)
@@ -141,7 +143,8 @@ func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// leaveGone handles a workload whose machine is gone. It moves the workload if possible, or else ends a RunOnce workload as lost.
+// leaveGone handles a workload whose machine is gone. It moves the workload if possible, or else marks a RunOnce workload as exited with
+// the code lost.
 func (e *external) leaveGone(ctx context.Context, w *v1alpha1.Workload) error {
 	switch {
 	case e.movable(w):

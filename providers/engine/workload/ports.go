@@ -12,14 +12,14 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 )
 
-// Ports are allotted below those that Linux gives to outgoing connections.
+// Ports are allocated below Linux's ephemeral port range.
 const (
 	firstPort = 20000
 	portCount = 10000
 )
 
-// allot gives each published port its previous node port, or one that no Workload on the node uses. A conflict with another
-// program shows only when the container starts.
+// allot assigns each published port its previous node port, or a port that no Workload on the node uses. A conflict with another process is
+// detected only when the container starts.
 func (e *external) allot(ctx context.Context, w *v1alpha1.Workload, at netip.Addr) (map[uint16]netip.AddrPort, error) {
 	ports, had := map[uint16]netip.AddrPort{}, w.Status.AtProvider.Ports
 	if len(w.Spec.ForProvider.Publish) == 0 {

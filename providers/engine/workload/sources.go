@@ -19,20 +19,20 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// maxEnvFrom bounds the names and values that envFrom yields.
+// maxEnvFrom limits the total size, in bytes, of the names and values that envFrom yields.
 const maxEnvFrom = 256 << 10
 
 // sources are a workload's variables, and the content of its files by path.
 type sources struct{ env, files map[string]string }
 
-// prepare reads the sources and pulls the images, if the next step needs them. An outdated container runs meanwhile.
+// prepare reads the sources and pulls the images, if the next step needs them. An outdated container keeps running in the meantime.
 func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error) {
 	if next := e.want.next(e.have); (next != create && next != start) || !manages(w) {
 		return nil
 	}
 	e.RequeueAfter(retry)
 	if lost := w.Status.AtProvider.Lost; lost != "" {
-		return &waitError{v1alpha1.ReasonVolumeLost, lost} // It is not cleaned, since a volume's name holds a UID.
+		return &waitError{v1alpha1.ReasonVolumeLost, lost} // Not cleaned, because a volume's name contains a UID.
 	}
 	if e.want.sources, err = e.readSources(ctx, w); err != nil {
 		return err
@@ -113,7 +113,7 @@ func (e *external) valueOf(ctx context.Context, w *v1alpha1.Workload, literal st
 	return value, err
 }
 
-// read returns the values of a Secret or ConfigMap. Those of an environment are its tenant's.
+// read returns the values of a Secret or ConfigMap. For an environment, it reads them from the tenant's namespace.
 func (e *external) read(ctx context.Context, w *v1alpha1.Workload, from v1alpha1.EnvSource) (map[string]string, error) {
 	key := client.ObjectKey{Namespace: w.Namespace, Name: from.Name}
 	if environment := w.Spec.ForProvider.Environment; environment != nil {

@@ -21,7 +21,7 @@ import (
 // steadyAfter is how long a restarted container has to run to be ready again. Docker resets its backoff after the same time.
 const steadyAfter = 10 * time.Second
 
-// report sets Ready. It returns the time until that would change without an event, or zero.
+// report sets the Ready condition. It returns the time after which the condition would change without an event, or zero.
 func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Time) time.Duration {
 	next, ran := want.next(have), now.Sub(have.StartedAt)
 	synced := w.GetCondition(xpv2.TypeSynced)
@@ -63,13 +63,14 @@ var states = map[engine.State]v1alpha1.WorkloadState{
 	engine.Suspended:  v1alpha1.WorkloadSuspended,
 }
 
-// Bounds on the status, since a tenant's machine may report anything.
+// Limits on the status, because data from a tenant's machine is untrusted.
 const (
 	maxID    = 128
 	maxPorts = 64
 )
 
-// record puts what the node says into the status. The ports and volumes of a missing container stay, for the next one.
+// record copies the state that the node reports into the status. If the container is missing, its ports and volumes are kept for the next
+// container.
 func record(w *v1alpha1.Workload, want wanted, have engine.Workload) {
 	o := &w.Status.AtProvider
 	if have.State == engine.Incomplete {
@@ -91,7 +92,7 @@ func record(w *v1alpha1.Workload, want wanted, have engine.Workload) {
 		o.StartedAt = &metav1.Time{Time: have.StartedAt.Truncate(time.Second)}
 	}
 	for port, at := range have.Ports {
-		at = netip.AddrPortFrom(at.Addr().WithZone(""), at.Port()) // A zone is text of any length.
+		at = netip.AddrPortFrom(at.Addr().WithZone(""), at.Port()) // An IPv6 zone has no length limit.
 		o.Ports = append(o.Ports, v1alpha1.PublishedPort{Port: int32(port), Address: at.String()})
 	}
 	slices.SortFunc(o.Ports, func(a, b v1alpha1.PublishedPort) int { return cmp.Compare(a.Port, b.Port) })

@@ -49,7 +49,7 @@ func (e *external) create(ctx context.Context, w *v1alpha1.Workload) error {
 	return err
 }
 
-// checkReplacement asks whether the node takes the new container, while the old one still exists.
+// checkReplacement checks that the node would accept the new container, while the old one still exists.
 func (e *external) checkReplacement(ctx context.Context, w *v1alpha1.Workload, spec engine.Spec) error {
 	checker, ok := e.engine.(engine.Checker)
 	if !ok || e.have.ID == "" {

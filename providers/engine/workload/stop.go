@@ -11,15 +11,16 @@ import (
 )
 
 const (
-	// defaultStopTimeout is docker's.
+	// defaultStopTimeout is Docker's default.
 	defaultStopTimeout = 10 * time.Second
-	// leastGrace is what the main process gets although others have used the time up, as with the kubelet.
+	// leastGrace is the minimum time that the main process gets to exit, even if other processes have used up the timeout. The kubelet does
+	// the same.
 	leastGrace = 2 * time.Second
-	// stopPatience is how long a reconcile waits for a stop, which may take longer than a reconcile may.
+	// stopPatience is how long a reconcile waits for a stop. The stop itself may take longer than a reconcile's timeout.
 	stopPatience = 5 * time.Second
 )
 
-// errStopping means that a stop goes on in the background.
+// errStopping means that a stop is still in progress in the background.
 var errStopping = errors.New("the container's processes are ending")
 
 func (e *external) stopTimeout(w *v1alpha1.Workload) time.Duration {
@@ -56,7 +57,7 @@ func (e *external) stop(ctx context.Context, w *v1alpha1.Workload) error {
 type stopping struct {
 	agent.Container
 	timeout time.Duration
-	// all asks every process to end, as user, before the main process gets its signal.
+	// all is true if every process is terminated, as user, before the main process gets its signal.
 	all  bool
 	user string
 }
@@ -66,7 +67,7 @@ func (s stopping) run(ctx context.Context) error {
 	defer cancel()
 	grace := s.timeout
 	if on, ok := s.Engine.(engine.Restarter); ok && s.all && grace > 0 {
-		// The main process may end with its children.
+		// Disable restarts first, because the main process may exit when its children do.
 		if err := on.SetRestart(ctx, s.ID, false); err == nil {
 			grace = s.askAll(ctx)
 		}
@@ -74,7 +75,8 @@ func (s stopping) run(ctx context.Context) error {
 	return s.Engine.Stop(ctx, s.ID, grace)
 }
 
-// askAll returns the time that is left for the main process. Nothing that fails here may hold up the stop.
+// askAll terminates the container's other processes through the agent, and returns the time that is left for the main process. Errors are
+// ignored, because they must not block the stop.
 func (s stopping) askAll(ctx context.Context) time.Duration {
 	ctx, cancel := context.WithTimeout(ctx, s.timeout+stopPatience)
 	defer cancel()

@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// maxFailures is how often in a row the check of a ready environment has to fail, as with the kubelet.
+	// maxFailures is how many consecutive times the check of a ready environment must fail before it becomes unready, as with the kubelet.
 	maxFailures = 3
-	// No event tells what happens inside a container. These are the bounds of the pause between two visits.
+	// Changes inside a container generate no events, so the agent is polled. These are the bounds of the polling interval.
 	leastPause = 500 * time.Millisecond
 	checkPause = 10 * time.Second
 	portsPause = 30 * time.Second
@@ -27,21 +27,22 @@ const (
 	visitTimeout = inside.CheckTimeout + 30*time.Second
 )
 
-// A visit is what the agent last found in an environment's container.
+// A visit holds the results of the agent's last inspection of an environment's container.
 type visit struct {
-	// run is the container's start, and generation is the Workload's.
+	// run is the container's start time, and generation is the Workload's generation.
 	run        time.Time
 	generation int64
-	// first is when the first visit of both was made, and due is when the next one is. Zero: none is needed.
+	// first is the time of the first inspection for this run and generation. due is the time of the next inspection, or zero if none is
+	// needed.
 	first, due time.Time
 
-	findings *inside.Findings // nil until the agent has answered
-	// failure says why the check does not pass, and failures counts the visits in a row at which it did not.
+	findings *inside.Findings // nil until the agent has responded
+	// failure is the reason why the check fails, and failures counts the consecutive inspections at which it failed.
 	failure  string
 	failures int
 }
 
-// visit asks the agent if that is due, and records the last findings in the status.
+// visit queries the agent if an inspection is due, and records the latest findings in the status.
 func (e ofEnvironment) visit(ctx context.Context, w *v1alpha1.Workload) visit {
 	p := w.Spec.ForProvider
 	if !ownImage(p) && len(p.Environment.DeclaredPorts()) == 0 {
@@ -66,7 +67,8 @@ func (e ofEnvironment) visit(ctx context.Context, w *v1alpha1.Workload) visit {
 	return v
 }
 
-// ask makes a visit, and sets the time of the next. While something is amiss the pause grows with the time that it has been so.
+// ask queries the agent, and schedules the next inspection. While there is a problem, the interval grows with the time since the first
+// inspection.
 func (e ofEnvironment) ask(ctx context.Context, w *v1alpha1.Workload, v *visit) {
 	ctx, cancel := context.WithTimeout(ctx, visitTimeout)
 	defer cancel()
@@ -105,7 +107,7 @@ func (e ofEnvironment) question(w *v1alpha1.Workload) inside.Question {
 	return q
 }
 
-// note puts findings into the status. A port that is silent in a container's first seconds is not worth saying.
+// note copies the findings into the status. It does not report a closed port during the container's first seconds.
 func (e ofEnvironment) note(w *v1alpha1.Workload, found inside.Findings) {
 	p, seen := w.Spec.ForProvider, &w.Status.AtProvider
 	if seen.NotKept = ""; ownImage(p) {

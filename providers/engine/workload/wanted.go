@@ -18,7 +18,7 @@ import (
 
 // wanted is a container's desired state.
 type wanted struct {
-	// settings identifies all that cannot change in place.
+	// settings is a digest of all settings that cannot change without replacing the container.
 	settings string
 	state    v1alpha1.WorkloadState
 	once     bool
@@ -42,7 +42,8 @@ func wantedBy(w *v1alpha1.Workload) wanted {
 	}
 }
 
-// settingsOf is stored on nodes. It must stay the same from release to release, or an upgrade would replace all containers.
+// settingsOf returns the digest of the settings that cannot change in place. The digest is stored on nodes, so it must stay the same across
+// releases, or an upgrade would replace all containers.
 func settingsOf(p v1alpha1.WorkloadParameters) string {
 	host, plan := ptr.Deref(p.Host, v1alpha1.HostAccess{}), setupOf(p)
 	host.Networks, host.CPUSet, host.MemoryNodes = nil, "", ""
@@ -81,7 +82,7 @@ const (
 	suspend step = "suspended"
 )
 
-// next returns the next step. Stopping comes early, so that neither a missing image nor a refused limit holds it up.
+// next returns the next step. Stopping is checked early, so that neither a missing image nor a rejected limit blocks it.
 func (w wanted) next(have engine.Workload) step {
 	switch {
 	case w.moveTo != "":

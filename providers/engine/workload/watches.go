@@ -33,7 +33,7 @@ func watches(mgr manager.Manager, engines *node.Engines) []source.Source {
 		reason := w.GetCondition(xpv2.TypeReady).Reason
 		return w.Spec.ForProvider.Group == g.GetName() && (reason == v1alpha1.ReasonUnplaced || reason == v1alpha1.ReasonGroupClosed)
 	}
-	// Management policies may skip Delete, so room is given back when the object goes.
+	// Management policies may skip Delete, so release the reservation when the object is removed.
 	release := func(_ context.Context, w client.Object) []reconcile.Request {
 		engines.Ledger.Set(client.ObjectKeyFromObject(w), "", ledger.Amount{})
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(w)}}

@@ -22,7 +22,7 @@ type Check struct {
 	Command []string `json:"command,omitempty"`
 }
 
-// run returns an error that stays the same for as long as its cause does, since it goes into a condition.
+// run runs the check. The error message stays the same as long as the cause does, because it goes into a condition.
 func (c Check) run(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, CheckTimeout)
 	defer cancel()
@@ -44,7 +44,7 @@ func (c Check) run(ctx context.Context) error {
 	return conn.Close()
 }
 
-// execute leaves out the command's output, which may hold secrets.
+// execute runs the check's command. The error omits the command's output, which may contain secrets.
 func (c Check) execute(ctx context.Context) error {
 	cmd := exec.CommandContext(ctx, c.Command[0], c.Command[1:]...) //nolint:gosec // The claim's command, in its own container.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -78,7 +78,8 @@ func (c Check) get(ctx context.Context, address string) error {
 	return nil
 }
 
-// outerAddress returns the address at which the machine reaches the container. A server on localhost does not answer there.
+// outerAddress returns the IP address at which the machine reaches the container. A server that is bound to localhost does not respond
+// there.
 func outerAddress() (string, error) {
 	all, err := net.InterfaceAddrs()
 	if err != nil {

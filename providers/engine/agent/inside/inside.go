@@ -1,10 +1,10 @@
-// Package inside is what the shim does in a container, under the name that the agent has on clusters:
+// Package inside implements the commands that the shim provides in a container, where it has the same name as the agent on clusters:
 //
 //	agent version                 prints [Version]
-//	agent init SECONDS COMMAND    runs the command, reaps orphans and passes signals on
-//	agent setup PLAN COMMAND      runs the set-up steps, and becomes the command
-//	agent stop SECONDS            ends the processes that the main process would not end
-//	agent inspect QUESTION        answers a [Question] with [Findings], both in JSON
+//	agent init SECONDS COMMAND    runs the command, reaps orphans and forwards signals
+//	agent setup PLAN COMMAND      runs the set-up steps, and execs the command
+//	agent stop SECONDS            terminates the processes that the main process would not terminate
+//	agent inspect QUESTION        takes a [Question] and prints [Findings], both in JSON
 //	agent kill VARIABLE=VALUE     kills the processes that have the variable, and their descendants
 //	agent forward PORT            connects standard input and output to a port
 //	agent sshd                    serves SSH on standard input and output
@@ -29,9 +29,9 @@ import (
 const (
 	// Path of the agent in a container.
 	Path = agent.Program
-	// Version has to rise when a command is added or changed. Containers keep their copy through upgrades of the provider.
+	// Version must be incremented when a command is added or changed, because containers keep their copy across upgrades of the provider.
 	Version = "3"
-	// Deaf is what stop prints if the first process is left, and no signal but SIGKILL can end it.
+	// Deaf is the output of the stop command if the first process is still running, and only SIGKILL can terminate it.
 	Deaf = "deaf"
 )
 
@@ -43,7 +43,7 @@ func Main(ctx context.Context, args []string) int {
 	}
 	fmt.Fprintln(os.Stderr, err)
 	if errors.Is(err, exec.ErrNotFound) || errors.Is(err, os.ErrNotExist) {
-		return 127 // As a shell says that there is no such command.
+		return 127 // A shell's exit code for "command not found".
 	}
 	return 1
 }
@@ -83,7 +83,7 @@ func stop(ctx context.Context, seconds string) error {
 	if err := process.Stop(ctx, timeout); err != nil {
 		return err
 	}
-	// The kernel drops a signal to the first process unless that handles it or waits for it.
+	// The kernel drops a signal to PID 1 unless the process handles or blocks it.
 	status, err := os.ReadFile("/proc/1/status")
 	const none = ":\t0000000000000000\n"
 	if strings.Contains(string(status), "SigCgt"+none) && strings.Contains(string(status), "SigBlk"+none) && sleeps() {
@@ -92,8 +92,8 @@ func stop(ctx context.Context, seconds string) error {
 	return err
 }
 
-// sleeps reports whether the first process is a program that only waits. Another may be finishing its work without any signal.
+// sleeps reports whether the first process is a command that only waits. Any other command may be finishing its work without a signal.
 func sleeps() bool {
-	line, _ := os.ReadFile("/proc/1/cmdline") // Without it the answer is no.
+	line, _ := os.ReadFile("/proc/1/cmdline") // On error, the result is false.
 	return process.WantsInit(strings.Split(strings.TrimSuffix(string(line), "\x00"), "\x00"))
 }

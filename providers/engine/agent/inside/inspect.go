@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// A Question is what the provider wants to know of an environment's container.
+// A Question is the provider's request to inspect an environment's container.
 type Question struct {
 	// Check to run, if any.
 	Check *Check `json:"check,omitempty"`
@@ -22,14 +22,14 @@ type Question struct {
 	Volumes []string `json:"volumes,omitempty"`
 }
 
-// Findings answer a [Question].
+// Findings are the response to a [Question].
 type Findings struct {
 	Ports ready.Ports `json:"ports"`
-	// SettingUp is whether the set-up steps are running. The check waits for them.
+	// SettingUp is true while the set-up steps are running. The check does not run until they finish.
 	SettingUp bool `json:"settingUp,omitempty"`
-	// Failure says why the check does not pass.
+	// Failure is the reason why the check fails.
 	Failure string `json:"failure,omitempty"`
-	// NotKept names a folder in which people would lose their work.
+	// NotKept is a warning about a directory in which users would lose their work.
 	NotKept string `json:"notKept,omitempty"`
 }
 
@@ -49,9 +49,9 @@ func inspect(ctx context.Context, question string, out io.Writer) (err error) {
 	if f.Ports, err = ready.Listening("/proc"); err != nil {
 		return err
 	}
-	dir, _ := os.Getwd() // A folder that is gone holds nothing.
+	dir, _ := os.Getwd() // A deleted directory needs no warning.
 	job := volumes.Job{Home: q.Home, Declared: q.Volumes, Account: volumes.OwnAccount(), WorkingDir: dir}
-	// A stop ends a pod, but keeps a machine's container.
+	// A stop deletes a pod, but keeps a container on a machine.
 	f.NotKept = strings.Replace(job.NotKept(), "at each stop", "whenever the container is replaced", 1)
 	return json.NewEncoder(out).Encode(f)
 }

@@ -9,11 +9,11 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// maxRounds bounds the search for processes that were started meanwhile.
+// maxRounds limits how often the process list is rescanned for newly started processes.
 const maxRounds = 100
 
-// kill kills the processes that have a variable, and their descendants. It stops them all first, since the children of a killed
-// process could no longer be told from others.
+// kill kills the processes that have an environment variable, and their descendants. It sends SIGSTOP to all of them first, because the
+// children of a killed process could no longer be identified.
 func kill(variable string) (err error) {
 	found := map[int]bool{}
 	defer func() {
@@ -30,11 +30,11 @@ func kill(variable string) (err error) {
 			return fmt.Errorf("cannot list the processes: %w", err)
 		}
 		for _, p := range all {
-			stat, _ := p.Stat() // A process that has ended has neither a parent nor variables.
+			stat, _ := p.Stat() // An exited process has no parent and no variables.
 			variables, _ := p.Environ()
 			if found[stat.PPID] || slices.Contains(variables, variable) {
 				found[p.PID] = true
-				_ = syscall.Kill(p.PID, syscall.SIGSTOP) // A refusal shows when it is killed.
+				_ = syscall.Kill(p.PID, syscall.SIGSTOP) // The later SIGKILL reports any error.
 			}
 		}
 	}

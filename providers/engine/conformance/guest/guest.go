@@ -1,5 +1,5 @@
-// Package guest has the commands that the conformance suite runs in workloads. A real engine runs them in the program
-// test/engine/guest, and one that runs nothing calls [Play].
+// Package guest implements the commands that the conformance suite runs in workloads. A real engine runs them through the binary
+// test/engine/guest, and a fake engine calls [Play].
 package guest
 
 import (
@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Path of the program in its image.
+// Path is the path of the guest binary in its image.
 const Path = "/usr/local/bin/guest"
 
 // Play runs a command that needs no kernel, and returns its exit code. The first argument is the program's name.

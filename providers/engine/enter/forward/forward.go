@@ -1,4 +1,4 @@
-// Package forward is the end of a forwarded port that runs in a container, as a command of the agent.
+// Package forward implements the container side of port forwarding, as a subcommand of the agent.
 package forward
 
 import (
@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Containers keep their copy through upgrades of the provider, so these must not change.
+// Containers keep their copy of the agent across upgrades of the provider, so these values must not change.
 const (
 	// Command is the agent's first argument. The port is its second.
 	Command = "forward"
@@ -17,10 +17,12 @@ const (
 	Refused   = "refused\n"
 )
 
-// linger is how long the server may go on after the input has ended. Docker does not end a command whose caller has left.
+// linger is how long the server may keep sending after the input is closed. Docker does not terminate a command whose caller has
+// disconnected.
 const linger = time.Minute
 
-// Run writes the greeting, and connects in and out to a port on the loopback interface. A refused connection is not an error.
+// Run connects in and out to a port on the loopback interface, after writing [Connected] or [Refused] to out. A refused connection is not
+// an error.
 func Run(ctx context.Context, port string, in io.Reader, out io.Writer) error {
 	conn := dial(ctx, port)
 	if conn == nil {

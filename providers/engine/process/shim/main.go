@@ -1,10 +1,10 @@
 // Command shim is the part of provider-engine that runs on a process node. The provider uploads and starts it:
 //
-//	shim serve ROOT          answers the provider on standard input and output, for as long as the SSH session lasts
-//	shim supervise ROOT ID   is the main process of a workload's unit
-//	shim init ROOT ID        prepares the workload's namespaces, and becomes its command
+//	shim serve ROOT          serves the provider's requests on standard input and output, until the SSH session closes
+//	shim supervise ROOT ID   runs as the main process of a workload's unit
+//	shim init ROOT ID        prepares the workload's namespaces, and execs its command
 //
-// Inside a workload of any engine it is the agent, with the commands of package inside.
+// Inside a workload of any engine, it acts as the agent, with the commands of package inside.
 package main
 
 import (
@@ -28,7 +28,8 @@ func main() {
 		os.Exit(inside.Main(context.Background(), os.Args[1:]))
 	}
 	syscall.Umask(0o022)
-	// A lost session or journal must not end a step halfway. Children would inherit signals that are ignored.
+	// Losing the session or the journal must not interrupt a step. The signals are handled instead of ignored, because children would
+	// inherit an ignored disposition.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE, syscall.SIGHUP)
 	if err := run(os.Args[1:]); err != nil {
 		log.Fatal(err)

@@ -15,7 +15,8 @@ var bus struct {
 	conn *systemd.Conn
 }
 
-// manager returns that connection, and first opens it if it has broken. Without a D-Bus daemon it uses systemd's own socket.
+// manager returns the shared connection to systemd, and reconnects first if it is broken. Without a D-Bus daemon it uses systemd's own
+// socket.
 func manager(ctx context.Context) (*systemd.Conn, error) {
 	bus.Lock()
 	defer bus.Unlock()
@@ -32,7 +33,7 @@ func manager(ctx context.Context) (*systemd.Conn, error) {
 	return bus.conn, nil
 }
 
-// runJob enqueues a job, and waits until it has ended.
+// runJob enqueues a systemd job, and waits until it has finished.
 func runJob(ctx context.Context, what string, enqueue func(*systemd.Conn, chan<- string) (int, error)) error {
 	conn, err := manager(ctx)
 	if err != nil {

@@ -27,7 +27,7 @@ func invalid(format string, args ...any) error {
 	return fmt.Errorf("%w: %s", engine.ErrInvalid, fmt.Sprintf(format, args...))
 }
 
-// check refuses a new workload that cannot run, and fills in its image.
+// check validates that a new workload can run, and fills in its image.
 func check(w *store.Workload, files ...engine.File) error {
 	for _, f := range files {
 		if err := checkFile(w, f); err != nil {
@@ -47,7 +47,8 @@ func check(w *store.Workload, files ...engine.File) error {
 	return nil
 }
 
-// checkRoot refuses a workload that the machine has below another root. Here it would start again with empty volumes.
+// checkRoot rejects a workload that exists on the machine under another root directory. Under this root, it would start again with empty
+// volumes.
 func checkRoot(w *store.Workload) error {
 	if !store.Exists(w.Path("")) && (w.Active() || store.Exists(w.MetaCopy())) {
 		return fmt.Errorf("%w: the workload has its files below another root than %s: set spec.process.root of the provider config back", engine.ErrConflict, w.Root)
@@ -103,7 +104,7 @@ func checkLimits(l engine.Limits) error {
 	if !isNumberList(l.CPUSet) || !isNumberList(l.MemoryNodes) {
 		return invalid("write CPUs and memory nodes as in 0-2,5")
 	}
-	for device := range l.IO { // systemd would only log that it cannot find one.
+	for device := range l.IO { // systemd would only log a missing device.
 		if file, err := os.Stat(device); err != nil || file.Mode().Type() != fs.ModeDevice {
 			return invalid("the machine has no disk %s: lsblk --nodeps --paths lists its disks", device)
 		}

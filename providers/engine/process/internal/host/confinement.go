@@ -6,7 +6,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// confinement applies to every workload that is not privileged.
+// confinement returns the unit properties that restrict every unprivileged workload.
 func confinement() properties {
 	return properties{
 		"DevicePolicy": "closed",

@@ -60,7 +60,7 @@ func createFiles(ctx context.Context, w *store.Workload) error {
 	return w.WriteMeta()
 }
 
-// volumesElsewhere returns the image's VOLUMEs, without those that a declared volume holds already.
+// volumesElsewhere returns the image's VOLUMEs, except those inside a declared volume.
 func volumesElsewhere(w *store.Workload) []string {
 	declared := slices.Collect(maps.Values(w.Spec.Volumes))
 	return slices.DeleteFunc(slices.Collect(maps.Keys(w.Image.Config.Volumes)), func(at string) bool {
@@ -119,7 +119,7 @@ func removeUnits(ctx context.Context, w *store.Workload, force bool) error {
 	return removeSlice(ctx, w)
 }
 
-// deleteFiles deletes all but the volumes.
+// deleteFiles deletes a workload's files, except its volumes.
 func deleteFiles(w *store.Workload) error {
 	if err := errors.Join(os.RemoveAll(w.Record()), os.RemoveAll(w.MetaCopy()), os.RemoveAll(w.LiveStatus()), unmount(w)); err != nil {
 		return err

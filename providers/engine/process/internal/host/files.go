@@ -17,10 +17,11 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// mountedMark exists once all of a workload's mounts do, and goes with them at a reboot.
+// mountedMark returns the path of a marker file that exists once all of a workload's mounts are in place. Like the mounts, it disappears at
+// a reboot.
 func mountedMark(w *store.Workload) string { return store.RuntimeFolder + "/mounted-" + w.ID }
 
-// mount assembles the workload's files. They stay mounted until Remove, so that copies see the same in every state.
+// mount mounts the workload's file system. It stays mounted until Remove, so that copy operations see the same files in every state.
 func mount(w *store.Workload) error {
 	if store.Exists(mountedMark(w)) {
 		return nil
@@ -74,7 +75,7 @@ func writeNetworkFiles(w *store.Workload) error {
 	return errors.Join(os.WriteFile(w.Path("hosts"), hosts, 0o644), os.WriteFile(w.Path("resolv.conf"), resolvers, 0o644)) //nolint:gosec // Any user of the workload must be able to read them.
 }
 
-// pathOf names an open folder, even after it was unmounted.
+// pathOf returns a path for an open directory that stays valid even after it is unmounted.
 func pathOf(folder *os.File) string { return fmt.Sprintf("/proc/self/fd/%d", folder.Fd()) }
 
 // withFiles calls f with the workload's root. It holds no lock meanwhile, so that a slow copy cannot hold up Stop.

@@ -68,7 +68,8 @@ func syncFilesystem(folder string) error {
 	return errors.Join(unix.Syncfs(fd), unix.Close(fd))
 }
 
-// commit keeps the settings of the workload's image. The workload's own variables may be secrets.
+// commit creates an image from a workload. It keeps the configuration of the workload's image, because the workload's own variables may be
+// secrets.
 func commit(ctx context.Context, w *store.Workload, names []string) error {
 	if w.Spec.Raw {
 		return fmt.Errorf("%w: an image of a raw workload", engine.ErrNotImplemented)
@@ -93,7 +94,8 @@ func commit(ctx context.Context, w *store.Workload, names []string) error {
 	})
 }
 
-// export packs an image twice, first for its digest, so that neither side stores the archive.
+// export streams an image as an archive. It packs the image twice, first to compute the digest, so that neither side has to store the
+// archive.
 func export(ctx context.Context, root store.Root, id string, stream *wire.Stream) error {
 	folder, hash := root.ImageFolder(id), sha256.New()
 	r, w := io.Pipe()
@@ -140,7 +142,7 @@ func prune(ctx context.Context, root store.Root) error {
 	})
 }
 
-// forget takes images out of the index, and then deletes their files along with what crashes have left.
+// forget removes images from the index, and then deletes their files and any leftovers of crashes.
 func forget(ctx context.Context, root store.Root, choose func(x store.Index, used map[string]bool) error) error {
 	err := root.UpdateImages(ctx, func(x store.Index) error {
 		workloads, err := root.Workloads()
@@ -159,7 +161,7 @@ func forget(ctx context.Context, root store.Root, choose func(x store.Index, use
 	return errors.Join(root.UpdateImages(ctx, func(x store.Index) error { return discardUnlisted(root, x) }), deletePartial(ctx, root))
 }
 
-// discardUnlisted moves aside the image folders that the index lacks. Deleting them here would keep Create waiting.
+// discardUnlisted moves the image directories that are not in the index to the partial directory. Deleting them here would block Create.
 func discardUnlisted(root store.Root, x store.Index) error {
 	listed := map[string]bool{}
 	for id := range x {

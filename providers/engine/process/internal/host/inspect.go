@@ -36,7 +36,7 @@ func lacksVolume(w *store.Workload) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Keys(w.Spec.Volumes)), func(name string) bool { return !store.Exists(w.Volume(name)) })
 }
 
-// remains describes an incomplete workload by the volumes that are left of it.
+// remains returns an incomplete workload with its remaining volumes.
 func remains(w *store.Workload) engine.Workload {
 	left := engine.Workload{State: engine.Incomplete, Volumes: map[string]string{}}
 	entries, _ := os.ReadDir(w.Volume("")) // Without the folder there are none.
@@ -70,7 +70,7 @@ func findUID(root store.Root, ref engine.Ref) (uid string, _ error) {
 	return uid, nil
 }
 
-// observe reads a few files, and starts no process.
+// observe returns a workload's state. It only reads a few files, and starts no process.
 func observe(w *store.Workload) (engine.Workload, error) {
 	active := w.Active() // Read this first, because the status is final once the unit is gone.
 	status, err := w.Status()

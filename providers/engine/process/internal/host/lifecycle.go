@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// stopMargin is how long a supervisor may take beyond the grace, before systemd ends it.
+// stopMargin is how long a supervisor may take beyond the grace period, before systemd terminates it.
 const stopMargin = 10 * time.Second
 
 func start(ctx context.Context, w *store.Workload) error {
@@ -47,7 +47,7 @@ func start(ctx context.Context, w *store.Workload) error {
 	})
 }
 
-// stop lets the supervisor time the grace period, so that it expires even if the provider is gone.
+// stop stops a workload. The supervisor times the grace period, so that it expires even if the provider has disconnected.
 func stop(ctx context.Context, w *store.Workload, grace time.Duration) error {
 	if err := thaw(w); err != nil {
 		return err
@@ -67,7 +67,8 @@ func setRestart(w *store.Workload, restart bool) error {
 	return os.WriteFile(w.LastRunMark(), nil, 0o600)
 }
 
-// suspend uses the kernel's freezer itself. After systemctl freeze, some versions cannot stop or restart the unit (systemd issue 37569).
+// suspend freezes a workload by writing to the cgroup freezer directly. After systemctl freeze, some versions cannot stop or restart the
+// unit (systemd issue 37569).
 func suspend(ctx context.Context, w *store.Workload) error {
 	if err := require(w, "the workload does not run", engine.Running, engine.Suspended); err != nil {
 		return err

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// limitsOf has every property, since an empty one is what clears an earlier value.
+// limitsOf returns all limit properties, including empty ones, because an empty property clears an earlier value.
 func limitsOf(w *store.Workload) []systemd.Property {
 	l := w.Limits
 	all := properties{
@@ -21,7 +21,7 @@ func limitsOf(w *store.Workload) []systemd.Property {
 		"TasksMax": orInfinity(l.Tasks), "AllowedCPUs": bitmask(l.CPUSet), "AllowedMemoryNodes": bitmask(l.MemoryNodes),
 		"CPUWeight": orInfinity(l.CPUWeight), "MemoryLow": uint64(l.MemoryReservation), //nolint:gosec // checkLimits has seen its sign.
 	}.list()
-	// A list of devices adds to the earlier ones, so an empty one goes first.
+	// Device lists are additive, so clear them with an empty list first.
 	all = append(all, throttlesOf(nil)...)
 	if len(l.IO) > 0 {
 		all = append(all, throttlesOf(l.IO)...)
@@ -51,8 +51,8 @@ func throttlesOf(io map[string]engine.Rates) []systemd.Property {
 	}.list()
 }
 
-// reserveAbove gives each slice above the workload's the sum of the reservations in it, since the kernel protects no more of a cgroup
-// than of its parent.
+// reserveAbove sets the memory reservation of each ancestor slice to the sum of the reservations below it, because the kernel caps a
+// cgroup's protection at its parent's.
 func reserveAbove(ctx context.Context, conn *systemd.Conn, w *store.Workload) error {
 	if w.Limits.MemoryReservation == 0 {
 		return nil

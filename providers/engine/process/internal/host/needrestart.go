@@ -6,8 +6,8 @@ const needrestartOverride = `# Written by Steading. A workload's unit holds a co
 $nrconf{override_rc}{qr(^eru-[0-9a-f]{32}\.service$)} = 0;
 `
 
-// exemptFromNeedrestart keeps Ubuntu from restarting all workloads after it has updated a library that slirp4netns uses. A machine
-// without needrestart lacks the folder, and a read-only one gets no updates, so a failure does not matter.
+// exemptFromNeedrestart prevents Ubuntu from restarting all workloads after it has updated a library that slirp4netns uses. Errors are
+// ignored: a machine without needrestart does not have the directory, and a read-only machine gets no updates.
 func exemptFromNeedrestart() {
 	const file = "/etc/needrestart/conf.d/steading.conf"
 	if _, err := os.Lstat(file); err != nil {

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// oldestSystemd is the first with AllowedCPUs.
+// oldestSystemd is the first systemd version with AllowedCPUs.
 const oldestSystemd = 244
 
-// describe returns the machine's figures, or lists all that it lacks.
+// describe returns the machine's properties and capacity, or an error that lists all missing requirements.
 func describe(ctx context.Context, root store.Root) (engine.Node, error) {
 	version := 0
 	if out, err := exec.CommandContext(ctx, "systemctl", "--version").Output(); err == nil && store.Exists("/run/systemd/system") { //nolint:gosec,nolintlint // The arguments are constants; gosec does not always see that.
@@ -60,7 +60,7 @@ func preflight(ctx context.Context, root store.Root, systemd int) (missing []str
 	return missing
 }
 
-// tryOverlay mounts a test overlay, since no list says which filesystems support one.
+// tryOverlay mounts a test overlay, because there is no list of the file systems that support overlays.
 func tryOverlay(ctx context.Context, root store.Root) (err error) {
 	unlock, err := root.Lock(ctx, "trial")
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package host carries out the provider's requests on a node, as root. It keeps nothing in memory, so several may run at once.
+// Package host executes the provider's requests on a node, as root. It keeps no state in memory, so several instances may run at once.
 package host
 
 import (
@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// Serve answers on standard input and output. When they close it cancels all calls, and waits until they have cleaned up.
+// Serve serves requests on standard input and output. When they close, it cancels all calls and waits until they have cleaned up.
 func Serve(root store.Root) error {
 	if err := root.Prepare(); err != nil {
 		return err
@@ -99,7 +99,7 @@ func change(ctx context.Context, w *store.Workload, r wire.Request) error {
 	}
 }
 
-// access answers the calls that may last long, and so hold no lock.
+// access handles the calls that may take a long time, and therefore hold no lock.
 func access(ctx context.Context, root store.Root, r wire.Request, stream *wire.Stream) (any, error) {
 	w, err := root.Workload(r.ID)
 	if err != nil {
@@ -127,7 +127,7 @@ func access(ctx context.Context, root store.Root, r wire.Request, stream *wire.S
 	}
 }
 
-// locked calls f while nothing else changes the workload.
+// locked calls f while holding the workload's lock.
 func locked(ctx context.Context, root store.Root, id string, f func(*store.Workload) error) error {
 	unlock, err := root.Lock(ctx, id)
 	if err != nil {

@@ -18,8 +18,8 @@ const (
 	openFiles uint64 = 65535
 )
 
-// startUnit runs the supervisor as a transient service, and returns once that has tried the command. Commands, variables and paths
-// stay in the workload's record, so systemd neither expands nor shows them.
+// startUnit runs the supervisor as a transient service, and returns once the supervisor has tried to start the command. Commands, variables
+// and paths stay in the workload's record, so systemd neither expands nor displays them.
 func startUnit(ctx context.Context, w *store.Workload) error {
 	shim, err := os.Executable()
 	if err != nil {
@@ -60,7 +60,7 @@ func startUnit(ctx context.Context, w *store.Workload) error {
 
 func stopUnit(ctx context.Context, w *store.Workload) error {
 	if w.Active() {
-		// A unit that has just ended is unknown to systemd.
+		// systemd reports an error for a unit that has just exited.
 		if err := stopByName(ctx, w.Unit()); err != nil && w.Active() {
 			return err
 		}
@@ -74,7 +74,7 @@ func stopByName(ctx context.Context, unit string) error {
 	})
 }
 
-// startSlice makes a transient slice, which systemd loads once and from one file. An existing slice only gets the limits.
+// startSlice creates a transient slice, which systemd loads once and from one file. If the slice exists, only its limits are updated.
 func startSlice(ctx context.Context, w *store.Workload) error {
 	if store.Exists(w.Cgroup()) || store.Exists(dropIns(w)) {
 		return limitSlice(ctx, w)
@@ -90,7 +90,7 @@ func startSlice(ctx context.Context, w *store.Workload) error {
 	return reserveAbove(ctx, conn, w)
 }
 
-// dropIns is the folder with the limits of a slice that is not transient.
+// dropIns returns the drop-in directory that holds the limits of a non-transient slice.
 func dropIns(w *store.Workload) string { return "/run/systemd/system.control/" + w.Slice() + ".d" }
 
 func limitSlice(ctx context.Context, w *store.Workload) error {

@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// usage includes the supervisor and slirp4netns, as the limits do. It is zero without a cgroup.
+// usage returns a workload's resource usage. Like the limits, it includes the supervisor and slirp4netns. It is zero if the cgroup does not
+// exist.
 func usage(w *store.Workload) engine.Usage {
 	current, _ := os.ReadFile(w.Cgroup() + "/memory.current")
 	memory, _ := strconv.ParseUint(strings.TrimSpace(string(current)), 10, 64)

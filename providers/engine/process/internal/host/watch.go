@@ -29,7 +29,7 @@ func watch(ctx context.Context, root store.Root, stream *wire.Stream) error {
 	if err != nil {
 		return err
 	}
-	known := map[string]engine.Ref{} // A removed workload cannot be read any more.
+	known := map[string]engine.Ref{} // Cached, because a removed workload's record cannot be read.
 	for _, w := range all {
 		known[w.ID] = w.Ref
 	}

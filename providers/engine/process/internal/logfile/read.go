@@ -18,7 +18,7 @@ type Record struct {
 	Output []byte
 }
 
-// A Reader reads a log from its oldest line on, and keeps its place.
+// A Reader reads a log from its oldest line on, and remembers its position.
 type Reader struct {
 	Dir string
 

@@ -1,7 +1,8 @@
-// Package logfile keeps a workload's output byte for byte. The journal cannot: it merges the streams, trims lines and drops bursts.
+// Package logfile stores a workload's output byte for byte. The journal is unsuitable, because it merges the streams, trims lines and drops
+// bursts.
 //
-// A log is a folder of numbered files. Each line is "nanoseconds stream tag text": the stream is 1 or 2, and the tag is F if a
-// newline followed the text, else P.
+// A log is a directory of numbered files. Each line is "nanoseconds stream tag text": the stream is 1 or 2, and the tag is F if a newline
+// followed the text, else P.
 package logfile
 
 import (

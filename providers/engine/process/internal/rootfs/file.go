@@ -21,7 +21,7 @@ func Open(root, name string) (f engine.File, content *os.File, err error) {
 	return f, content, err
 }
 
-// OpenRegular opens a file, and refuses folders, devices and pipes.
+// OpenRegular opens a regular file, and rejects directories, devices and pipes.
 func OpenRegular(name string) (engine.File, *os.File, error) {
 	irregular := fmt.Errorf("%w: %q is not a regular file", engine.ErrInvalid, name)
 	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
@@ -45,7 +45,7 @@ func stat(info fs.FileInfo) *syscall.Stat_t {
 	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
 }
 
-// Write replaces a file below root once all its content has arrived, or makes a folder.
+// Write replaces a file below root once all its content has arrived, or creates a directory.
 func Write(root string, f engine.File, content io.Reader) error {
 	name := path.Join("/", f.Path)
 	return Within(root, func() error {
@@ -77,7 +77,7 @@ func Write(root string, f engine.File, content io.Reader) error {
 	})
 }
 
-// MakeFolders makes a folder and its parents, for any user to enter.
+// MakeFolders creates a directory and its parents, accessible to any user.
 func MakeFolders(name string) error {
 	return os.MkdirAll(name, 0o755) //nolint:gosec // Workloads run as any user.
 }

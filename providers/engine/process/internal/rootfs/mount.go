@@ -23,7 +23,7 @@ func Overlay(lower, dir string) error {
 	return unix.Mount("", merged, "", unix.MS_PRIVATE, "")
 }
 
-// Unmount detaches all that is mounted at and below dir/merged. Once it succeeds, deleting dir cannot reach into a bind.
+// Unmount detaches all mounts at and below dir/merged. Once it succeeds, deleting dir cannot delete files in a bind mount.
 func Unmount(dir string) error {
 	_ = unix.Unmount(dir+"/merged", unix.MNT_DETACH) // If the mount remains, Rmdir fails below.
 	if err := unix.Rmdir(dir + "/merged"); err != nil && !errors.Is(err, unix.ENOENT) {
@@ -32,7 +32,7 @@ func Unmount(dir string) error {
 	return nil
 }
 
-// Detached returns a mount of source that is attached nowhere, and lacks the mounts below source.
+// Detached returns a detached, non-recursive bind mount of source.
 func Detached(source string) (*os.File, error) {
 	fd, err := unix.OpenTree(unix.AT_FDCWD, source, unix.OPEN_TREE_CLONE|unix.OPEN_TREE_CLOEXEC)
 	if err != nil {
@@ -51,13 +51,13 @@ func Bind(root string, b engine.Bind) error {
 	return Within(root, func() error { return Attach(source, b.Target, b.ReadOnly) })
 }
 
-// Attach puts a detached mount at target, which it creates if need be.
+// Attach attaches a detached mount at target, which it creates if necessary.
 func Attach(source *os.File, target string, readOnly bool) error {
 	err := makeMountPoint(source, target)
 	if err == nil {
 		err = unix.MoveMount(int(source.Fd()), "", unix.AT_FDCWD, target, unix.MOVE_MOUNT_F_EMPTY_PATH|unix.MOVE_MOUNT_T_SYMLINKS)
 	}
-	if err == nil { // Otherwise mounts below it would show in the source.
+	if err == nil { // Otherwise mounts below it would propagate to the source.
 		err = unix.Mount("", target, "", unix.MS_PRIVATE, "")
 	}
 	if err == nil && readOnly {

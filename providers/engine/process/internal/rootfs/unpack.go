@@ -16,7 +16,7 @@ import (
 const (
 	whiteout = ".wh."
 	opaque   = ".wh..wh..opq"
-	// capability is the only extended attribute that is kept. Others could steer overlayfs.
+	// capability is the only extended attribute that is preserved. Others could manipulate overlayfs.
 	capability       = "security.capability"
 	capabilityRecord = "SCHILY.xattr." + capability
 )

@@ -49,7 +49,7 @@ func capabilitySet(names []string) (set uint64, err error) {
 	return set, nil
 }
 
-// restrict bounds the privileges of every program that this thread executes.
+// restrict limits the privileges of every binary that this thread executes.
 func restrict(spec engine.Spec) error {
 	keep, err := Capabilities(spec)
 	if err != nil {
@@ -59,7 +59,7 @@ func restrict(spec engine.Spec) error {
 		if keep&(1<<number) != 0 {
 			continue
 		}
-		// EINVAL means that the kernel lacks this capability.
+		// EINVAL means that the kernel does not have this capability.
 		if err := unix.Prctl(unix.PR_CAPBSET_DROP, number, 0, 0, 0); err != nil && !errors.Is(err, unix.EINVAL) {
 			return fmt.Errorf("cannot drop capabilities: %w", err)
 		}

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// Command looks up a command's program and user. It has to be called inside the sandbox.
+// Command resolves a command's binary and user. It must be called inside the sandbox.
 func Command(c wire.Command) (*exec.Cmd, error) {
 	if len(c.Args) == 0 {
 		return nil, fmt.Errorf("%w: there is no command", engine.ErrInvalid)
@@ -40,7 +40,7 @@ func Command(c wire.Command) (*exec.Cmd, error) {
 	return cmd, nil
 }
 
-// Own gives pipes or a terminal to a command's user, who could not open /dev/stdout otherwise.
+// Own makes a command's user the owner of its pipes or terminal. Otherwise that user could not open /dev/stdout.
 func Own(cmd *exec.Cmd, files ...*os.File) (err error) {
 	for _, f := range files {
 		err = errors.Join(err, f.Chown(int(cmd.SysProcAttr.Credential.Uid), -1))
@@ -61,7 +61,7 @@ func lookUpProgram(name, folders string) (string, error) {
 	return "", fmt.Errorf("cannot execute %q: %w", name, exec.ErrNotFound)
 }
 
-// readTable returns the first MiB of a file that images need not have.
+// readTable returns the first MiB of a file such as /etc/passwd, or "" if the image does not have it.
 func readTable(name string) string {
 	_, f, err := rootfs.OpenRegular(name)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// Init is the first process of a sandbox. It becomes the workload's command, or tells [New] or [Sandbox.Release] why it cannot.
+// Init is the first process of a sandbox. It execs the workload's command, or reports to [New] or [Sandbox.Release] why it cannot.
 func Init(w *store.Workload) error {
 	const descriptor = 3
 	runtime.LockOSThread() // Capabilities belong to a thread.

@@ -25,7 +25,8 @@ var (
 	}
 )
 
-// mountAll arranges a new mount namespace. It leaves the host's root first, so that no symlink of the workload can lead there.
+// mountAll sets up the mounts of a new mount namespace. It pivots away from the host's root first, so that no symlink in the workload can
+// resolve to a host path.
 func mountAll(w *store.Workload) error {
 	if err := unix.Mount("", "/", "", unix.MS_REC|unix.MS_PRIVATE, ""); err != nil {
 		return err
@@ -53,7 +54,7 @@ func mountAll(w *store.Workload) error {
 	return protectKernel()
 }
 
-// enterRoot changes to the workload's root, and takes its network files along.
+// enterRoot pivots to the workload's root, and mounts its network files there.
 func enterRoot(w *store.Workload) (err error) {
 	files := map[string]*os.File{}
 	for target, source := range w.NetworkFiles() {
@@ -80,7 +81,8 @@ func pivot(root string) error {
 	return errors.Join(unix.Unmount(".", unix.MNT_DETACH), os.Chdir("/"))
 }
 
-// mount mounts a type of filesystem, or a folder with MS_BIND. A symlink is refused, since the workload could later turn it elsewhere.
+// mount mounts a file system type, or a directory with MS_BIND. It rejects a target that is a symlink, because the workload could later
+// repoint it.
 func mount(source, target string, flags uintptr, options string) error {
 	if err := rootfs.MakeFolders(target); err != nil {
 		return err

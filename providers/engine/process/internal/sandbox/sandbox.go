@@ -1,5 +1,5 @@
-// Package sandbox runs a workload's processes in namespaces. A unit's RootDirectory is not enough for that: before version 257
-// systemd gives a unit no process IDs of its own, it looks users up on the host, and it cannot add a command to a running unit.
+// Package sandbox runs a workload's processes in namespaces. A unit's RootDirectory is not sufficient: before version 257 systemd gives a
+// unit no PID namespace, it looks users up on the host, and it cannot add a command to a running unit.
 package sandbox
 
 import (
@@ -16,19 +16,20 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
 )
 
-// A Sandbox is a workload's namespaces. They end with its main process.
+// A Sandbox is a workload's namespaces. They are destroyed when its main process exits.
 type Sandbox struct {
 	// Main is the workload's main process, once Release has returned.
 	Main *exec.Cmd
 
-	// handshake leads to [Init]. It reports with a newline, waits for one, and closes its end by executing the command.
+	// handshake is the socket to [Init]. Init writes a newline when it is ready, waits for a newline in return, and closes its end by
+	// executing the command.
 	handshake *os.File
 	inside    chan func()
 }
 
 // New creates the namespaces and their first process, which waits for Release.
 func New(w *store.Workload, stdio [3]*os.File) (*Sandbox, error) {
-	// A command shares this process's memory between fork and exec, when the workload can already see it.
+	// Between fork and exec, a command shares this process's memory and is already visible to the workload.
 	if err := unix.Prctl(unix.PR_SET_DUMPABLE, 0, 0, 0, 0); err != nil {
 		return nil, err
 	}
@@ -71,7 +72,7 @@ func (s *Sandbox) Release() error {
 	return errors.Join(err, s.handshake.Close())
 }
 
-// Inside runs f on a thread in the sandbox. Its paths, sockets and children are the workload's. It must not block.
+// Inside runs f on a thread in the sandbox, where paths, sockets and child processes are in the workload's namespaces. f must not block.
 func (s *Sandbox) Inside(f func() error) error {
 	done := make(chan error, 1)
 	s.inside <- func() { done <- f() }
@@ -94,7 +95,7 @@ func join(pid int) error {
 	if err := unix.Unshare(unix.CLONE_FS); err != nil {
 		return err
 	}
-	// The unit's RestrictNamespaces wants each type named. Mounts come last, since they change /proc.
+	// The unit's RestrictNamespaces requires an explicit type in each call. The mount namespace comes last, because it changes /proc.
 	types := []int{unix.CLONE_NEWIPC, unix.CLONE_NEWUTS, unix.CLONE_NEWNET, unix.CLONE_NEWPID, unix.CLONE_NEWNS}
 	for i, kind := range []string{"ipc", "uts", "net", "pid", "mnt"} {
 		fd, err := unix.Open(fmt.Sprintf("/proc/%d/ns/%s", pid, kind), unix.O_RDONLY|unix.O_CLOEXEC, 0)

@@ -44,7 +44,8 @@ func entries(table string, fields int) (all [][]string) {
 	return all
 }
 
-// find never treats a number as a name: an image could name its root user "1000".
+// find returns the entry with the given name or numeric ID. It never treats a number as a name, because an image could name its root user
+// "1000".
 func find(table [][]string, key string) []string {
 	column := 0
 	if key != "" && strings.Trim(key, "0123456789") == "" {

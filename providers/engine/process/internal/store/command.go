@@ -10,10 +10,10 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// RawFolder is where a raw workload sees the files of its image.
+// RawFolder returns the directory in which a raw workload sees the files of its image.
 func (w *Workload) RawFolder() string { return w.Runtime("files") }
 
-// Hostname of a workload with a network of its own.
+// Hostname returns the hostname of a workload that has its own network.
 func (w *Workload) Hostname() string { return w.ID[:12] }
 
 // Main returns the workload's main command, merged from spec and image as docker does it.

@@ -12,10 +12,10 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// An Index has a node's images by ID. Each one's files are complete.
+// An Index maps the IDs of a node's images to the images. It lists only images whose files are complete.
 type Index map[string]*wire.Image
 
-// ImageFolder has the files of an image. All its workloads share them.
+// ImageFolder returns the directory with an image's files, which all workloads of that image share.
 func (r Root) ImageFolder(id string) string { return r.Path("images", shortHash(id)) }
 
 // Images reads the index.
@@ -58,7 +58,7 @@ func (r Root) Image(name string) (*wire.Image, error) {
 	return index.Find(name)
 }
 
-// Find finds an image by ID or name. A digest counts only in a repository that the image is named in.
+// Find finds an image by ID or name. A digest matches only if the image also has a name in the same repository.
 func (x Index) Find(name string) (*wire.Image, error) {
 	repository, digest, _ := strings.Cut(name, "@")
 	tagged := func(n string) bool { return strings.HasPrefix(n, repository+":") }

@@ -10,7 +10,7 @@ import (
 	"strconv"
 )
 
-// MetaCopy is the copy of meta.json that eru-agent watches.
+// MetaCopy returns the path of the copy of meta.json that eru-agent watches.
 func (w *Workload) MetaCopy() string { return MetaFolder + "/" + w.ID + ".json" }
 
 // WriteMeta describes the workload in the format of eru's process engine, for agents that collect logs and metrics.
@@ -36,7 +36,7 @@ func (w *Workload) WriteMeta() error {
 	return errors.Join(replace(w.Path("meta.json"), text), replace(w.MetaCopy(), text))
 }
 
-// replace writes a file unless it has that text. It does not wait for the disk, since the next start repairs what a crash leaves.
+// replace writes a file unless it already has that content. It does not sync, because the next start repairs the file after a crash.
 func replace(name string, text []byte) error {
 	if old, _ := os.ReadFile(name); bytes.Equal(old, text) { //nolint:gosec // The store builds the path.
 		return nil

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// A Phase says how far a supervisor has got.
+// A Phase is the lifecycle state of a workload's supervisor.
 type Phase string
 
 // Phases of a run.
@@ -27,18 +27,18 @@ const Killed = 137
 type Status struct {
 	Phase     Phase     `json:"phase"`
 	StartedAt time.Time `json:"startedAt,omitzero"`
-	// Runs since Start.
+	// Runs counts the runs since Start.
 	Runs int `json:"runs"`
 	// Backoff is the pause after the last run.
 	Backoff     time.Duration `json:"backoff,omitzero"`
 	ExitCode    int           `json:"exitCode"`
 	OutOfMemory bool          `json:"outOfMemory,omitzero"`
 	Healthy     bool          `json:"healthy,omitzero"`
-	// Failure says why the command could not be started.
+	// Failure is the reason why the command could not be started.
 	Failure *wire.Error `json:"failure,omitzero"`
 }
 
-// LiveStatus is the file with the latest status, until a reboot.
+// LiveStatus returns the path of the file with the latest status. The file is lost at a reboot.
 func (w *Workload) LiveStatus() string { return RuntimeFolder + "/status-" + w.ID }
 
 // Status reads the workload's status.
@@ -52,7 +52,7 @@ func (w *Workload) Status() (Status, error) {
 	return s, nil
 }
 
-// SetStatus writes a status that a reboot may forget, and tells watchers.
+// SetStatus writes a status that does not survive a reboot, and notifies watchers.
 func (w *Workload) SetStatus(s Status) error {
 	defer w.Announce()
 	text, err := json.Marshal(s)
@@ -62,7 +62,7 @@ func (w *Workload) SetStatus(s Status) error {
 	return replace(w.LiveStatus(), text)
 }
 
-// SaveStatus is SetStatus for the beginning and the end of a run, which have to be on disk.
+// SaveStatus is like SetStatus, but also persists the status to disk. It is used at the start and the end of a run.
 func (w *Workload) SaveStatus(s Status) error {
 	return errors.Join(Save(w.Path("status.json"), s), w.SetStatus(s))
 }

@@ -1,13 +1,13 @@
-// Package store is what a node remembers:
+// Package store manages the state that a node keeps in files:
 //
 //	ROOT/bin/shim-DIGEST          the shim, once for each version
-//	ROOT/images/HEX               an image's files; index.json beside them has names and settings
+//	ROOT/images/HEX               an image's files; index.json in the same directory has names and settings
 //	ROOT/volumes/ID/NAME          a volume
 //	ROOT/workloads/ID             workload.json, status.json, meta.json, logs, and the overlay
-//	ROOT/partial                  what is being unpacked
-//	/run/steading/ID              the supervisor's socket; systemd keeps this folder while the unit is active
-//	/run/steading/status-ID       the latest status; status.json has only the beginning or the end of the last run
-//	/run/eru/workloads/ID.json    a copy of meta.json, where eru-agent looks for it
+//	ROOT/partial                  images that are being unpacked
+//	/run/steading/ID              the supervisor's socket; systemd keeps this directory while the unit is active
+//	/run/steading/status-ID       the latest status; status.json has only the start or the end of the last run
+//	/run/eru/workloads/ID.json    a copy of meta.json, where eru-agent expects it
 package store
 
 import (
@@ -36,9 +36,9 @@ type Root string
 // Path returns a path below the root.
 func (r Root) Path(parts ...string) string { return filepath.Join(string(r), filepath.Join(parts...)) }
 
-// Prepare creates the folders. Only root may enter those with secrets or setuid programs.
+// Prepare creates the directories. Those that contain secrets or setuid binaries are accessible only to root.
 func (r Root) Prepare() (err error) {
-	for _, name := range []string{RuntimeFolder, UnitFolder, MetaFolder} { // systemd makes its own only for the first transient unit.
+	for _, name := range []string{RuntimeFolder, UnitFolder, MetaFolder} { // systemd creates UnitFolder only with the first transient unit.
 		err = errors.Join(err, os.MkdirAll(name, 0o755)) //nolint:gosec // Raw workloads have to traverse these folders.
 	}
 	for _, name := range []string{"images", "volumes", "workloads", "partial"} {
@@ -47,7 +47,8 @@ func (r Root) Prepare() (err error) {
 	return err
 }
 
-// Lock waits until no other call of any shim holds a name. Each name is one byte of a shared file, so that no files pile up.
+// Lock takes an exclusive lock on a name, across all calls and shim processes. Each name maps to one byte of a shared file, so that no lock
+// files accumulate.
 func (r Root) Lock(ctx context.Context, name string) (unlock func(), err error) {
 	f, err := os.OpenFile(r.Path("lock"), os.O_RDWR|os.O_CREATE, 0o600)
 	if err != nil {
@@ -99,7 +100,8 @@ func Load(name string, value any) error {
 	return nil
 }
 
-// Save replaces a JSON file, so that a crash leaves the old or the new one. Writers of one file have to take turns.
+// Save replaces a JSON file atomically, so that a crash leaves either the old or the new content. Callers must serialize writes to the same
+// file.
 func Save(name string, value any) error {
 	f, err := os.OpenFile(name+".tmp", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600) //nolint:gosec // The store builds the path.
 	if err != nil {

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// IDOf returns a workload's id. It is known before Create, so that a lost answer leaks nothing.
+// IDOf returns a workload's id. The id is known before Create, so that a lost response leaks no workload.
 func IDOf(ref engine.Ref) string { return shortHash(ref.UID) }
 
 func shortHash(s string) string {
@@ -68,35 +68,35 @@ func (w *Workload) Path(name string) string { return w.Root.Path("workloads", w.
 // Record returns the path of the workload's record.
 func (w *Workload) Record() string { return w.Path("workload.json") }
 
-// Merged is where the workload's files are mounted.
+// Merged returns the path at which the workload's files are mounted.
 func (w *Workload) Merged() string { return w.Path("merged") }
 
-// Volume returns the folder of a volume, or of all for the empty name.
+// Volume returns the directory of a volume, or the parent directory of all volumes if name is empty.
 func (w *Workload) Volume(name string) string { return w.Root.Path("volumes", w.ID, name) }
 
 // Runtime returns a path in the unit's runtime directory.
 func (w *Workload) Runtime(name string) string { return filepath.Join(RuntimeFolder, w.ID, name) }
 
-// Socket is where the supervisor listens.
+// Socket returns the path of the supervisor's control socket.
 func (w *Workload) Socket() string { return w.Runtime("control/socket") }
 
-// LastRunMark exists while the present run is not to be followed by another.
+// LastRunMark returns the path of a marker file that prevents a restart after the current run.
 func (w *Workload) LastRunMark() string { return w.Runtime("last-run") }
 
-// Active reports whether systemd runs the unit, or is about to restart it. A stop between two runs leaves the runtime directory
-// behind, and the unit's file goes a moment late.
+// Active reports whether systemd runs the unit, or is about to restart it. It checks two files, because a stop between two runs leaves the
+// runtime directory behind, and the unit's file is removed with a short delay.
 func (w *Workload) Active() bool { return Exists(w.Runtime("")) && Exists(UnitFolder+"/"+w.Unit()) }
 
-// Announce tells watchers that an active workload has changed.
+// Announce notifies watchers that an active workload has changed.
 func (w *Workload) Announce() { _ = os.Chtimes(w.Runtime(""), time.Now(), time.Now()) }
 
-// Unit is the workload's service, named as eru-agent expects it.
+// Unit returns the name of the workload's service, in the form that eru-agent expects.
 func (w *Workload) Unit() string { return "eru-" + w.ID + ".service" }
 
-// Slice has the workload's limits, and lies in its group's slice.
+// Slice returns the name of the slice that holds the workload's limits. It is nested in its group's slice.
 func (w *Workload) Slice() string { return w.group() + "-" + w.ID + ".slice" }
 
-// Cgroup is the folder of the slice.
+// Cgroup returns the cgroup directory of the workload's slice.
 func (w *Workload) Cgroup() string {
 	return "/sys/fs/cgroup/eru.slice/" + w.group() + ".slice/" + w.Slice()
 }
@@ -111,7 +111,7 @@ func (w *Workload) group() string {
 	return "eru-" + strings.ReplaceAll(name, "-", "_") // A dash would nest slices.
 }
 
-// Event returns a value of a cgroup's file of events, such as frozen in cgroup.events. It is 0 without the cgroup.
+// Event returns the value of a key in a cgroup file, such as frozen in cgroup.events. It returns "0" if the cgroup does not exist.
 func (w *Workload) Event(file, key string) string {
 	text, _ := os.ReadFile(filepath.Join(w.Cgroup(), file)) //nolint:gosec // The path is in the workload's cgroup.
 	for line := range strings.Lines(string(text)) {

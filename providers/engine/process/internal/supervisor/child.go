@@ -73,7 +73,7 @@ func (p *child) wait(stdout, stderr io.Writer) int {
 	return code
 }
 
-// pump copies until the pipe ends, whether or not anybody listens. At a deadline it still copies what the pipe holds.
+// pump copies from a pipe until EOF, ignoring write errors. After the read deadline, it still copies the data that is buffered in the pipe.
 func pump(to io.Writer, from *os.File) {
 	buffer := make([]byte, 32<<10)
 	var err error
@@ -86,7 +86,7 @@ func pump(to io.Writer, from *os.File) {
 		return
 	}
 	_ = control(from, func(fd int) error {
-		for left := 1 << 20; left > 0; { // No pipe holds more, and a daemon may write for ever.
+		for left := 1 << 20; left > 0; { // No pipe holds more, and a daemon may write forever.
 			n, err := unix.Read(fd, buffer)
 			if n <= 0 {
 				return err

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// listen takes the shim's requests, on a socket that only root reaches.
+// listen serves the shim's requests on a socket that only root can access.
 func (s *supervisor) listen(ctx context.Context) error {
 	socket := s.workload.Socket()
 	if err := errors.Join(os.MkdirAll(filepath.Dir(socket), 0o700), os.RemoveAll(socket)); err != nil {

@@ -13,7 +13,7 @@ import (
 const (
 	// cannotExecute is the exit code of a command that did not start, as in a shell.
 	cannotExecute = 126
-	// keepResults is how long a command's exit code can be asked for.
+	// keepResults is how long a command's exit code is retained.
 	keepResults = 24 * time.Hour
 )
 
@@ -22,7 +22,7 @@ type execution struct {
 	code int
 }
 
-// exec runs a command. It goes on if the caller leaves, with its input closed and its output discarded.
+// exec runs a command. If the caller disconnects, the command keeps running with its input closed and its output discarded.
 func (s *supervisor) exec(c wire.Command, stream *wire.Stream) (int, error) {
 	if !s.running() {
 		return 0, fmt.Errorf("the workload does not run: %w", engine.ErrConflict)
@@ -48,7 +48,7 @@ func (s *supervisor) exec(c wire.Command, stream *wire.Stream) (int, error) {
 	return e.code, nil
 }
 
-// feed passes input on until the caller leaves.
+// feed forwards input to the command until the caller disconnects.
 func feed(p *child, stream *wire.Stream) {
 	for {
 		kind, payload, err := stream.Receive()

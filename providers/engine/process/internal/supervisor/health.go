@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// healthDefault is docker's interval and timeout.
+// healthDefault is Docker's default interval and timeout for health checks.
 const healthDefault = 30 * time.Second
 
 func (s *supervisor) checkHealth() {

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// Every workload sees the same small network, in which it is alone.
+// Every workload has its own private network, with the same addresses.
 const (
 	subnet = "10.254.253.0/24"
 	// Address of the workload.
@@ -26,8 +26,8 @@ const (
 	Resolver = "10.254.253.3"
 )
 
-// connectNetwork gives the sandbox a way out. slirp4netns makes the connections from within the unit, so the unit's address filter
-// applies, and the host's routes and packet filter stay as they are.
+// connectNetwork gives the sandbox outbound network access. slirp4netns opens the connections from within the unit, so the unit's IP
+// address filter applies, and the host's routes and packet filter stay unchanged.
 func (s *supervisor) connectNetwork(ctx context.Context) error {
 	ready, report, err := os.Pipe()
 	if err != nil {
@@ -84,7 +84,7 @@ func accept(l net.Listener, serve func(net.Conn)) {
 func (s *supervisor) forwardTo(ctx context.Context, port uint16) func(net.Conn) {
 	return func(outer net.Conn) {
 		var inner net.Conn
-		// A dial of one address stays on its thread. It waits only while the workload's backlog is full.
+		// Dialing a single address stays on the calling thread. It blocks only while the workload's listen backlog is full.
 		err := s.sandbox.Inside(func() (err error) {
 			inner, err = (&net.Dialer{Timeout: 5 * time.Second}).DialContext(ctx, "tcp4", net.JoinHostPort(Address, strconv.Itoa(int(port))))
 			return err

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/logfile"
 )
 
-// lastOutput is how long the end of a process waits for a slow reader, or for children that hold its output open.
+// lastOutput is how long to wait, after a process has exited, for a slow reader or for children that hold its output open.
 const lastOutput = 2 * time.Second
 
 // output copies the main process's output to its log, and to the journal as long as that keeps up.
@@ -40,7 +40,7 @@ func (o *output) collect(stream logfile.Stream, r *os.File) {
 			if err != nil {
 				return
 			}
-			_ = o.log.Append(stream, time.Now(), buffer[:n]) // A full disk loses output, and the workload goes on.
+			_ = o.log.Append(stream, time.Now(), buffer[:n]) // On a full disk, output is lost but the workload continues.
 			select {
 			case o.journal <- bytes.Clone(buffer[:n]):
 			default:
@@ -49,7 +49,7 @@ func (o *output) collect(stream logfile.Stream, r *os.File) {
 	})
 }
 
-// drain returns once the log has all output of a workload that has ended.
+// drain returns once the log contains all output of a workload that has exited.
 func (o *output) drain() {
 	o.logging.Wait()
 	close(o.journal)

@@ -8,8 +8,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// closeHost takes the host's addresses, and so all published ports, out of the workload's reach. The unit's IPAddressDeny would also
-// lock out clients on the host.
+// closeHost blocks the workload's access to the host's IP addresses, and thereby to all published ports. It uses routes, because the unit's
+// IPAddressDeny would also block clients on the host.
 func (s *supervisor) closeHost() error {
 	addresses, err := net.InterfaceAddrs()
 	if err != nil {

@@ -1,5 +1,6 @@
-// Package supervisor is the main process of a workload's unit. It runs the command once, keeps its output and exit code, forwards
-// its ports, checks its health and runs further commands. Restarts are left to systemd, which also kills whatever a run leaves.
+// Package supervisor is the main process of a workload's unit. It runs the command once, records its output and exit code, forwards its
+// ports, checks its health and runs additional commands. Restarts are left to systemd, which also kills any processes that a run leaves
+// behind.
 package supervisor
 
 import (
@@ -38,7 +39,7 @@ type supervisor struct {
 	sandbox  *sandbox.Sandbox
 	main     *child
 	output   *output
-	// started is closed once the command runs or has failed to.
+	// started is closed once the command is running or has failed to start.
 	started chan struct{}
 	stops   chan time.Duration
 	// answering is read-locked by each command, so that the supervisor can wait for the last results before it exits.
@@ -55,7 +56,7 @@ func Run(ctx context.Context, w *store.Workload) error {
 	if err != nil {
 		return err
 	}
-	if w.Spec.Once && before.Phase != store.Starting { // Somebody on the machine has restarted the unit.
+	if w.Spec.Once && before.Phase != store.Starting { // The unit was restarted manually on the machine.
 		_, err := daemon.SdNotify(false, daemon.SdNotifyReady)
 		return err
 	}
@@ -70,7 +71,7 @@ func Run(ctx context.Context, w *store.Workload) error {
 	if _, err := daemon.SdNotify(false, daemon.SdNotifyReady); err != nil { // The status reports a failed start.
 		log.Printf("cannot notify systemd: %v", err)
 	}
-	code, stopped := cannotExecute, before.Runs == 0 // Start reports a first failure, and its caller decides.
+	code, stopped := cannotExecute, before.Runs == 0 // No restart after a failed first run: Start's caller decides.
 	if failure == nil {
 		go s.checkHealth()
 		code, stopped = s.wait()
@@ -124,7 +125,7 @@ func (s *supervisor) start(ctx context.Context) (err error) {
 			return err
 		}
 	}
-	// The run is on disk before it begins, so that a crash cannot repeat a workload that runs once.
+	// Persist the run before it begins, so that a crash cannot cause a run-once workload to run again.
 	if err := s.update(func(status *store.Status) { status.StartedAt, status.ExitCode = time.Now(), store.Killed }); err != nil {
 		return err
 	}
@@ -140,7 +141,7 @@ func (s *supervisor) start(ctx context.Context) (err error) {
 	return nil
 }
 
-// wait returns the exit code, and whether the workload was told to stop.
+// wait waits for the main process. It returns the exit code, and whether a stop was requested.
 func (s *supervisor) wait() (code int, stopped bool) {
 	main, exited := s.sandbox.Main, make(chan int)
 	go func() { exited <- exitCode(main) }()
@@ -187,7 +188,7 @@ func (s *supervisor) update(change func(*store.Status)) error {
 	return s.workload.SaveStatus(s.status)
 }
 
-// report is like update, but only logs an error: a full disk must not end the workload.
+// report is like update, but only logs an error, because a full disk must not terminate the workload.
 func (s *supervisor) report(change func(*store.Status)) {
 	if err := s.update(change); err != nil {
 		log.Printf("cannot save the status: %v", err)
@@ -218,7 +219,7 @@ func stopSignal(name string) syscall.Signal {
 	return syscall.SIGTERM
 }
 
-// exitCode waits for a process. A signal gives 128 plus its number.
+// exitCode waits for a process and returns its exit code. If a signal killed it, the code is 128 plus the signal number.
 func exitCode(cmd *exec.Cmd) int {
 	if exit, ok := errors.AsType[*exec.ExitError](cmd.Wait()); ok {
 		if status, ok := exit.Sys().(syscall.WaitStatus); ok && status.Signaled() {

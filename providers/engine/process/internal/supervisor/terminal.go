@@ -33,7 +33,7 @@ func resize(terminal *os.File, size engine.Size) error {
 	})
 }
 
-// control uses a file's descriptor. [os.File.Fd] would make it blocking.
+// control calls use with a file's descriptor. It avoids [os.File.Fd], which would make the file blocking.
 func control(f *os.File, use func(fd int) error) error {
 	raw, err := f.SyscallConn()
 	if err != nil {

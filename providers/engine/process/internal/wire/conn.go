@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// Greeting is the shim's first line. It ends whatever the user's shell prints at login.
+// Greeting is the first line that the shim prints. It marks the end of any output from the user's login shell.
 const Greeting = "steading-shim is ready\n"
 
-// HTTP2 returns the settings of both ends. Each call is a stream of HTTP/2 within one SSH session, and is cancelled on its own.
-// The connection's window covers those of all streams, so that a stalled call holds up no other.
+// HTTP2 returns the HTTP/2 settings for both ends. Each call is an HTTP/2 stream within one SSH session, and can be canceled independently.
+// The connection's window is the sum of all stream windows, so that a stalled call blocks no other.
 func HTTP2() (*http.Protocols, *http.HTTP2Config) {
 	const calls, window = 1000, 1 << 20
 	protocols := &http.Protocols{}
@@ -22,7 +22,7 @@ func HTTP2() (*http.Protocols, *http.HTTP2Config) {
 	}
 }
 
-// Conn makes a connection of a session's input and output. It has no deadlines: pings find a dead peer.
+// Conn adapts a session's input and output to a net.Conn. It does not support deadlines, because HTTP/2 pings detect a dead peer.
 func Conn(r io.Reader, w io.Writer, c io.Closer) net.Conn { return &conn{r, w, c} }
 
 type conn struct {

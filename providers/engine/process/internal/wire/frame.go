@@ -12,14 +12,14 @@ import (
 	"sync"
 )
 
-// A Kind says what a frame holds.
+// A Kind is the type of a frame's payload.
 type Kind byte
 
 // A call is a Message with the request, any frames in both directions, and a Result.
 const (
 	Message Kind = iota // JSON
 	Data                // stdin, stdout, or part of a file
-	End                 // of stdin or of a file
+	End                 // the end of stdin or of a file
 	Stderr
 	Resize // an engine.Size
 	Result
@@ -28,7 +28,7 @@ const (
 const (
 	// maxFrame bounds what a node can make the provider allocate.
 	maxFrame = 8 << 20
-	// Chunk is the most that a frame of Data holds.
+	// Chunk is the maximum payload size of a Data frame.
 	Chunk = 64 << 10
 )
 
@@ -61,7 +61,7 @@ func (s *Stream) SendJSON(kind Kind, value any) error {
 	return s.Send(kind, payload)
 }
 
-// Receive reads one frame. It never returns [io.EOF], so that a lost connection cannot pass for the end of a file.
+// Receive reads one frame. It never returns [io.EOF], so that a lost connection cannot be mistaken for the end of a file.
 func (s *Stream) Receive() (Kind, []byte, error) {
 	var header [5]byte
 	if err := s.fill(header[:]); err != nil {
@@ -105,7 +105,7 @@ func unexpected(kind Kind, payload []byte) error {
 	return fmt.Errorf("unexpected frame of kind %d", kind)
 }
 
-// Writer sends what is written as frames of one kind.
+// Writer returns a writer that sends its data as frames of the given kind.
 func (s *Stream) Writer(kind Kind) io.Writer { return frameWriter{s, kind} }
 
 type frameWriter struct {
@@ -123,7 +123,7 @@ func (w frameWriter) Write(p []byte) (n int, err error) {
 	return n, nil
 }
 
-// SendFile sends content, and End only if all of it could be read.
+// SendFile sends content as Data frames, followed by End only if all of it could be read.
 func (s *Stream) SendFile(content io.Reader) error {
 	if _, err := io.Copy(s.Writer(Data), content); err != nil {
 		return err
@@ -131,7 +131,7 @@ func (s *Stream) SendFile(content io.Reader) error {
 	return s.Send(End, nil)
 }
 
-// File reads Data up to the next End.
+// File returns a reader for the Data frames up to the next End.
 func (s *Stream) File() io.Reader { return &fileReader{stream: s} }
 
 type fileReader struct {

@@ -6,14 +6,14 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// An Op names what a request asks for. Most are the method of [engine.Engine] with that name.
+// An Op is the operation of a request. Most correspond to the method of [engine.Engine] with the same name.
 type Op string
 
-// Operations of the shim. A supervisor knows Attach, Exec, WaitExec and Stop.
+// Operations of the shim. A supervisor supports only Attach, Exec, WaitExec and Stop.
 const (
 	Ping        Op = "ping"
 	Node        Op = "node"
-	Watch       Op = "watch" // answers an empty Ref, then one for each change
+	Watch       Op = "watch" // returns an empty Ref, then one Ref for each change
 	Check       Op = "check"
 	Create      Op = "create"
 	Inspect     Op = "inspect"
@@ -32,12 +32,12 @@ const (
 	Exec        Op = "exec"
 	WaitExec    Op = "waitExec"
 	CopyTo      Op = "copyTo"
-	CopyFrom    Op = "copyFrom" // answers a File, then its content
+	CopyFrom    Op = "copyFrom" // returns a File, then its content
 	FindImage   Op = "findImage"
 	ListImages  Op = "listImages"
 	Import      Op = "import" // takes a tar archive for each layer
 	Tag         Op = "tag"    // adds names and digests to an image
-	Export      Op = "export" // answers a Blob, then the image's files as a tar archive
+	Export      Op = "export" // returns a Blob, then the image's files as a tar archive
 	RemoveImage Op = "removeImage"
 	Prune       Op = "prune"
 	Commit      Op = "commit"
@@ -62,7 +62,7 @@ type Request struct {
 	Layers  int                  `json:"layers,omitzero"`
 }
 
-// A Command is an [engine.Command]. Only one with an ID can be waited for.
+// A Command is the wire form of an [engine.Command]. Only a command with an ID can be waited for.
 type Command struct {
 	ID         string            `json:"id,omitzero"`
 	Args       []string          `json:"args,omitzero"`
@@ -72,7 +72,7 @@ type Command struct {
 	TTY        bool              `json:"tty,omitzero"`
 }
 
-// An Image as a node keeps it.
+// An Image is an image as a node stores it.
 type Image struct {
 	engine.Image
 

@@ -13,13 +13,13 @@ var causes = map[string]error{
 	"PortInUse": engine.ErrPortInUse, "Unsupported": engine.ErrUnsupported, "NotImplemented": engine.ErrNotImplemented,
 }
 
-// An Error still matches the errors of package engine after it was sent or stored.
+// An Error is a serializable error that still matches the errors of package engine after it has been sent or stored.
 type Error struct {
 	Message string `json:"message"`
 	Cause   string `json:"cause,omitempty"`
 }
 
-// NewError converts an error, or returns nil.
+// NewError converts an error to an Error. It returns nil for nil.
 func NewError(err error) *Error {
 	if err == nil {
 		return nil
@@ -41,7 +41,7 @@ type result struct {
 	Error *Error `json:"error,omitempty"`
 }
 
-// Finish ends a call. It ignores write errors, since the caller is gone then.
+// Finish sends a call's result. It ignores write errors, which mean that the caller has disconnected.
 func (s *Stream) Finish(value any, err error) { _ = s.SendJSON(Result, result{value, NewError(err)}) }
 
 // Await copies a call's output until it ends, and stores its result in value. Each argument may be nil.
