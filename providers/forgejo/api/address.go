@@ -11,17 +11,18 @@ import (
 	"strings"
 )
 
-// maxDepth is the longest path at which a server is looked for, and so limits the requests.
+// maxDepth is the deepest URL path at which the client probes for a server. It limits the number of requests.
 const maxDepth = 3
 
-// errBelowServer means that the address is that of a page, such as a repository's.
+// errBelowServer means that the URL points to a page below the server's base URL, such as a repository.
 var errBelowServer = fmt.Errorf("%w: the address has more than the server in it", ErrNotForgejo)
 
-// pages are the first parts of the server's own paths, which no owner is named.
+// pages lists the first path segments that the server reserves, so no owner has these names.
 var pages = []string{"-", "admin", "api", "explore", "issues", "notifications", "org", "pulls", "repo", "user"}
 
-// locate refines an answer that is not the API's. A path may belong to the server's address, so it asks whether the API answers at a
-// shorter one. It only advises: a pool for the address of one repository must not silently serve a wider scope.
+// locate refines the error for a response that did not come from the API. A server's base URL may include a path, so locate probes whether
+// the API responds at a shorter path. It only adds advice, because a pool configured with the URL of one repository must not silently serve
+// a wider scope.
 func (c *Client) locate(ctx context.Context, err error) error {
 	u, invalid := url.Parse(c.server())
 	if invalid != nil || u.Path == "" || !errors.Is(err, ErrNotForgejo) {
@@ -37,7 +38,7 @@ func (c *Client) locate(ctx context.Context, err error) error {
 	return err
 }
 
-// answersAt sends no token, since another application may live at that path.
+// answersAt reports whether the API responds at a URL. It sends no token, since another application may be served at that path.
 func (c *Client) answersAt(ctx context.Context, server string) bool {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
@@ -54,12 +55,12 @@ func (c *Client) answersAt(ctx context.Context, server string) bool {
 	if res.StatusCode == http.StatusOK {
 		return decodeVersion(body, new(Version)) == nil
 	}
-	// A server may demand a login for everything.
+	// A server may require authentication for every request.
 	_, ours := message(res, body)
 	return ours && (res.StatusCode == http.StatusUnauthorized || res.StatusCode == http.StatusForbidden)
 }
 
-// scopeAdvice says how to keep what the rest of the path meant, unless the scope says so already.
+// scopeAdvice returns advice on the scope that corresponds to the rest of the path, unless that scope is already set.
 func (c *Client) scopeAdvice(rest []string) string {
 	if len(rest) > 1 && rest[0] == "org" {
 		rest = rest[1:2]

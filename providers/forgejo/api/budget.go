@@ -22,7 +22,7 @@ type Account struct {
 	held   int64
 }
 
-// Open an account.
+// Open returns a new account that charges the budget.
 func (b *Budget) Open() *Account { return &Account{budget: b} }
 
 // Close returns the account's memory to the budget. It does nothing on a nil account.

@@ -22,7 +22,7 @@ func (c *Client) Version(ctx context.Context) (Version, error) {
 	return v, nil
 }
 
-// Supports returns [ErrUnsupported], with what to do, unless the version has the API that the client speaks.
+// Supports returns [ErrUnsupported], with a remedy, unless the version provides the API that the client uses.
 func (c *Client) Supports(v Version) error { return c.forge.supports(v) }
 
 // User returns the ID of the token's user in the user scope. In other scopes it returns zero without a request.
@@ -66,8 +66,8 @@ func (c *Client) Jobs(ctx context.Context, labels []string, a *Account) (jobs []
 	}
 }
 
-// Runner reads one registration, which may belong to a wider scope. It returns [ErrGone] only if the API says that the runner
-// does not exist, while the scope does.
+// Runner reads one registration, which may belong to a wider scope. It returns [ErrGone] only if the API reports that the runner does not
+// exist, while the scope does.
 func (c *Client) Runner(ctx context.Context, id int64) (Runner, error) {
 	doing := fmt.Sprintf("read runner %d", id)
 	var r Runner
@@ -91,7 +91,7 @@ func (c *Client) Runner(ctx context.Context, id int64) (Runner, error) {
 	return Runner{}, c.wrap(doing, ErrGone)
 }
 
-// Register registers an ephemeral runner. The name must not be empty. Gitea keeps only a description that is a pool's mark. Read
+// Register registers an ephemeral runner. The name must not be empty. On Gitea, a description is stored only if it is a pool's mark. Read
 // the runner back, because a server may ignore the ephemeral flag. After an error the registration may still exist.
 func (c *Client) Register(ctx context.Context, name, description string) (Registration, error) {
 	r, err := c.forge.register(ctx, c, name, description)
@@ -101,7 +101,7 @@ func (c *Client) Register(ctx context.Context, name, description string) (Regist
 	return r, nil
 }
 
-// Deregister deletes a registration. It is no error if the scope has no such runner.
+// Deregister deletes a registration. It succeeds if the scope has no such runner.
 func (c *Client) Deregister(ctx context.Context, id int64) error {
 	err := c.do(ctx, call{operation: OperationDeregister, method: http.MethodDelete, path: c.runner(id), want: http.StatusNoContent})
 	if err == nil || errors.Is(err, errAbsent) {
@@ -121,7 +121,7 @@ func (c *Client) wrap(doing string, err error) error {
 // server returns the server's URL for messages.
 func (c *Client) server() string { return strings.TrimSuffix(c.base, "/api/v1") }
 
-// explain refines a 404 or an unreadable response from a runner route. It asks for the version, since an old server or one of the other
+// explain refines a 404 or an unreadable response from a runner route. It queries the version, since an old server or a server of the other
 // kind causes both.
 func (c *Client) explain(ctx context.Context, err error) error {
 	if !errors.Is(err, errAbsent) && !errors.Is(err, errAnyRoute) && !errors.Is(err, ErrNotForgejo) {

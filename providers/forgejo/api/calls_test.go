@@ -58,7 +58,7 @@ func TestEachScopeRegistersItsOwn(t *testing.T) {
 	}
 }
 
-// TestTheUserIsTold where it is the scope, to a token that may know.
+// TestTheUserIsTold checks that the user's ID is returned in the user scope, for a token that may read it.
 func TestTheUserIsTold(t *testing.T) {
 	w := newWorld(t)
 	bob := w.client(t, api.User(), "bob", "write:user")
@@ -158,7 +158,7 @@ func TestJobsByLabels(t *testing.T) {
 	}
 }
 
-// TestRunnersAreAllListed whatever the server says of its pages.
+// TestRunnersAreAllListed checks that all runners are listed, regardless of the server's pagination metadata.
 func TestRunnersAreAllListed(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
@@ -202,7 +202,7 @@ func TestRunnersAreAllListed(t *testing.T) {
 	}
 }
 
-// TestOthersStopNoList, whatever they register on a server that is shared.
+// TestOthersStopNoList checks that other users of a shared server cannot break the runner list with their registrations.
 func TestOthersStopNoList(t *testing.T) {
 	cases := map[string]struct {
 		reason      string
@@ -243,7 +243,7 @@ func TestOthersStopNoList(t *testing.T) {
 	}
 }
 
-// TestOthersStopNoQueue, whatever they queue on a server that is shared.
+// TestOthersStopNoQueue checks that other users of a shared server cannot break the job list with their jobs.
 func TestOthersStopNoQueue(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -290,7 +290,7 @@ func TestPagesThatRepeatAreAnError(t *testing.T) {
 	}
 }
 
-// TestGoneIsOnlyWhatTheAPISays of a runner that is there, or is not.
+// TestGoneIsOnlyWhatTheAPISays checks that ErrGone is returned only if the API itself reports that the runner does not exist.
 func TestGoneIsOnlyWhatTheAPISays(t *testing.T) {
 	route := func(kind forgejo.FaultKind, status int, routes ...forgejo.Route) func(world) error {
 		return func(w world) error {
@@ -348,7 +348,7 @@ func TestGoneIsOnlyWhatTheAPISays(t *testing.T) {
 	}
 }
 
-// TestRepositoryIsNotItsRunner says that a repository is gone, and not that its runner is.
+// TestRepositoryIsNotItsRunner checks that a missing repository is not reported as a missing runner.
 func TestRepositoryIsNotItsRunner(t *testing.T) {
 	w := newWorld(t)
 	c := w.client(t, api.Repository("acme", "web"), "ann", "write:repository")
@@ -363,7 +363,7 @@ func TestRepositoryIsNotItsRunner(t *testing.T) {
 	}
 }
 
-// TestErrorsSayWhatTheyAre and what to do, on every call.
+// TestErrorsSayWhatTheyAre checks that every call's errors state the cause and the remedy.
 func TestErrorsSayWhatTheyAre(t *testing.T) {
 	w := newWorld(t)
 	known := w.client(t, api.Organization("acme"), "ann", "write:organization")
@@ -433,7 +433,7 @@ func TestPermissionIsTheCalls(t *testing.T) {
 	}
 }
 
-// TestListsThatAreCutAreNoLists however little is missing.
+// TestListsThatAreCutAreNoLists checks that a truncated list is rejected, however little is missing.
 func TestListsThatAreCutAreNoLists(t *testing.T) {
 	w := newWorld(t)
 	c := w.admin(t)

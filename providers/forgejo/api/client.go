@@ -20,7 +20,7 @@ import (
 
 // Limits of one request.
 const (
-	// Timeout of a request, from the dialing to the last byte.
+	// Timeout is the default timeout of a request, from dialing to the last byte.
 	Timeout = 15 * time.Second
 	// maxAnswer limits every response but the job list, in bytes.
 	maxAnswer = 256 << 10
@@ -34,7 +34,7 @@ const (
 
 // Config configures a [Client].
 type Config struct {
-	// Kind of the server. Empty: Forgejo.
+	// Kind is the kind of server. The default is Forgejo.
 	Kind steading.ForgeKind
 	// URL is the server's base URL, including any path. With http the token is sent in the clear.
 	URL string
@@ -42,12 +42,12 @@ type Config struct {
 	Token string
 	// Scope of all calls.
 	Scope Scope
-	// CA is the PEM bundle that verifies the server. Empty: the system's roots.
+	// CA is the PEM bundle that verifies the server. The default is the system's roots.
 	CA []byte
-	// Dial opens connections, for example to restrict addresses. Setting it disables proxies. Nil: a dialer with a timeout of
+	// Dial opens connections, for example to restrict IP addresses. Setting it disables proxies. The default is a dialer with a timeout of
 	// five seconds.
 	Dial func(ctx context.Context, network, address string) (net.Conn, error)
-	// Timeout of a request. 0: [Timeout].
+	// Timeout is the timeout of a request. The default is [Timeout].
 	Timeout time.Duration
 	// Observe is called after each request with an Operation, a Result and the duration. Optional.
 	Observe func(operation, result string, took time.Duration)
@@ -104,7 +104,7 @@ func New(cfg Config) (*Client, error) {
 	return c, nil
 }
 
-// Close the connections that are idle.
+// Close closes idle connections.
 func (c *Client) Close() { c.http.CloseIdleConnections() }
 
 // address validates a base URL and strips trailing slashes.
@@ -128,7 +128,7 @@ func transport(cfg Config) (*http.Transport, error) {
 		TLSClientConfig:   &tls.Config{MinVersion: tls.VersionTLS12},
 		ForceAttemptHTTP2: true,
 		IdleConnTimeout:   90 * time.Second,
-		// A burst of registrations keeps its connections.
+		// Reuse connections during a burst of registrations.
 		MaxIdleConnsPerHost: 8,
 	}
 	if t.DialContext == nil {
@@ -152,10 +152,10 @@ type call struct {
 	operation string
 	method    string
 	path      string // Below /api/v1, query included.
-	procedure string // Of the runners' protocol, in place of a path.
+	procedure string // A procedure of the runner protocol, used instead of path.
 	body      any
 	want      int      // The expected status.
-	most      int64    // The response's size limit. 0: maxAnswer.
+	most      int64    // The response's size limit. Defaults to maxAnswer.
 	account   *Account // Charged for a list. Nil for small responses.
 	decode    func([]byte) error
 }

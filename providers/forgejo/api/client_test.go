@@ -57,7 +57,7 @@ func TestConfigIsChecked(t *testing.T) {
 	}
 }
 
-// answer everything with the same, and count.
+// answer starts a server that handles every request with h, and counts the requests.
 func answer(t *testing.T, start func(http.Handler) *httptest.Server, h http.HandlerFunc) (*httptest.Server, *atomic.Int64) {
 	t.Helper()
 	var n atomic.Int64
@@ -84,7 +84,7 @@ func TestCertificateIsVerified(t *testing.T) {
 	}
 }
 
-// TestAddressesAreJudgedByTheDialer and by nothing before it, as a proxy would be.
+// TestAddressesAreJudgedByTheDialer checks that the dialer sees the server's address, and that no proxy hides it.
 func TestAddressesAreJudgedByTheDialer(t *testing.T) {
 	t.Setenv("HTTP_PROXY", "http://127.0.0.1:1")
 	w := newWorld(t)
@@ -144,7 +144,7 @@ func TestAnswersAreBounded(t *testing.T) {
 	}
 }
 
-// listing is a server that lists the same, whatever it is asked.
+// listing returns a client of a server that responds to every request with the same list.
 func listing(t *testing.T, body string) *api.Client {
 	t.Helper()
 	srv, _ := answer(t, httptest.NewServer, func(w http.ResponseWriter, _ *http.Request) {
@@ -156,7 +156,7 @@ func listing(t *testing.T, body string) *api.Client {
 
 func listOf(n int, item string) string { return "[" + strings.Repeat(item+",", n-1) + item + "]" }
 
-// TestListsAreBounded: a short answer may be long in memory.
+// TestListsAreBounded covers short responses that would take a lot of memory when decoded.
 func TestListsAreBounded(t *testing.T) {
 	const job = `{"id":1,"status":"waiting"}`
 	for n, want := range map[int]error{10_000: nil, 10_001: errSome} {
@@ -166,7 +166,8 @@ func TestListsAreBounded(t *testing.T) {
 	}
 }
 
-// TestLabelsAreBounded: a job may name a label any number of times, and Forgejo gives it to who has that. It hides no other job.
+// TestLabelsAreBounded covers a job that repeats a label any number of times, which Forgejo still assigns to a runner with that label. Such
+// a job must not hide other jobs.
 func TestLabelsAreBounded(t *testing.T) {
 	many := func(label func(n int) string) string {
 		all := make([]string, 320_000)
@@ -188,8 +189,8 @@ func TestLabelsAreBounded(t *testing.T) {
 	}
 }
 
-// TestListsShareABudget: one server after the other would fill the memory, each within its bounds. Four that are as bad as can be
-// do not keep each other from being looked at.
+// TestListsShareABudget checks that several servers, each within its own limits, cannot exhaust memory together. Four worst-case servers
+// must not prevent each other from being polled.
 func TestListsShareABudget(t *testing.T) {
 	labels := make([]string, 33)
 	for n := range labels {
@@ -231,7 +232,7 @@ func TestListsShareABudget(t *testing.T) {
 	}
 }
 
-// TestNoThingsTakeNoMemory: a list of what is nothing is not made into as many things.
+// TestNoThingsTakeNoMemory checks that a list of empty items does not allocate a struct for each.
 func TestNoThingsTakeNoMemory(t *testing.T) {
 	srv, _ := answer(t, httptest.NewServer, func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = w.Write([]byte("[{}" + strings.Repeat(",{}", 2<<20) + "]"))
@@ -248,7 +249,7 @@ func TestNoThingsTakeNoMemory(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotTheAPI is refused, though it is JSON.
+// TestWhatIsNotTheAPI checks that a response that is not from the API is rejected, even if it is JSON.
 func TestWhatIsNotTheAPI(t *testing.T) {
 	runners := func(c *api.Client) error { _, err := c.Runners(t.Context(), account()); return err }
 	runner := func(c *api.Client) error { _, err := c.Runner(t.Context(), 7); return err }
@@ -290,7 +291,7 @@ func TestWhatIsNotTheAPI(t *testing.T) {
 	}
 }
 
-// TestTokensAreNotTold by errors, whatever a server says of them, nor by a registration that is printed.
+// TestTokensAreNotTold checks that tokens appear neither in errors, even if the server echoes them, nor in a printed registration.
 func TestTokensAreNotTold(t *testing.T) {
 	const token = "0123456789abcdef0123456789abcdef01234567"
 	for _, status := range []int{200, 201, 400, 401, 403, 404, 422, 500} {
@@ -340,7 +341,7 @@ func TestRefusedConnectionIsUnavailability(t *testing.T) {
 	}
 }
 
-// TestPlainServerIsNoForgejo: https in the address of a server without TLS is for who wrote it to correct.
+// TestPlainServerIsNoForgejo checks that an https URL for a server without TLS is reported as a mistake for the user to correct.
 func TestPlainServerIsNoForgejo(t *testing.T) {
 	srv := httptest.NewServer(http.NotFoundHandler())
 	t.Cleanup(srv.Close)

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestContract holds the stand-in to what a pool relies on, and a real Forgejo when there is one: FORGEJO_URL is its address,
-// FORGEJO_TOKEN a token of an administrator with all scopes.
+// TestContract checks the behavior that a pool relies on against the fake, and against a real Forgejo if one is configured: FORGEJO_URL is
+// its URL, and FORGEJO_TOKEN is an administrator's token with all scopes.
 func TestContract(t *testing.T) {
 	t.Run("StandIn", func(t *testing.T) {
 		w := newWorld(t)
@@ -36,7 +36,7 @@ func TestContract(t *testing.T) {
 	})
 }
 
-// contract of a server, for the instance and for a user.
+// contract checks a server in the instance scope and in a user scope.
 func contract(t *testing.T, cfg api.Config) {
 	t.Helper()
 	for _, scope := range []api.Scope{api.Instance(), api.User()} {
@@ -59,7 +59,7 @@ func versionContract(t *testing.T, c *api.Client) {
 	}
 }
 
-// lifeContract is a registration from its beginning to its end.
+// lifeContract checks the whole lifecycle of a registration.
 func lifeContract(t *testing.T, c *api.Client) {
 	t.Helper()
 	r := register(t, c, "steading-contract")
@@ -117,7 +117,7 @@ func jobsContract(t *testing.T, c *api.Client) {
 	}
 }
 
-// absenceContract is how to tell what is absent.
+// absenceContract checks how the server reports missing objects.
 func absenceContract(t *testing.T, cfg api.Config) {
 	t.Helper()
 	for _, scope := range []api.Scope{api.Organization("steading-contract-absent"), api.Repository("steading-contract-absent", "none")} {
@@ -136,7 +136,7 @@ func absenceContract(t *testing.T, cfg api.Config) {
 	}
 }
 
-// register a runner until the test's end.
+// register registers a runner for the duration of the test.
 func register(t *testing.T, c *api.Client, name string) api.Registration {
 	t.Helper()
 	r, err := c.Register(t.Context(), name, "of a test")

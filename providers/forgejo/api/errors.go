@@ -18,17 +18,17 @@ import (
 var (
 	// ErrGone means that the scope exists and has no such runner.
 	ErrGone = errors.New("there is no such runner")
-	// ErrScopeGone says that the organization or the repository is not there, or hidden from the token.
+	// ErrScopeGone means that the organization or repository does not exist, or is hidden from the token.
 	ErrScopeGone = errors.New("the scope is not there")
-	// ErrUnauthorized means that the server does not know the token.
+	// ErrUnauthorized means that the server does not recognize the token.
 	ErrUnauthorized = errors.New("the token is refused")
-	// ErrForbidden says that the token may not do this. The message says what it needs.
+	// ErrForbidden means that the token does not have the required permission. The message names the permission.
 	ErrForbidden = errors.New("the token may not do that")
 	// ErrNotForgejo means that the response is not from the server's API: a web page, a redirect or an undecodable body.
 	ErrNotForgejo = errors.New("that is not the answer of a Forgejo")
 	// ErrUnavailable means that the request is worth retrying: 5xx, 429, a timeout or a broken connection.
 	ErrUnavailable = errors.New("the server is unavailable")
-	// ErrUnsupported says that the server is too old, or of the other kind.
+	// ErrUnsupported means that the server is too old, or of the other kind.
 	ErrUnsupported = errors.New("the server is not supported")
 	// ErrRefused means that the API rejected the request, for example for an invalid name.
 	ErrRefused = errors.New("the request is refused")
@@ -40,7 +40,7 @@ var errTooLong = fmt.Errorf("%w: its answer is too long", ErrUnavailable)
 // errAbsent is a 404 from the API, which may mean the runner or the scope.
 var errAbsent = errors.New("not found")
 
-// errAnyRoute is a 404 or 405 that no handler of the API gave.
+// errAnyRoute is a 404 or 405 that did not come from an API handler.
 var errAnyRoute = errors.New("no such route")
 
 // results maps errors to results. Any other error is [ResultCanceled].
@@ -66,7 +66,7 @@ const (
 	ResultNotForgejo   = "not_forgejo"
 	ResultUnavailable  = "unavailable"
 	ResultRefused      = "refused"
-	// ResultCanceled is when the caller gave up.
+	// ResultCanceled means that the caller canceled the request.
 	ResultCanceled = "canceled"
 )
 
@@ -126,7 +126,7 @@ func statusOf(res *http.Response) string {
 	return fmt.Sprintf("%d %s", res.StatusCode, http.StatusText(res.StatusCode))
 }
 
-// notFromAPI returns the error for a response from something else, such as a proxy.
+// notFromAPI returns the error for a response that came from something other than the API, such as a proxy.
 func (c *Client) notFromAPI(kind error, res *http.Response) error {
 	return failed(kind, "%s comes from something that is not %s's API: check the address, and what stands in front of it", statusOf(res), c.forge)
 }

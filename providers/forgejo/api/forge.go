@@ -6,17 +6,17 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A forge is what differs between the APIs of two kinds of server.
+// A forge implements the parts of the API that differ between the two kinds of server.
 type forge interface {
-	// kind is the field of a pool that names such a server.
+	// kind returns the kind of server, which corresponds to a field of a pool.
 	kind() steading.ForgeKind
-	// String is the product's name.
+	// String returns the product's name.
 	String() string
 	// supports returns [ErrUnsupported] for a version that is too old, or another product's.
 	supports(v Version) error
-	// jobs lists the waiting and running jobs, as [Client.Jobs] does. With errTooLong it returns those that it has read.
+	// jobs lists the waiting and running jobs, as [Client.Jobs] does. With errTooLong, it returns the jobs read so far.
 	jobs(ctx context.Context, c *Client, labels []string, a *Account) ([]Job, error)
-	// register an ephemeral runner.
+	// register registers an ephemeral runner.
 	register(ctx context.Context, c *Client, name, description string) (Registration, error)
 	// decodeRunner reads one runner, and decodeRunners a page of them.
 	decodeRunner(body []byte) (Runner, error)

@@ -13,7 +13,7 @@ import (
 // firstForgejo is the first major version of Forgejo whose API registers runners.
 const firstForgejo = 15
 
-// forgejo speaks Forgejo's API, whose answers are this package's types.
+// forgejo implements Forgejo's API, whose responses decode directly into this package's types.
 type forgejo struct{}
 
 func (forgejo) kind() steading.ForgeKind { return steading.ForgeForgejo }

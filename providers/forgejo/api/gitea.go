@@ -16,7 +16,7 @@ import (
 // firstGitea is the first minor version of Gitea 1 whose API lists jobs.
 const firstGitea = 25
 
-// gitea speaks Gitea's API. Its runners show neither a UUID nor a description, so a pool's mark is kept in their names.
+// gitea implements Gitea's API. Its runners have neither a UUID nor a description, so a pool's mark is stored in their names.
 type gitea struct{}
 
 func (gitea) kind() steading.ForgeKind { return steading.ForgeGitea }
@@ -27,7 +27,7 @@ func (g gitea) supports(v Version) error {
 	_, rest, _ := strings.Cut(v.Text, ".")
 	minor, _ := leadingNumber(rest)
 	switch {
-	case strings.Contains(v.Text, "+gitea-"): // Forgejo names the Gitea that it comes from.
+	case strings.Contains(v.Text, "+gitea-"): // Forgejo's version names the Gitea version that it is based on.
 		return otherForge(forgejo{}, g, v)
 	case v.Major <= 1 && minor < firstGitea:
 		return failed(ErrUnsupported, "it is version %s, and runners take Gitea 1.%d or later: upgrade it", v.Text, firstGitea)
@@ -47,7 +47,7 @@ type giteaJob struct {
 
 func (j giteaJob) valid() error { return Job{ID: j.ID, Status: JobStatus(j.Status)}.valid() }
 
-// giteaStatuses are the statuses that are asked for. Gitea's "waiting" is a job whose needs are not met.
+// giteaStatuses are the statuses that are queried. Gitea's "waiting" means a job whose needs are not met.
 var giteaStatuses = map[string]JobStatus{"queued": JobWaiting, "in_progress": JobRunning}
 
 // jobs filters by the labels itself, because Gitea cannot.
@@ -64,8 +64,8 @@ func (g gitea) jobs(ctx context.Context, c *Client, labels []string, a *Account)
 	return jobs, err
 }
 
-// allJobs first asks for no page, to which Gitea 1.25 answers with all jobs at one moment. It asks for further pages only if
-// the server has counted more.
+// allJobs first sends a request without a page, for which Gitea 1.25 returns a consistent list of all jobs. It requests further pages only
+// if the server's total is higher.
 func (gitea) allJobs(ctx context.Context, c *Client, a *Account) ([]giteaJob, error) {
 	var all []giteaJob
 	seen := map[int64]bool{}
@@ -94,8 +94,8 @@ func (gitea) allJobs(ctx context.Context, c *Client, a *Account) ([]giteaJob, er
 	return all, errTooLong
 }
 
-// register does what the runner's own command does, so that the scope's registration token stays in this process. The runner
-// gets no labels yet. It declares them when it connects, which is how a poll tells that it has.
+// register uses the same protocol as the runner's own register command, so that the scope's registration token stays in this process. The
+// runner gets no labels yet. It declares them when it connects, which is how a poll detects the connection.
 func (g gitea) register(ctx context.Context, c *Client, name, description string) (r Registration, err error) {
 	token, err := g.registrationToken(ctx, c)
 	if err != nil {
@@ -113,13 +113,13 @@ func (g gitea) register(ctx context.Context, c *Client, name, description string
 		var answer struct {
 			Runner json.RawMessage `json:"runner"`
 		}
-		_ = json.Unmarshal(body, &answer) // An answer that cannot be read has no runner, which is reported next.
+		_ = json.Unmarshal(body, &answer) // An unreadable response has no runner, which is reported next.
 		return decodeRegistration(answer.Runner, &r)
 	}})
 	return r, err
 }
 
-// registrationToken is read for each runner, because an owner can replace it at any time.
+// registrationToken reads the scope's registration token. It is called for each runner, because an owner can replace the token at any time.
 func (gitea) registrationToken(ctx context.Context, c *Client) (string, error) {
 	var answer struct {
 		Token string `json:"token"`

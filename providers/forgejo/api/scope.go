@@ -6,7 +6,7 @@ import (
 	"net/url"
 )
 
-// A Scope selects whose runners and jobs a client sees. Scopes are comparable. [New] refuses the zero Scope.
+// A Scope selects whose runners and jobs a client sees. Scopes are comparable. [New] rejects the zero Scope.
 type Scope struct {
 	group       group
 	owner, name string
@@ -36,7 +36,7 @@ func Repository(owner, name string) Scope {
 	return Scope{group: repository, owner: owner, name: name}
 }
 
-// String names the scope in a sentence.
+// String returns the scope's name for use in a sentence.
 func (s Scope) String() string {
 	switch s.group {
 	case admin:
@@ -52,7 +52,7 @@ func (s Scope) String() string {
 	}
 }
 
-// runners is the path of the scope's runners, and actions the one above it.
+// runners returns the API path of the scope's runners, which is below the path that actions returns.
 func (s Scope) runners() string { return s.actions() + "/runners" }
 
 func (s Scope) actions() string {
@@ -68,8 +68,8 @@ func (s Scope) actions() string {
 	}
 }
 
-// permission describes the token that the scope needs. It always asks for write access: a read-only token sees the queue, but
-// cannot register runners.
+// permission describes the token that the scope needs. It always includes write access: a read-only token sees the queue, but cannot
+// register runners.
 func (s Scope) permission(of forge) string {
 	const right = "write:"
 	switch s.group {
@@ -100,7 +100,7 @@ func (s Scope) valid() error {
 	}
 }
 
-// segment refuses names that would change the URL's path.
+// segment rejects names that would change the URL's path.
 func segment(what, name string) error {
 	if name == "" || name == "." || name == ".." {
 		return fmt.Errorf("%q is not the name of any %s", name, what)

@@ -20,9 +20,9 @@ const (
 
 // A Version of a server.
 type Version struct {
-	// Text as the server says it: 15.0.2+gitea-1.22.0.
+	// Text is the version as the server reports it, such as 15.0.2+gitea-1.22.0.
 	Text string
-	// Major is the number that it starts with. Gitea's is 1.
+	// Major is the leading number of Text. It is 1 for Gitea.
 	Major int
 }
 
@@ -75,7 +75,7 @@ func (l *Labels) UnmarshalJSON(list []byte) error {
 	})
 }
 
-// A JobStatus is one of the two that are listed.
+// A JobStatus is the status of a listed job.
 type JobStatus string
 
 // The statuses of listed jobs. Blocked and finished ones are not listed.
@@ -84,21 +84,21 @@ const (
 	JobRunning JobStatus = "running"
 )
 
-// A Job is waiting or running. Gitea tells only its IDs, name, labels, status and runner.
+// A Job is a waiting or running CI job. Gitea reports only its IDs, name, labels, status and runner.
 type Job struct {
 	ID    int64 `json:"id"`
 	RunID int64 `json:"run_id"`
-	// Attempt counts from 1 how often the job was run.
+	// Attempt is the number of the job's attempt, starting at 1.
 	Attempt int64 `json:"attempt"`
-	// Handle names this attempt of the job, and no other. A runner may ask for it.
+	// Handle uniquely identifies this attempt of the job. A runner can request the job by its handle.
 	Handle  string    `json:"handle"`
 	RepoID  int64     `json:"repo_id"`
 	OwnerID int64     `json:"owner_id"`
 	Name    string    `json:"name"`
 	RunsOn  Labels    `json:"runs_on"`
-	TaskID  int64     `json:"task_id"` // 0: no runner has it.
+	TaskID  int64     `json:"task_id"` // 0 if no runner has the job.
 	Status  JobStatus `json:"status"`
-	// RunnerID is the runner of a running job, or 0 if the server does not say. It is surer than that runner's status.
+	// RunnerID is the runner of a running job, or 0 if the server does not report it. It is more reliable than that runner's status.
 	RunnerID int64 `json:"-"`
 }
 
@@ -139,7 +139,7 @@ type Runner struct {
 	OwnerID   int64        `json:"owner_id"`
 	RepoID    int64        `json:"repo_id"`
 	Status    RunnerStatus `json:"status"`
-	Ephemeral bool         `json:"ephemeral"` // False from a server that ignored what was asked for.
+	Ephemeral bool         `json:"ephemeral"` // False if the server ignored the requested flag.
 }
 
 func (r Runner) valid() error {

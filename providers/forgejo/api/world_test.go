@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// A world is a Forgejo with an organization acme, owned by ann, its repository web, and bob, who owns nothing.
+// A world is a fake Forgejo with an organization acme, owned by ann, its repository web, and bob, who owns nothing.
 type world struct {
 	*forgejo.Server
 	url   string
@@ -32,12 +32,12 @@ func newWorld(t *testing.T) world {
 	must(t, w.AddRepository("ann", "dots", false))
 	srv := httptest.NewServer(w)
 	t.Cleanup(srv.Close)
-	t.Cleanup(func() { w.UnsetFaults("", "") }) // What hangs goes on, or the server would not close.
+	t.Cleanup(func() { w.UnsetFaults("", "") }) // Unblock hanging requests, or the server would not close.
 	w.url = srv.URL
 	return w
 }
 
-// client of a scope with a new token of a user.
+// client returns a client for a scope, with a new token of a user.
 func (w world) client(t *testing.T, scope api.Scope, user string, scopes ...string) *api.Client {
 	t.Helper()
 	token, err := w.AddToken(user, scopes...)
@@ -45,18 +45,18 @@ func (w world) client(t *testing.T, scope api.Scope, user string, scopes ...stri
 	return newClient(t, api.Config{URL: w.url, Token: token, Scope: scope})
 }
 
-// admin is a client of the instance.
+// admin returns a client for the instance scope.
 func (w world) admin(t *testing.T) *api.Client {
 	t.Helper()
 	return w.client(t, api.Instance(), "root", "write:admin")
 }
 
-// account of somebody who shares with nobody.
+// account returns an account with its own budget.
 func account() *api.Account { return new(api.Budget).Open() }
 
 var errSome = errors.New("these are some of the jobs")
 
-// jobsOf a client, for the labels. It is an error when they are not all.
+// jobsOf lists a client's jobs for the labels. It returns an error if the list is incomplete.
 func jobsOf(ctx context.Context, c *api.Client, labels []string) ([]api.Job, error) {
 	jobs, all, err := c.Jobs(ctx, labels, account())
 	if err == nil && !all {

@@ -1,7 +1,7 @@
-// Package cache keeps the cache server of a pool in its job namespace: a Secret, a volume, a Deployment and a Service.
+// Package cache manages the cache server of a pool in its job namespace: a Secret, a volume, a Deployment and a Service.
 //
-// No object is ever changed. One that was made from other settings is deleted and made again, which for the volume empties the
-// cache. The Secret is made first and deleted last, so a sweep that finds none knows that nothing is left.
+// Objects are never updated. An object that was created from other settings is deleted and recreated, which for the volume empties the
+// cache. The Secret is created first and deleted last, so if a sweep finds no Secret, nothing is left.
 package cache
 
 import (
@@ -22,16 +22,16 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A Cache is that of one pool in one namespace.
+// A Cache is the cache of one pool in one namespace.
 type Cache struct {
 	Client client.Client
-	// Uncached reads the objects, since the provider's rights are per namespace.
+	// Uncached reads the objects, since the provider's permissions are per namespace.
 	Uncached  client.Reader
 	Pool      *v1alpha1.Runner
 	Namespace string
 }
 
-// Ensure creates what is missing of the cache that a config asks for, and reports whether its server runs.
+// Ensure creates the missing objects of the cache that a config specifies, and reports whether its server is running.
 func (c Cache) Ensure(ctx context.Context, config v1alpha1.RunnerConfig) (ready bool, _ error) {
 	pod, err := child.CachePod(c.Pool.Name, config)
 	if err != nil {
@@ -72,8 +72,8 @@ func (c Cache) Remove(ctx context.Context) error {
 	return nil
 }
 
-// put creates an object, unless one exists that was made from the same inputs. It returns the object that is there, which may be
-// an outdated one that is still being deleted.
+// put creates an object, unless one exists that was created from the same inputs. It returns the existing object, which may be an outdated
+// one that is still being deleted.
 func (c Cache) put(ctx context.Context, want client.Object, inputs ...any) (client.Object, error) {
 	raw, err := json.Marshal(inputs)
 	if err != nil {
@@ -95,7 +95,7 @@ func (c Cache) put(ctx context.Context, want client.Object, inputs ...any) (clie
 	return want, keep.Change{Want: want}.Write(ctx, c.Client)
 }
 
-// find reads the object that is named like another, and fails if that is not this pool's.
+// find reads the object with the same name as like, and fails if that object does not belong to this pool.
 func (c Cache) find(ctx context.Context, like client.Object) (client.Object, bool, error) {
 	have, found, err := keep.Find(ctx, c.Uncached, like)
 	if found && !c.ours(have) {

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// asRunner has the test's program be the runner.
+// asRunner is the variable that causes the test binary to act as the runner.
 const asRunner = "STEADING_TEST_RUNNER"
 
 func TestMain(m *testing.M) {
@@ -44,8 +44,8 @@ func TestMain(m *testing.M) {
 	os.Exit(onejob.ExitCode(err))
 }
 
-// TestTheServersCAReachesTheRunner: a runner that is started as its pod says, with the files that its Secret gives it, runs a
-// job of a server whose certificate only the pool's CA bundle proves; and not without the bundle.
+// TestTheServersCAReachesTheRunner starts a runner as its pod specifies, with the files from its Secret. The runner must run a job from a
+// server whose certificate only the pool's CA bundle verifies, and must fail without the bundle.
 func TestTheServersCAReachesTheRunner(t *testing.T) {
 	server := forgejo.New(forgejo.Options{})
 	for _, err := range []error{server.AddUser("root", true), server.AddRepository("root", "web", false)} {
@@ -121,8 +121,8 @@ func jobFor(t *testing.T, mg *v1alpha1.RunnerInstance, uuid string) *batchv1.Job
 	return j
 }
 
-// start the runner of a Job as a kubelet does: with the files that its volume has of the Secret, its arguments and its
-// environment. What the container sees below a folder of its own is below a temporary one here.
+// start runs the runner of a Job as a kubelet would: with the Secret's files in its volume, its arguments and its environment. The
+// container's mount paths are mapped into a temporary folder.
 func start(t *testing.T, j *batchv1.Job, s *corev1.Secret) (string, error) {
 	t.Helper()
 	root, main := t.TempDir(), container(&j.Spec.Template.Spec, "job")
@@ -167,7 +167,7 @@ func start(t *testing.T, j *batchv1.Job, s *corev1.Secret) (string, error) {
 	return said.String(), err
 }
 
-// TestWhatATemplateSaysOfCertificatesStays.
+// TestWhatATemplateSaysOfCertificatesStays checks that the certificate settings of a template are preserved.
 func TestWhatATemplateSaysOfCertificatesStays(t *testing.T) {
 	const template = `spec: {containers: [{name: job, image: node:22, env: [
 		{name: SSL_CERT_DIR, value: /mine}, {name: NODE_EXTRA_CA_CERTS, value: /mine/ca.pem}, {name: GIT_CONFIG_COUNT, value: "2"}]}]}`

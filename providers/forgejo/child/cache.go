@@ -55,8 +55,8 @@ func CacheFiles(c v1alpha1.RunnerConfig, secret string) map[string][]byte {
 	return map[string][]byte{cacheKey: []byte(secret), configKey: s.file()}
 }
 
-// CachePod runs the cache server of the runner's own program. It takes the pull Secrets and the nodes of the pool's template, and
-// the job namespace's class. It meets the Pod Security Standard restricted.
+// CachePod returns the pod that runs the runner binary's built-in cache server. It uses the pull Secrets and node placement of the pool's
+// template, and the job namespace's class. It meets the Pod Security Standard restricted.
 func CachePod(pool string, c v1alpha1.RunnerConfig) (corev1.PodSpec, error) {
 	t, err := podTemplate(c.Pod)
 	if err != nil {
@@ -79,7 +79,7 @@ func CachePod(pool string, c v1alpha1.RunnerConfig) (corev1.PodSpec, error) {
 	pod := corev1.PodTemplateSpec{Spec: corev1.PodSpec{
 		ServiceAccountName:            names.RunnerAccount,
 		AutomountServiceAccountToken:  new(false),
-		TerminationGracePeriodSeconds: new(int64(1)), // The server does not end on SIGTERM.
+		TerminationGracePeriodSeconds: new(int64(1)), // The server does not exit on SIGTERM.
 		ImagePullSecrets:              t.Spec.ImagePullSecrets,
 		NodeSelector:                  t.Spec.NodeSelector,
 		Tolerations:                   t.Spec.Tolerations,

@@ -35,8 +35,8 @@ func Check(c v1alpha1.RunnerConfig, namespaceLabels map[string]string) error {
 	return allowed(j, namespaceLabels)
 }
 
-// allowed checks a Job's pod against the namespace's Pod Security Standard. Admission would accept the Job and refuse only its
-// pods, where the user does not see it.
+// allowed checks a Job's pod against the namespace's Pod Security Standard. Admission would accept the Job and reject only its pods, where
+// the user does not see the error.
 func allowed(j *batchv1.Job, namespaceLabels map[string]string) error {
 	baseline := psa.LevelVersion{Level: psa.LevelBaseline, Version: psa.LatestVersion()}
 	// An invalid label means the strictest level, as it does in admission.

@@ -20,7 +20,7 @@ var (
 	Job            = batchv1.SchemeGroupVersion.WithKind("Job")
 	VirtualMachine = schema.GroupVersionKind{Group: kubevirtv1.SchemeGroupVersion.Group, Version: "v1", Kind: "VirtualMachine"}
 	Workload       = enginev1.GroupVersion.WithKind("Workload")
-	// Instance is a VirtualMachine that runs. It has the VirtualMachine's name.
+	// Instance is the kind of a running VirtualMachine. The instance has the VirtualMachine's name.
 	Instance = VirtualMachine.GroupVersion().WithKind("VirtualMachineInstance")
 )
 
@@ -34,7 +34,7 @@ type Registration struct {
 	Token string
 }
 
-// KindOf returns the kind of child that a config asks for.
+// KindOf returns the kind of child that a config specifies.
 func KindOf(c v1alpha1.RunnerConfig) schema.GroupVersionKind {
 	switch {
 	case c.VM != nil:
@@ -58,17 +58,17 @@ func Of(mg *v1alpha1.RunnerInstance, uuid string) (client.Object, error) {
 	}
 }
 
-// Key of the child.
+// Key returns the object key of the child.
 func Key(mg *v1alpha1.RunnerInstance) client.ObjectKey {
 	return client.ObjectKey{Namespace: mg.Spec.ForProvider.Config.JobNamespace, Name: mg.Name}
 }
 
-// CredentialsKey of the Secret beside the child.
+// CredentialsKey returns the object key of the child's Secret.
 func CredentialsKey(mg *v1alpha1.RunnerInstance) client.ObjectKey {
 	return client.ObjectKey{Namespace: mg.Spec.ForProvider.Config.JobNamespace, Name: names.RunnerCredentials(mg.Name)}
 }
 
-// Labels of all that belongs to a runner in its job namespace.
+// Labels returns the labels of all of a runner's objects in its job namespace.
 func Labels(mg *v1alpha1.RunnerInstance) map[string]string {
 	l := kit.Labels(mg.Spec.ForProvider.Identity)
 	l[names.LabelPool], l[names.LabelRunner] = mg.Spec.ForProvider.Pool.Name, mg.Name

@@ -22,10 +22,10 @@ import (
 
 var update = flag.Bool("update", false, "write the golden files anew")
 
-// sample registration. Its token must be nowhere but in the Secret.
+// sample is a registration. Its token must appear only in the Secret.
 var sample = Registration{ID: 17, UUID: "3c1d2b52-0c5f-4d5f-9d3a-6b0d3a1f7c11", Token: "5ec3e7c0ffee5ec3e7c0ffee5ec3e7c0ffee5ec3"}
 
-// instance of the pool linux of tenant acme, with the template in a file of testdata.
+// instance returns a runner of the pool linux of tenant acme, with the template from a file in testdata.
 func instance(t *testing.T, change ...func(*v1alpha1.RunnerInstanceParameters)) *v1alpha1.RunnerInstance {
 	t.Helper()
 	mg := &v1alpha1.RunnerInstance{ObjectMeta: metav1.ObjectMeta{Namespace: "steading-system", Name: "acme-linux-4kx9vb2m"}}
@@ -46,7 +46,7 @@ func instance(t *testing.T, change ...func(*v1alpha1.RunnerInstanceParameters)) 
 	return mg
 }
 
-// pod runs the template in this YAML.
+// pod returns an edit that sets the pod template from YAML.
 func pod(t *testing.T, template string) func(*v1alpha1.RunnerInstanceParameters) {
 	t.Helper()
 	raw := raw(t, template)
@@ -55,7 +55,7 @@ func pod(t *testing.T, template string) func(*v1alpha1.RunnerInstanceParameters)
 	}
 }
 
-// vm boots the template in this YAML.
+// vm returns an edit that sets the VM template from YAML.
 func vm(t *testing.T, template string) func(*v1alpha1.RunnerInstanceParameters) {
 	t.Helper()
 	raw := raw(t, template)
@@ -82,7 +82,7 @@ func withCA(p *v1alpha1.RunnerInstanceParameters) {
 	p.Config.Forgejo.CABundle = []byte("-----BEGIN CERTIFICATE-----\n")
 }
 
-// onGitea moves the server to the other field.
+// onGitea moves the server settings to the Gitea field.
 func onGitea(p *v1alpha1.RunnerInstanceParameters) {
 	p.Config.Gitea = p.Config.Forgejo.DeepCopy()
 	p.Config.Forgejo = steading.ForgejoServer{}
@@ -168,7 +168,7 @@ func marshal(t *testing.T, o any) string {
 	return string(b)
 }
 
-// TestTheCredentialIsKnownAgain: a Secret that was made before a crash says which registration it is of.
+// TestTheCredentialIsKnownAgain checks that a Secret created before a crash identifies its registration.
 func TestTheCredentialIsKnownAgain(t *testing.T) {
 	mg := instance(t, pod(t, plainPod))
 	s := Credentials(mg, sample)
@@ -440,7 +440,7 @@ func TestTemplatesAreRefusedByField(t *testing.T) {
 	}
 }
 
-// TestWhatIsAddedIsRestricted: a template that is written for the strictest standard meets it with what is added, too.
+// TestWhatIsAddedIsRestricted checks that a template that meets the strictest standard still meets it after the runner is added.
 func TestWhatIsAddedIsRestricted(t *testing.T) {
 	strict := instance(t, pod(t, `
 spec:
@@ -453,7 +453,8 @@ spec:
 	}
 }
 
-// TestTheGracePeriodOfTheTemplateStays: a runner is killed, unless its template says otherwise (kubevirt#922, actions-runner-controller's wait of 30 s).
+// TestTheGracePeriodOfTheTemplateStays checks that a runner is killed immediately, unless its template sets a grace period (kubevirt#922,
+// actions-runner-controller's wait of 30 s).
 func TestTheGracePeriodOfTheTemplateStays(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -7,7 +7,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// classify puts a pool's template into the class of its job namespace, if that has one.
+// classify applies the job namespace's class, if it has one, to a pool's template.
 func classify(t *corev1.PodTemplateSpec, c v1alpha1.RunnerConfig) error {
 	if c.Class == nil {
 		return nil

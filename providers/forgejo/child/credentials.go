@@ -17,7 +17,7 @@ import (
 const (
 	caKey     = "ca.crt"
 	configKey = "config.yml"
-	// urlKey is for guests, which tell git for which server the CA is.
+	// urlKey holds the server's URL for VM guests, which configure git to use the CA for that server.
 	urlKey = "url"
 )
 

@@ -15,7 +15,7 @@ const (
 	// dockerName is the daemon's container, and the volume with its images.
 	dockerName  = "steading-docker"
 	dockerImage = "docker.io/library/docker:28.1.1-dind"
-	// sharedVolume has the socket and the job's files. It has one path in both containers, so that steps can bind their files.
+	// sharedVolume holds the socket and the job's files. It has the same path in both containers, so that steps can bind-mount their files.
 	sharedVolume = "steading-shared"
 	sharedFolder = reservedFolder + "/shared"
 	// dockerGroup owns the socket, so that the job may run as any user.
@@ -26,7 +26,7 @@ const (
 
 var sharedMount = corev1.VolumeMount{Name: sharedVolume, MountPath: sharedFolder}
 
-// addDocker adds the daemon as a native sidecar: the runner starts once the daemon answers, and the pod ends with the runner.
+// addDocker adds the daemon as a native sidecar: the runner starts once the daemon responds, and the pod terminates when the runner exits.
 func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	c := mg.Spec.ForProvider.Config
 	if c.Pod.Docker == nil {
@@ -59,7 +59,7 @@ func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	s.SecurityContext.SupplementalGroups = append(s.SecurityContext.SupplementalGroups, dockerGroup)
 }
 
-// useDocker has the runner pass the daemon's socket and the server's CA on to the containers of a job.
+// useDocker configures the runner to pass the daemon's socket and the server's CA to the containers of a job.
 func useDocker(s *settings, c v1alpha1.RunnerConfig) {
 	if c.Pod == nil || c.Pod.Docker == nil {
 		return
@@ -77,7 +77,7 @@ func useDocker(s *settings, c v1alpha1.RunnerConfig) {
 	s.Container.ValidVolumes = []string{caFolder}
 }
 
-// quoted returns text as one word of a shell.
+// quoted quotes text as one shell word.
 func quoted(text string) string { return "'" + strings.ReplaceAll(text, "'", `'\''`) + "'" }
 
 func emptyDir(name string) corev1.Volume {

@@ -16,7 +16,8 @@ const (
 	handleKey = "handle"
 )
 
-// defaultJobTimeout of a pool, in seconds. It is just above the three hours after which the runner ends a job by itself.
+// defaultJobTimeout is a pool's default job timeout, in seconds. It is just above the three hours after which the runner cancels a job by
+// itself.
 const defaultJobTimeout = 11400
 
 // forgejoRunner is forgejo-runner 12.8 or newer.
@@ -24,8 +25,8 @@ type forgejoRunner struct{}
 
 func (forgejoRunner) program() string { return "/bin/forgejo-runner" }
 
-// arguments always have --wait: the server may withhold a job that it lists, and only a repeated fetch recovers a job whose
-// response was lost.
+// arguments returns the runner's arguments, which always include --wait: the server may withhold a job that it lists, and only a repeated
+// fetch recovers a job whose response was lost.
 func (forgejoRunner) arguments(mg *v1alpha1.RunnerInstance, uuid string) []string {
 	c := mg.Spec.ForProvider.Config
 	args := []string{"one-job", "--url", c.Forge().URL, "--uuid", uuid, "--token-url", "file://" + path.Join(credentialsFolder, tokenKey)}
@@ -55,10 +56,10 @@ func (forgejoRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map
 	return files
 }
 
-// configure sets what the runner has no flags for.
+// configure sets the options that the runner has no flags for.
 func (forgejoRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
-	// By default the runner gives up on a job's result after 52 seconds without the server. These tries last almost 14 minutes, by
-	// when the server gives up on the job.
+	// By default, the runner stops trying to report a job's result after 52 seconds without the server. These retries last almost 14
+	// minutes, by which time the server abandons the job.
 	s.Runner.ReportRetry = retrySettings{MaxRetries: 90, MaxDelay: "10s"}
 	if c.JobTimeoutSeconds > defaultJobTimeout {
 		s.Runner.Timeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds)

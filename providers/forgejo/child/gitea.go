@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// registrationKey of the Secret is the file that `gitea-runner register` would have written.
+// registrationKey is the Secret's key for the file that `gitea-runner register` would have written.
 const registrationKey = "runner.json"
 
 // cleanUpTime is how long the runner may take for a job's post steps after its time limit, in seconds, with a margin.
@@ -46,23 +46,23 @@ func (giteaRunner) credential(mg *v1alpha1.RunnerInstance, r Registration) map[s
 func (giteaRunner) configure(s *settings, c v1alpha1.RunnerConfig) {
 	s.Runner.File = path.Join(credentialsFolder, registrationKey)
 	if c.VM != nil {
-		s.Runner.File = registrationKey // A guest mounts its disc where it likes, and starts the runner there.
+		s.Runner.File = registrationKey // A guest mounts its disc at any path, and starts the runner there.
 	}
 	s.Runner.Timeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds)
-	// Once this time has passed after SIGTERM, the runner cancels its job and reports it as a success. So it never passes: the job
-	// ends by itself, or the runner is killed and the server fails the job.
+	// When this timeout expires after SIGTERM, the runner cancels its job and reports it as a success. The value is long enough to never
+	// expire: either the job finishes, or the runner is killed and the server fails the job.
 	s.Runner.ShutdownTimeout = fmt.Sprintf("%ds", c.JobTimeoutSeconds+cleanUpTime)
-	// The runner tries a job's last log and then its result ten times each, but only for three times this long. So all tries fit, and
-	// last 100 seconds. It has no setting for more.
+	// The runner tries to send a job's last log and then its result ten times each, but only for three times this timeout. With this value
+	// all attempts fit, and last 100 seconds. The runner has no setting for more attempts.
 	s.Runner.ReportCloseTimeout = "20s"
-	// A spare is there to take a job at once. By default an idle runner slows down, to one request in five seconds.
+	// A spare runner must pick up a job immediately. By default, an idle runner slows down to one request every five seconds.
 	s.Runner.FetchIntervalMax = "2s"
 	switch {
 	case s.Cache.ExternalServer != "":
 	case s.Container != nil || len(c.Images) > 0:
-		s.Cache.Enabled = new(false) // Containers could not reach the runner's own cache, which would end with the job anyway.
+		s.Cache.Enabled = new(false) // Containers cannot reach the runner's own cache, which is lost after the job anyway.
 	default:
-		s.Cache.Host = "127.0.0.1" // Else the runner looks for its address on the route to a public resolver.
+		s.Cache.Host = "127.0.0.1" // Otherwise the runner derives its IP address from the route to a public resolver.
 	}
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// MachineResources of KubeVirt that a runner in a virtual machine needs.
+// MachineResources lists the KubeVirt resources that a runner in a virtual machine needs.
 var MachineResources = []string{"virtualmachines", "virtualmachineinstances"}
 
 // Kinds checks for KubeVirt's kinds, which not every cluster has.

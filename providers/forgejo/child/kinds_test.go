@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// serving is an API server that serves resources of KubeVirt, or has an error.
+// serving is a fake discovery client that serves KubeVirt resources, or returns an error.
 type serving struct {
 	discovery.ServerResourcesInterface
 	resources []string

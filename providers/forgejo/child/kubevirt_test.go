@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/kubevirt"
 )
 
-// TestMachinesAreKubeVirts: what is made of templates is valid by KubeVirt's own definition, and has no field that it does not
-// know but those that the template has.
+// TestMachinesAreKubeVirts checks that the VirtualMachines built from templates are valid according to KubeVirt's CRD, and have no unknown
+// fields except those from the template.
 func TestMachinesAreKubeVirts(t *testing.T) {
 	crds, err := kubevirt.Definitions(t.Context())
 	if err != nil {

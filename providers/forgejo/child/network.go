@@ -15,8 +15,8 @@ type network struct {
 	Namespace string `json:"namespace"`
 }
 
-// ownNetworks refuses networks outside the job namespace. They belong to other tenants, and Multus allows them unless its
-// namespace isolation is on.
+// ownNetworks rejects networks outside the job namespace. They belong to other tenants, and Multus allows them unless its namespace
+// isolation is on.
 func ownNetworks(field string, annotations map[string]string, namespace string) error {
 	for _, key := range networkAnnotations {
 		for _, n := range networksOf(annotations[key]) {
@@ -32,7 +32,7 @@ func refusedNetwork(field string, n network) error {
 	return refused(field, "the network %s is of namespace %s: use one of the job namespace", n.Name, n.Namespace)
 }
 
-// networksOf parses a JSON list or a comma-separated one. It ignores invalid JSON, which Multus refuses.
+// networksOf parses a JSON list or a comma-separated list. It ignores invalid JSON, which Multus rejects.
 func networksOf(annotation string) []network {
 	if strings.ContainsAny(annotation, `[{"`) {
 		var all []network

@@ -17,7 +17,7 @@ import (
 
 // Names and folders that are added to a pod. Templates may not use them.
 const (
-	// programVolume holds the runner's program, and is also the init container that copies it there.
+	// programVolume is the volume that holds the runner binary, and also the name of the init container that copies the binary there.
 	programVolume = "steading-runner"
 	// credentialsVolume holds the token's file.
 	credentialsVolume = "steading-credentials" //nolint:gosec // It is the name of a volume.
@@ -32,7 +32,7 @@ const (
 // maxProgram is the size limit of programVolume. The binary has about 50 MB.
 var maxProgram = resource.MustParse("256Mi")
 
-// nobody is the UID that copies the program, unless the pod sets a non-root user.
+// nobody is the UID that copies the binary, unless the pod sets a non-root user.
 const nobody int64 = 65532
 
 // job builds a Job that never retries, because a runner's credential works only once.
@@ -66,12 +66,12 @@ func job(mg *v1alpha1.RunnerInstance, uuid string) (*batchv1.Job, error) {
 	}, nil
 }
 
-// merge adds the runner's program, arguments and credential to a pod template.
+// merge adds the runner's binary, arguments and credential to a pod template.
 func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) {
 	c := mg.Spec.ForProvider.Config
 	t.Labels = union(t.Labels, Labels(mg))
 	if mg.Spec.ForProvider.Job != nil {
-		Protect(&t.ObjectMeta) // It has its job before a poll can show that.
+		Protect(&t.ObjectMeta) // The runner gets its job before a poll can show that.
 	}
 	setDefaults(&t.Spec)
 	main := container(&t.Spec, c.Pod.JobContainer)
@@ -90,7 +90,8 @@ func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) 
 	addDocker(&t.Spec, mg)
 }
 
-// Protect annotates a pod against eviction by node autoscalers, and reports whether that changed it. A template's values stay.
+// Protect annotates a pod against eviction by node autoscalers, and reports whether it changed the pod. Values from the template take
+// precedence.
 func Protect(pod *metav1.ObjectMeta) bool {
 	before := len(pod.Annotations)
 	pod.Annotations = union(pods.Undisturbed(), pod.Annotations)
@@ -108,8 +109,8 @@ func setDefaults(s *corev1.PodSpec) {
 	if s.ServiceAccountName == "" && s.DeprecatedServiceAccount == "" {
 		s.ServiceAccountName = names.RunnerAccount
 	}
-	// The runner does not reap orphans, so the pod's pause process has to be process 1. A template with sidecars decides by itself:
-	// they could read the credential in /proc, and some have to be process 1.
+	// The runner does not reap orphans, so the pod's pause process must be PID 1. This is not the default for a template with sidecars:
+	// they could read the credential in /proc, and some must be PID 1 themselves.
 	if s.ShareProcessNamespace == nil && !s.HostPID && !hasSidecars(s) {
 		s.ShareProcessNamespace = ptr.To(true)
 	}
@@ -136,7 +137,7 @@ func copier(c v1alpha1.RunnerConfig, s corev1.PodSpec, main corev1.Container) co
 	}
 }
 
-// restricted meets the Pod Security Standard of that name.
+// restricted returns a security context that meets the Pod Security Standard of that name.
 func restricted() *corev1.SecurityContext {
 	return &corev1.SecurityContext{
 		AllowPrivilegeEscalation: ptr.To(false),
@@ -147,7 +148,7 @@ func restricted() *corev1.SecurityContext {
 	}
 }
 
-// Handle of the one job that the runner may take, empty when it may take any.
+// Handle returns the handle of the only job that the runner may take, or "" if it may take any job.
 func Handle(mg *v1alpha1.RunnerInstance) string {
 	p := mg.Spec.ForProvider
 	if p.Config.Assignment != steading.AssignTargeted || p.Job == nil {
@@ -156,8 +157,8 @@ func Handle(mg *v1alpha1.RunnerInstance) string {
 	return p.Job.Handle
 }
 
-// secretVolume has some files of a Secret, or all. They are world-readable, since the job may run as any user, but only the
-// containers that need them mount them.
+// secretVolume returns a volume with the given files of a Secret, or with all files. They are world-readable, since the job may run as any
+// user, but only the containers that need them mount them.
 func secretVolume(name, secret string, files ...corev1.KeyToPath) corev1.Volume {
 	source := &corev1.SecretVolumeSource{SecretName: secret, Items: files, DefaultMode: ptr.To[int32](0o444)}
 	return corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{Secret: source}}

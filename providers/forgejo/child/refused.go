@@ -8,25 +8,25 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A RefusedError says that a pool's template cannot be used.
+// A RefusedError indicates that a pool's template cannot be used.
 type RefusedError struct {
-	// Field of the claim: spec.pod.template.spec.restartPolicy.
+	// Field is the path of the claim's field, such as spec.pod.template.spec.restartPolicy.
 	Field string
-	// Why it is refused, and what to do.
+	// Why gives the cause and the remedy.
 	Why string
 }
 
-// Error names the field.
+// Error returns the field and the cause.
 func (e *RefusedError) Error() string { return fmt.Sprintf("%s: %s", e.Field, e.Why) }
 
-// Reason of the condition RunnersMade.
+// Reason returns the reason for the condition RunnersMade.
 func (e *RefusedError) Reason() xpv2.ConditionReason { return steading.ReasonTemplateRefused }
 
 func refused(field, format string, args ...any) error {
 	return &RefusedError{Field: field, Why: fmt.Sprintf(format, args...)}
 }
 
-// Where the templates are in a claim.
+// Paths of the templates in a claim.
 const (
 	podField    = "spec.pod.template"
 	vmField     = "spec.vm.template"

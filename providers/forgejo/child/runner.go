@@ -10,17 +10,17 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A runner is the program that runs the jobs of one kind of server.
+// A runner describes the binary that runs the jobs of one kind of server.
 type runner interface {
-	// program is the binary's path in the runner image. Its copy keeps the base name.
+	// program returns the binary's path in the runner image. Its copy keeps the base name.
 	program() string
-	// arguments make the program run one job, with its files in credentialsFolder.
+	// arguments returns the arguments that run one job, with the runner's files in credentialsFolder.
 	arguments(mg *v1alpha1.RunnerInstance, uuid string) []string
 	// credentialKey is the key of the Secret that holds the token.
 	credentialKey() string
-	// credential returns that file, and the others that a guest needs in place of arguments.
+	// credential returns the credential file, and the other files that a VM guest needs instead of arguments.
 	credential(mg *v1alpha1.RunnerInstance, r Registration) map[string][]byte
-	// configure adds what only this program needs.
+	// configure adds the settings that are specific to this binary.
 	configure(s *settings, c v1alpha1.RunnerConfig)
 	// shareCache returns the settings by which a runner and a cache server find their secret in a file.
 	shareCache(file string) cacheSettings
@@ -33,12 +33,12 @@ func runnerOf(c v1alpha1.RunnerConfig) runner {
 	return forgejoRunner{}
 }
 
-// programCopy is where a job's container has the runner's program.
+// programCopy returns the path of the runner binary in a job's container.
 func programCopy(c v1alpha1.RunnerConfig) string {
 	return path.Join(programFolder, path.Base(runnerOf(c).program()))
 }
 
-// settings are the part of a runner's config file that pools set. Both programs descend from one, and share most keys.
+// settings is the part of a runner's config file that pools set. Both binaries derive from the same code base, and share most keys.
 type settings struct {
 	Runner    runnerSettings     `json:"runner,omitzero"`
 	Cache     cacheSettings      `json:"cache,omitzero"`
@@ -95,7 +95,8 @@ func (s settings) file() []byte {
 	return file
 }
 
-// labels says for each label where its jobs run: in an image, or directly in the runner's container or machine.
+// labels returns the runner's labels, each with the place where its jobs run: in an image, or directly in the runner's container or
+// machine.
 func labels(c v1alpha1.RunnerConfig) []string {
 	all := make([]string, 0, len(c.Labels))
 	for _, l := range c.Labels {

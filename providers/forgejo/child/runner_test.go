@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/onejob"
 )
 
-// TestATargetedRunnerFinishesItsJob with the arguments and files of its pod.
+// TestATargetedRunnerFinishesItsJob runs the runner with the arguments and files of its pod.
 func TestATargetedRunnerFinishesItsJob(t *testing.T) {
 	for name, tc := range map[string]struct {
 		fault         forgejo.FaultKind
@@ -101,7 +101,7 @@ func TestAJobThatPassesDuringFiveMinutesWithoutTheServerIsGreen(t *testing.T) {
 	}
 }
 
-// An outage hands requests to a server without a network, except for a time.
+// An outage is a transport that passes requests to an in-process server, except during a period of simulated downtime.
 type outage struct {
 	server http.Handler
 	from   time.Time

@@ -15,14 +15,14 @@ import (
 	"github.com/steading-dev/steading/apis/podstate"
 )
 
-// A Phase is how far the runner in a child has got.
+// A Phase is the lifecycle stage of the runner in a child.
 type Phase string
 
 // Phases of a runner in its child.
 const (
-	// Missing has no child.
+	// Missing means that there is no child.
 	Missing Phase = "Missing"
-	// Starting has a child whose runner does not run yet.
+	// Starting means that the child exists, but its runner is not running yet.
 	Starting Phase = "Starting"
 	// Running means that the runner's process runs.
 	Running Phase = "Running"
@@ -30,7 +30,7 @@ const (
 	Ended Phase = "Ended"
 )
 
-// A State is the observed state of a child. [Gone] returns that of a missing one.
+// A State is the observed state of a child. [Gone] returns the state of a missing child.
 type State struct {
 	Phase Phase
 	// UID of the child.
@@ -41,24 +41,24 @@ type State struct {
 	ExitedZero bool
 	// Quiet means that nothing in the child runs or will start by itself.
 	Quiet bool
-	// Finished means that the virtual machine ended by itself and its instance still exists. Halting it would delete the instance
-	// and its log.
+	// Finished means that the virtual machine shut down by itself and its instance still exists. Halting it would delete the instance and
+	// its log.
 	Finished bool
-	// Settling means that the pods have ended, but the Job's status does not show it yet. The Job becomes quiet by itself.
+	// Settling means that the pods have terminated, but the Job's status does not show it yet. The Job becomes quiet by itself.
 	Settling bool
 	// Podless means that the Job has not created a pod yet.
 	Podless bool
-	// StartTime is when the runner started. Zero: not yet, or unknown.
+	// StartTime is when the runner started. It is zero if the runner has not started, or the time is unknown.
 	StartTime time.Time
-	// EndTime is when the runner ended. Zero: not yet, or unknown.
+	// EndTime is when the runner exited. It is zero if the runner has not exited, or the time is unknown.
 	EndTime time.Time
-	// Evicted says how the runner's pod was taken from it, by the cluster or by a person. Empty: it was not.
+	// Evicted describes how the runner's pod was evicted or deleted, by the cluster or by a user. It is empty if that did not happen.
 	Evicted string
-	// Message says in stable words what a starting runner waits for, or how it ended. It may be empty.
+	// Message is a stable description of what a starting runner waits for, or how the runner exited. It may be empty.
 	Message string
 }
 
-// Gone is the state of a child that is not there.
+// Gone returns the state of a child that does not exist.
 func Gone() State { return State{Phase: Missing, Quiet: true} }
 
 // OfJob derives the state from a Job, its pods and the name of the runner's container.
@@ -97,7 +97,8 @@ func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 
 const podDeleted = "its pod was deleted"
 
-// eviction says how a pod was taken from its runner, or returns "". The exit code does not tell: a runner answers SIGTERM with 0.
+// eviction describes how a runner's pod was evicted or deleted, or returns "". The exit code does not reveal this, because a runner exits
+// with 0 on SIGTERM.
 func eviction(p *corev1.Pod) string {
 	for _, c := range p.Status.Conditions {
 		if c.Type == corev1.DisruptionTarget && c.Status == corev1.ConditionTrue {
@@ -105,7 +106,7 @@ func eviction(p *corev1.Pod) string {
 		}
 	}
 	switch {
-	case p.Status.Reason == "Evicted": // The kubelet sets no condition for a pod that exceeds its own limit of storage.
+	case p.Status.Reason == "Evicted": // The kubelet sets no condition for a pod that exceeds its own storage limit.
 		return sentence("its pod was evicted", p.Status.Message)
 	case p.DeletionTimestamp != nil:
 		return podDeleted
@@ -124,7 +125,7 @@ func condition(j *batchv1.Job, types ...batchv1.JobConditionType) *batchv1.JobCo
 	return nil
 }
 
-// see updates the state from a pod. A Job has only one, unless somebody interfered.
+// see updates the state from a pod. A Job has only one pod, unless a user has interfered.
 func (s *State) see(p *corev1.Pod, container string) {
 	over := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
 	if !over {
@@ -163,7 +164,7 @@ func ending(t *corev1.ContainerStateTerminated) string {
 	return sentence(msg, t.Message)
 }
 
-// waitsFor says what keeps a pod from starting, or returns "" if nothing does.
+// waitsFor describes what prevents a pod from starting, or returns "" if nothing does.
 func waitsFor(p *corev1.Pod) string {
 	if v := podstate.Judge(p); v.State == podstate.Unscheduled {
 		return sentence("no node takes its pod", v.Detail)
@@ -188,7 +189,7 @@ func OfMachine(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInst
 		return s
 	}
 	if ran != "" && vmi.UID != ran {
-		// KubeVirt makes another instance when one is deleted, and the credential of the runner that ran is spent.
+		// KubeVirt creates a new instance when one is deleted, but the first runner has already used the credential.
 		s.Phase, s.Message = Ended, "the instance of its virtual machine was deleted, and started again"
 		return s
 	}
@@ -238,7 +239,7 @@ var blockers = []struct {
 	{kubevirtv1.VirtualMachineConditionType(corev1.PodScheduled), "no node takes its virtual machine"},
 }
 
-// machineWaitsFor says what a machine waits for, in KubeVirt's words.
+// machineWaitsFor describes what a machine waits for, using KubeVirt's own messages.
 func machineWaitsFor(vm *kubevirtv1.VirtualMachine) string {
 	by := map[kubevirtv1.VirtualMachineConditionType]kubevirtv1.VirtualMachineCondition{}
 	for _, c := range vm.Status.Conditions {

@@ -148,7 +148,7 @@ func TestStateOfAJob(t *testing.T) {
 	}
 }
 
-// says has a machine have a condition that is false.
+// says returns an edit that gives a machine a false condition.
 func says(kind kubevirtv1.VirtualMachineConditionType, reason, message string) func(*kubevirtv1.VirtualMachine) {
 	return func(vm *kubevirtv1.VirtualMachine) {
 		vm.Status.Conditions = append(vm.Status.Conditions, kubevirtv1.VirtualMachineCondition{Type: kind, Status: corev1.ConditionFalse, Reason: reason, Message: message})

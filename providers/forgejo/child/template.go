@@ -71,7 +71,7 @@ func unreadable(field, what string, raw []byte, err error) error {
 	return refused(field, "it is no %s: %s", what, err)
 }
 
-// usable refuses a pod spec that cannot host a runner.
+// usable rejects a pod spec that cannot host a runner.
 func usable(s *corev1.PodSpec, jobContainer string) error {
 	main := container(s, jobContainer)
 	switch {
@@ -96,7 +96,7 @@ func usable(s *corev1.PodSpec, jobContainer string) error {
 	return usableContainers(podField+".spec.containers", s.Containers)
 }
 
-// usablePriority refuses the system- priority classes, which would preempt other tenants' pods.
+// usablePriority rejects the system- priority classes, which would preempt other tenants' pods.
 func usablePriority(field, class string) error {
 	if strings.HasPrefix(class, "system-") {
 		return refused(field, "%s is for what the cluster itself cannot do without: use another, or none", class)
@@ -104,7 +104,7 @@ func usablePriority(field, class string) error {
 	return nil
 }
 
-// usableContainers refuses containers that use a reserved name, mount over the runner's folder, or mount its credential.
+// usableContainers rejects containers that use a reserved name, mount over the runner's folder, or mount its credential.
 func usableContainers(field string, all []corev1.Container) error {
 	for i, c := range all {
 		if c.Name == programVolume || c.Name == dockerName {
@@ -127,8 +127,7 @@ func reservedVolume(name string) bool {
 	return slices.Contains([]string{programVolume, credentialsVolume, cacheVolume, dockerName, sharedVolume, caVolume}, name)
 }
 
-// plain refuses Steading's labels, which could forge ownership, and finalizers and owner references, which interfere with
-// deletion.
+// plain rejects Steading's labels, which could forge ownership, and finalizers and owner references, which interfere with deletion.
 func plain(field string, m metav1.ObjectMeta) error {
 	for k := range m.Labels {
 		if k == names.LabelManagedBy || strings.HasPrefix(k, names.LabelPrefix) {

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// TestATemplateIsTried by the API server, which makes nothing of it.
+// TestATemplateIsTried checks that a template is validated by a dry run, which creates nothing.
 func TestATemplateIsTried(t *testing.T) {
 	machines := schema.GroupResource{Group: VirtualMachine.Group, Resource: "virtualmachines"}
 	cases := map[string]struct {
@@ -72,7 +72,7 @@ func TestATemplateIsTried(t *testing.T) {
 	}
 }
 
-// TestTemplatesOfPodsAreNotTried: they are known without.
+// TestTemplatesOfPodsAreNotTried checks that pod templates need no dry run.
 func TestTemplatesOfPodsAreNotTried(t *testing.T) {
 	taken, err := Trial{}.Try(t.Context(), instance(t))
 	if !taken || err != nil {

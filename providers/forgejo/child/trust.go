@@ -13,8 +13,8 @@ import (
 // systemCAs are the usual CA folders. SSL_CERT_DIR replaces the defaults, so it has to list them.
 const systemCAs = "/etc/ssl/certs:/etc/pki/tls/certs"
 
-// trust adds the server's CA, if it has one, to those of the image: for programs in Go such as the runner, for actions in
-// JavaScript, and for git. It keeps the values that env has.
+// trust adds the server's CA, if it has one, to the image's CAs: for Go binaries such as the runner, for JavaScript actions, and for git.
+// It preserves the values already in env.
 func trust(env []corev1.EnvVar, server steading.Forge) []corev1.EnvVar {
 	if len(server.CABundle) == 0 {
 		return env

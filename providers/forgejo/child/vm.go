@@ -14,7 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// longestVolumeLabel of a CDROM's file system, in bytes.
+// longestVolumeLabel is the maximum length of a CD-ROM's volume label, in bytes.
 const longestVolumeLabel = 32
 
 // A machine holds a template twice: typed for reading, and unstructured to keep the fields of a newer KubeVirt.
@@ -68,7 +68,7 @@ func machineOf(vm *steading.RunnerVM) (*machine, error) {
 	return m, m.usable(vm.CredentialsDisk)
 }
 
-// usable refuses a machine that cannot host a runner.
+// usable rejects a machine that cannot host a runner.
 func (m *machine) usable(disk string) error {
 	s := m.Spec
 	switch {
@@ -107,7 +107,7 @@ func (m *machine) usableVolumes(disk string) error {
 	return nil
 }
 
-// ownNetworks refuses networks outside the job namespace, for both the machine and its pod.
+// ownNetworks rejects networks outside the job namespace, for both the machine and its pod.
 func (m *machine) ownNetworks(namespace string) error {
 	for i, n := range m.Spec.Template.Spec.Networks {
 		if n.Multus == nil {
@@ -120,7 +120,7 @@ func (m *machine) ownNetworks(namespace string) error {
 	return ownNetworks(vmField+".spec.template.metadata.annotations", m.Spec.Template.ObjectMeta.Annotations, namespace)
 }
 
-// usableDisks refuses DataVolumes whose importer pods would get a system priority or another namespace's network.
+// usableDisks rejects DataVolumes whose importer pods would get a system priority or another namespace's network.
 func (m *machine) usableDisks(namespace string) error {
 	for i, t := range m.Spec.DataVolumeTemplates {
 		field := fmt.Sprintf("%s.spec.dataVolumeTemplates[%d]", vmField, i)
@@ -186,8 +186,8 @@ func (m *machine) attach(mg *v1alpha1.RunnerInstance) error {
 	return m.add(&disk, "spec", "template", "spec", "domain", "devices", "disks")
 }
 
-// cdromBus is empty where KubeVirt's default fits the architecture. On arm64 there is no SATA, and the default is virtio, which
-// KubeVirt refuses for a CDROM.
+// cdromBus returns the CD-ROM's bus, or "" if KubeVirt's default fits the architecture. On arm64 there is no SATA, and the default is
+// virtio, which KubeVirt rejects for a CD-ROM.
 func (m *machine) cdromBus() kubevirtv1.DiskBus {
 	if a := m.Spec.Template.Spec.Architecture; a != "" && a != "amd64" {
 		return kubevirtv1.DiskBusSCSI

@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// workload runs the runner once, on a node of the pool's group. The program and the credential are where a pod has them.
+// workload builds a Workload that runs the runner once, on a node of the pool's group. The binary and the credential are at the same paths
+// as in a pod.
 func workload(mg *v1alpha1.RunnerInstance, uuid string) *enginev1.Workload {
 	c := mg.Spec.ForProvider.Config
 	runner := programCopy(c)
@@ -52,7 +53,7 @@ func variables(c v1alpha1.RunnerConfig) []enginev1.EnvVar {
 	return all
 }
 
-// OfWorkload is the state of a Workload.
+// OfWorkload derives the state from a Workload.
 func OfWorkload(w *enginev1.Workload) State {
 	seen, s := w.Status.AtProvider, State{Phase: Ended, UID: w.UID}
 	if seen.StartedAt != nil {

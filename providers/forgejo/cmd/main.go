@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/program"
 )
 
-// name of the provider, its lease and its events.
+// name is the name of the provider, its lease and its events.
 const name = names.ProviderForgejo
 
 type flags struct {

@@ -38,11 +38,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// root of the module.
+// root is the path of the module's root.
 const root = "../../../"
 
-// A bench is a control plane with the provider as it is installed, a Forgejo, and a node that runs runners. Nothing is polled but
-// the queue.
+// A bench is a control plane with the provider as it is installed, a Forgejo server, and a node that runs runners. Only the queue is
+// polled.
 type bench struct {
 	client.Client
 	plane   *local.Plane
@@ -50,7 +50,7 @@ type bench struct {
 	url     string
 }
 
-// TestOnAPlane tells the story of a pool, by the provider's own power and under the policies that hold it in.
+// TestOnAPlane runs a pool's lifecycle end to end, with the provider's own permissions and the policies that restrict it.
 func TestOnAPlane(t *testing.T) {
 	b := newBench(t)
 	if !t.Run("every job is run once", b.testJobsAreRun) {
@@ -88,7 +88,7 @@ func newBench(t *testing.T) *bench {
 	return b
 }
 
-// install what stands before the provider starts.
+// install creates the objects that must exist before the provider starts.
 func (b *bench) install(t *testing.T) {
 	t.Helper()
 	must(t, b.plane.Apply(t.Context(), harness.Definition(steading.RunnerPoolKind)))
@@ -121,7 +121,7 @@ func (b *bench) install(t *testing.T) {
 	}
 }
 
-// start the provider, as its own account.
+// start starts the provider with its own ServiceAccount.
 func (b *bench) start(t *testing.T) {
 	t.Helper()
 	kubeconfig, err := b.plane.ServiceAccountKubeconfig(t.Context(), names.SystemNamespace, name)
@@ -145,7 +145,7 @@ func (b *bench) start(t *testing.T) {
 	})
 }
 
-// pool as Crossplane makes it. It is made by hand, which is what the annotation is for.
+// pool creates a Runner as Crossplane would. It sets the annotation that allows creating one by hand.
 func (b *bench) pool(t *testing.T, pool, ns string, change ...func(*steading.RunnerPoolSpec)) *v1alpha1.Runner {
 	t.Helper()
 	template := corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "job", Image: "example.com/job:1"}}}}
@@ -216,7 +216,7 @@ func (b *bench) testJobsAreRun(t *testing.T) {
 	}
 }
 
-// stand reports by an error whether there are not so many Jobs and credentials.
+// stand returns an error unless the given numbers of Jobs and credential Secrets exist.
 func (b *bench) stand(t *testing.T, jobs, secrets int) error {
 	t.Helper()
 	js, ss := &batchv1.JobList{}, &corev1.SecretList{}
@@ -293,7 +293,7 @@ func (b *bench) testNotGiven(t *testing.T) {
 	}
 }
 
-// settings of the pool, changed.
+// settings changes the pool's settings.
 func (b *bench) settings(t *testing.T, change func(*steading.RunnerPoolSpec)) {
 	t.Helper()
 	r := &v1alpha1.Runner{}
@@ -303,7 +303,7 @@ func (b *bench) settings(t *testing.T, change func(*steading.RunnerPoolSpec)) {
 	must(t, b.Patch(t.Context(), r, client.MergeFrom(before)))
 }
 
-// spare runner that waits for a job, another one than that.
+// spare returns a runner that waits for a job, other than the one named by but.
 func (b *bench) spare(t *testing.T, but string) v1alpha1.RunnerInstance {
 	t.Helper()
 	var found v1alpha1.RunnerInstance
@@ -326,7 +326,7 @@ func (b *bench) instances(t *testing.T) []v1alpha1.RunnerInstance {
 	return l.Items
 }
 
-// registered runners, by name.
+// registered returns the names of the registered runners.
 func (b *bench) registered() []string {
 	var all []string
 	for _, r := range b.forgejo.Registrations() {
@@ -337,14 +337,14 @@ func (b *bench) registered() []string {
 	return all
 }
 
-// told is an error with what the pool says.
+// told adds the pool's status to an error.
 func (b *bench) told(t *testing.T, r *v1alpha1.Runner, err error) error {
 	t.Helper()
 	must(t, b.Get(t.Context(), client.ObjectKeyFromObject(r), r))
 	return fmt.Errorf("%w; the pool: %+v; its runners: %s", err, r.Status, b.said(t))
 }
 
-// said by the records of runners.
+// said returns the status of the RunnerInstances as text.
 func (b *bench) said(t *testing.T) string {
 	t.Helper()
 	var said []string

@@ -28,8 +28,8 @@ type children struct {
 	cached, uncached client.Reader
 }
 
-// state reads a runner's child. If that fails in a terminating namespace, the child counts as gone: the provider loses its rights
-// there.
+// state reads a runner's child. If the read fails in a terminating namespace, the child counts as gone, because the provider loses its
+// permissions there.
 func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child.State, error) {
 	var (
 		s   child.State
@@ -146,7 +146,7 @@ func (c children) workload(ctx context.Context, mg *v1alpha1.RunnerInstance) (ch
 	return child.OfWorkload(w), nil
 }
 
-// absent reports whether an error says that there is no such object, or no such kind.
+// absent reports whether an error means that the object or its kind does not exist.
 func absent(err error) bool { return kerrors.IsNotFound(err) || meta.IsNoMatchError(err) }
 
 // empty returns an object with only the type and name of the runner's child.
@@ -163,8 +163,8 @@ func empty(mg *v1alpha1.RunnerInstance) client.Object {
 	}
 }
 
-// stop stops the child but keeps the object. It suspends a Job, which deletes its pods, stops a Workload and halts a machine. A
-// finished machine is only kept from restarting.
+// stop stops the child but keeps the object. It suspends a Job (which deletes its pods), stops a Workload, or halts a machine. A finished
+// machine is only prevented from restarting.
 func (c children) stop(ctx context.Context, mg *v1alpha1.RunnerInstance, s child.State) error {
 	o, spec := empty(mg), `{"suspend":true}`
 	switch o.(type) {
@@ -233,7 +233,7 @@ func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 	return errors.Wrapf(err, "cannot delete the runner's credential %s", key)
 }
 
-// namespaceGoing reports whether the job namespace is gone or terminating. Its objects and the provider's rights go with it.
+// namespaceGoing reports whether the job namespace is gone or terminating. Its objects and the provider's permissions are deleted with it.
 func (c children) namespaceGoing(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))

@@ -24,7 +24,7 @@ type connector struct {
 	letGoAfter time.Duration
 }
 
-// Connect opens no session, because a finished runner needs none.
+// Connect returns the external client. It opens no session, because a finished runner needs none.
 func (c *connector) Connect(_ context.Context, mg *v1alpha1.RunnerInstance) (kit.External[*v1alpha1.RunnerInstance], error) {
 	return &external{connector: c, memory: c.memories.of(mg.UID)}, nil
 }
@@ -50,7 +50,7 @@ func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (S
 	return s, sees(ctx, s, mg)
 }
 
-// sees fails if the runner is in a user's scope and the token belongs to another user, who cannot see it.
+// sees returns an error if the runner is in a user's scope and the token belongs to another user, who cannot see the runner.
 func sees(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	r := mg.Status.AtProvider.Registration
 	if r == nil || r.OwnerID == 0 {

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// dies has a story told again and again, in which the process dies after the first of the calls that change anything, then after
-// the second, and so on; each time once before the next call, and once with the last one's answer lost.
+// dies runs a scenario repeatedly, and crashes the process after the first mutating call, then after the second, and so on. Each crash
+// point is run twice: once before the next call, and once with the last call's response lost.
 func dies(t *testing.T, begin, tell, end func(*world)) {
 	t.Helper()
 	for _, lost := range []bool{false, true} {
@@ -42,8 +42,8 @@ func dies(t *testing.T, begin, tell, end func(*world)) {
 	}
 }
 
-// TestACrashWhileItIsMadeLeaksNothing: whichever call is the last, there is one runner afterwards, whose credential works; and
-// nothing is left when it is deleted.
+// TestACrashWhileItIsMadeLeaksNothing checks that after a crash at any call there is exactly one runner with a working credential, and that
+// nothing is left after its deletion.
 func TestACrashWhileItIsMadeLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) { w.runner() }, func(*world) {}, func(w *world) {
 		w.wantOneRunner()
@@ -53,7 +53,7 @@ func TestACrashWhileItIsMadeLeaksNothing(t *testing.T) {
 	})
 }
 
-// TestACrashWhileItIsMadeAndDeletedLeaksNothing: the record is deleted before the process is back.
+// TestACrashWhileItIsMadeAndDeletedLeaksNothing deletes the RunnerInstance before the process restarts.
 func TestACrashWhileItIsMadeAndDeletedLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) { w.runner() }, func(w *world) {
 		died := w.died
@@ -63,7 +63,8 @@ func TestACrashWhileItIsMadeAndDeletedLeaksNothing(t *testing.T) {
 	}, func(w *world) { w.wantNothing(false) })
 }
 
-// TestACrashWhileItIsReleasedLeaksNothing: whichever call is the last, the verdict stands, once, and nothing but history is left.
+// TestACrashWhileItIsReleasedLeaksNothing checks that after a crash at any call the result is recorded exactly once, and only history is
+// left.
 func TestACrashWhileItIsReleasedLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) {
 		w.ready()
@@ -82,7 +83,7 @@ func TestACrashWhileItIsReleasedLeaksNothing(t *testing.T) {
 	})
 }
 
-// TestACrashWhileItIsDeletedLeaksNothing: whichever call is the last.
+// TestACrashWhileItIsDeletedLeaksNothing checks a crash at every call of a deletion.
 func TestACrashWhileItIsDeletedLeaksNothing(t *testing.T) {
 	dies(t, func(w *world) {
 		w.ready()

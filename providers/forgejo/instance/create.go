@@ -25,8 +25,8 @@ const bindingTimeout = 30 * time.Second
 // soon is the requeue delay after creation, usually enough for the caches. The next reconcile records the child.
 const soon = 20 * time.Millisecond
 
-// create records when an attempt begins and ends. The beginning says that a registration may exist, in case the provider dies
-// before it stores the ID. The end tells the pool which polls should list the runner.
+// create runs one creation attempt, and records its start and end times. The start time shows that a registration may exist, in case the
+// provider crashes before it stores the ID. The pool uses the end time to determine which polls should list the runner.
 func (e *external) create(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if err := e.noteTime(ctx, mg, xpmeta.SetExternalCreatePending); err != nil {
 		return errors.Wrap(err, "cannot record that the runner is being made")
@@ -61,7 +61,7 @@ func (e *external) attempt(ctx context.Context, mg *v1alpha1.RunnerInstance) err
 	return nil
 }
 
-// noteTime stores the present time in an annotation. The write fails if mg is stale, so no runner is created twice.
+// noteTime stores the current time in an annotation. The write fails if mg is stale, so no runner is created twice.
 func (e *external) noteTime(ctx context.Context, mg *v1alpha1.RunnerInstance, annotate func(metav1.Object, time.Time)) error {
 	status := mg.Status.DeepCopy()
 	annotate(mg, e.o.Clock.Now())
@@ -70,7 +70,7 @@ func (e *external) noteTime(ctx context.Context, mg *v1alpha1.RunnerInstance, an
 	return err
 }
 
-// register the runner and write its credential, unless both were done before.
+// register registers the runner and writes its credential, unless both were done before.
 func (e *external) register(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	known, err := e.known(ctx, mg)
 	if known || err != nil {
@@ -151,7 +151,7 @@ func (e *external) deregisterMarked(ctx context.Context, s Server, mg *v1alpha1.
 	return nil
 }
 
-// writeCredentials creates the Secret. One from an earlier registration is immutable, so it is deleted first.
+// writeCredentials creates the Secret. A Secret from an earlier registration is immutable, so it is deleted first.
 func (e *external) writeCredentials(ctx context.Context, mg *v1alpha1.RunnerInstance, r api.Registration) error {
 	for range 2 {
 		s := child.Credentials(mg, child.Registration{ID: r.ID, UUID: r.UUID, Token: r.Token})
@@ -215,7 +215,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 	}
 }
 
-// fail records the verdict CreateFailed and returns why.
+// fail records the result CreateFailed, and returns the error why.
 func (e *external) fail(ctx context.Context, mg *v1alpha1.RunnerInstance, why error) error {
 	if _, err := e.conclude(ctx, mg, verdict{reason: v1alpha1.CreateFailed, message: why.Error()}); err != nil {
 		return err

@@ -18,7 +18,7 @@ import (
 // kill is how long a kubelet lets a container run after SIGTERM, if its grace period is 0.
 const kill = 2 * time.Second
 
-// busy makes the runner take a job, and returns its task.
+// busy lets the runner take a job, and returns its task.
 func (w *world) busy() string {
 	w.t.Helper()
 	task := w.take()
@@ -26,7 +26,8 @@ func (w *world) busy() string {
 	return task
 }
 
-// The job is cancelled right after a reading. Only what the controller asks for wakes it: the watch, and its own delay.
+// The job is canceled right after a read of the registration. Only the controller's own triggers cause a reconcile: the watch, and its
+// requeue delay.
 func TestTheRunnerOfACancelledJobIsStoppedWithinTenSeconds(t *testing.T) {
 	inGuest := func(w *world) {
 		w.runner(boots)
@@ -112,7 +113,7 @@ func TestABusyRunnerThatIsEndedGetsToReportItsJob(t *testing.T) {
 	}
 }
 
-// Forgejo's runner answers SIGTERM with a report and exit code 0. Gitea's is killed.
+// On SIGTERM, Forgejo's runner reports its job and exits with 0. Gitea's runner is killed.
 func TestARunnerWhosePodIsTakenIsEvicted(t *testing.T) {
 	deleted := func(w *world) {
 		w.killPods()

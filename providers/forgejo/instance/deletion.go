@@ -16,20 +16,20 @@ import (
 )
 
 const (
-	// retry is how often deregistration is tried again.
+	// retry is the interval between deregistration attempts.
 	retry = 5 * time.Second
 	// abandonCheckAfter is how long a deletion runs before the claim's abandon annotation is read.
 	abandonCheckAfter = 10 * time.Second
 )
 
-// reasonLetGo of the event on the claim.
+// reasonLetGo is the reason of the event on the claim when the controller gives up on a runner.
 const reasonLetGo event.Reason = "RunnerLetGo"
 
-// A remainder is what still exists of a deleted runner.
+// A remainder describes the resources of a deleted runner that still exist.
 type remainder struct {
 	// child and credentials are in the job namespace, and could still run a job.
 	child, credentials bool
-	// childGoes is whether the child is being deleted already.
+	// childGoes is true if the child is already being deleted.
 	childGoes bool
 	// registration is on the server.
 	registration bool
@@ -71,7 +71,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 	return kit.Missing, nil
 }
 
-// left reads, uncached, what remains of the runner. Objects that are unreadable in a terminating namespace count as gone.
+// left reads the runner's remaining resources, uncached. Objects that are unreadable in a terminating namespace count as gone.
 func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remainder, error) {
 	st := mg.Status.AtProvider
 	r := remainder{registration: !st.Released && st.State != v1alpha1.StateGone && (st.Registration != nil || e.attempted)}
@@ -92,7 +92,7 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 	return r, nil
 }
 
-// Delete removes the child and the credential, which disables the runner, and then the registration. A busy runner first gets to
+// Delete removes the child and the credential, which disables the runner, and then the registration. A busy runner first gets time to
 // report its job. A failed deregistration is retried until letGoAfter.
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	e.RequeueAfter(retry)

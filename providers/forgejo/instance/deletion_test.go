@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestDeletingTheRecordKillsTheRunner, be it in the middle of a job.
+// TestDeletingTheRecordKillsTheRunner checks that deleting a RunnerInstance kills its runner, even during a job.
 func TestDeletingTheRecordKillsTheRunner(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
@@ -34,7 +34,7 @@ func TestDeletingTheRecordKillsTheRunner(t *testing.T) {
 	}
 }
 
-// TestDeletingHistory takes the child away, and asks no server: it may be gone by then.
+// TestDeletingHistory checks that deleting a finished runner removes its child without contacting the server, which may no longer exist.
 func TestDeletingHistory(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
@@ -49,7 +49,7 @@ func TestDeletingHistory(t *testing.T) {
 	w.wantNothing(false)
 }
 
-// TestOthersThingsOfItsNameAreLeft when the record is deleted.
+// TestOthersThingsOfItsNameAreLeft checks that a deletion does not remove foreign objects with the runner's name.
 func TestOthersThingsOfItsNameAreLeft(t *testing.T) {
 	w := newWorld(t)
 	theirs := &corev1.Secret{}
@@ -64,8 +64,8 @@ func TestOthersThingsOfItsNameAreLeft(t *testing.T) {
 	}
 }
 
-// TestDeletionDoesNotWaitForEver for a server that is gone, or for its token (actions-runner-controller#4655): what has power is
-// deleted at once, and after two minutes the claim is told what may be left.
+// TestDeletionDoesNotWaitForEver covers a server or token that no longer exists (actions-runner-controller#4655). Everything that could run
+// a job is deleted immediately, and after two minutes an event on the claim lists the possible leftovers.
 func TestDeletionDoesNotWaitForEver(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -131,7 +131,7 @@ func TestDeletionDoesNotWaitForEver(t *testing.T) {
 	}
 }
 
-// wantLetGo is an event on the claim that names what may be left.
+// wantLetGo expects an event on the claim that lists the possible leftovers.
 func (w *world) wantLetGo(want bool, what string) {
 	w.t.Helper()
 	select {
@@ -146,7 +146,8 @@ func (w *world) wantLetGo(want bool, what string) {
 	}
 }
 
-// TestTheJobNamespaceGoes under its runners: what is in it goes with it, and nobody has a right there (actions-runner-controller#4484).
+// TestTheJobNamespaceGoes deletes the job namespace while it has runners, which removes its objects and all permissions in it
+// (actions-runner-controller#4484).
 func TestTheJobNamespaceGoes(t *testing.T) {
 	for _, judged := range []bool{false, true} {
 		w := newWorld(t)
@@ -187,7 +188,8 @@ func TestTheJobNamespaceGoes(t *testing.T) {
 	}
 }
 
-// TestTheJobNamespaceGoesUnderAPool that stays: the right to read what is there goes with it, and what was there has ended.
+// TestTheJobNamespaceGoesUnderAPool deletes the job namespace of a pool that remains. The provider loses read access, and the runners there
+// count as ended.
 func TestTheJobNamespaceGoesUnderAPool(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -230,7 +232,7 @@ func TestTheJobNamespaceGoesUnderAPool(t *testing.T) {
 	}
 }
 
-// closeNamespace of the job: what is in it goes, and then the right to do anything there.
+// closeNamespace simulates the deletion of the job namespace: first its objects, and then all permissions in it.
 func (w *world) closeNamespace() {
 	w.t.Helper()
 	if j := w.job(); j != nil {
@@ -247,7 +249,7 @@ func (w *world) closeNamespace() {
 	w.refuse = func(_ string, o client.Object) error { return w.hide(client.ObjectKeyFromObject(o)) }
 }
 
-// TestAChildThatDoesNotGo holds its record for a while, since it may run; then not.
+// TestAChildThatDoesNotGo checks that a child that is stuck terminating blocks the deletion for a limited time, since it may still run.
 func TestAChildThatDoesNotGo(t *testing.T) {
 	w := newWorld(t)
 	w.ready()

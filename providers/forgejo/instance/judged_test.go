@@ -19,14 +19,14 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestVerdictsOnRunners tells what happens to runners, and what becomes of them.
+// TestVerdictsOnRunners checks the result that each sequence of events leads to.
 func TestVerdictsOnRunners(t *testing.T) {
 	cases := map[string]struct {
 		reason  string
 		story   func(*world)
 		want    v1alpha1.RunnerReason
 		message string
-		// stopped is whether what ran had to be.
+		// stopped is true if the child had to be stopped.
 		stopped bool
 	}{
 		"RegistrationLost": {
@@ -411,7 +411,7 @@ func TestVerdictsOnRunners(t *testing.T) {
 	}
 }
 
-// TestALogIsKept: a kubelet says that a container ended before its pod has, and a Job that is suspended then deletes the pod.
+// TestALogIsKept covers a kubelet that reports a container's exit before the pod's. Suspending the Job in between would delete the pod.
 func TestALogIsKept(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
@@ -434,8 +434,8 @@ func TestALogIsKept(t *testing.T) {
 	}
 }
 
-// TestAJobThatIsOverIsWaitedFor: while the Job controller is away its pods have ended and it does not say so. Stopping it would only
-// make it a suspended one, whose slot is free while it seems to run.
+// TestAJobThatIsOverIsWaitedFor covers a Job whose pods have terminated while the Job controller is down, so its status is stale. Stopping
+// it would only suspend it, which frees its slot while it appears to run.
 func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
@@ -448,8 +448,8 @@ func TestAJobThatIsOverIsWaitedFor(t *testing.T) {
 	}
 }
 
-// TestAQueueThatIsTooLong to be read keeps no slot: a runner that never was online has no job, and one whose job is not seen does not
-// wait for it. Of one that is online it is not known whether it has a job that is not seen.
+// TestAQueueThatIsTooLong checks that a queue that is too long to read does not block a slot. A runner that was never online has no job,
+// and a runner whose job is not listed does not wait for it. An online runner, however, may have a job that is not listed.
 func TestAQueueThatIsTooLong(t *testing.T) {
 	cases := map[string]struct {
 		before, then func(*world)
@@ -481,7 +481,7 @@ func TestAQueueThatIsTooLong(t *testing.T) {
 	}
 }
 
-// othersTakeAJob that the runner could have taken, and are not there any more.
+// othersTakeAJob lets another runner take a job that this runner could have taken. The other runner then disappears.
 func (w *world) othersTakeAJob() {
 	w.t.Helper()
 	_, err := w.forgejo.Queue(forgejo.NewJob{Repository: "root/web", Labels: []string{"docker"}})
@@ -489,7 +489,7 @@ func (w *world) othersTakeAJob() {
 	must(w.t, w.forgejo.DeleteRunner(w.steal()))
 }
 
-// killPods is what the Job's controller does when a Job is suspended.
+// killPods simulates the Job controller's handling of a suspended Job.
 func (w *world) killPods() {
 	w.t.Helper()
 	l := &corev1.PodList{}
@@ -499,7 +499,7 @@ func (w *world) killPods() {
 	}
 }
 
-// TestNoAnswerIsNoVerdict: whatever is wrong with the server, and whatever suggests a verdict, there is none until it answers
+// TestNoAnswerIsNoVerdict checks that no result is recorded until the server responds, whatever the fault and the other evidence
 // (actions-runner-controller#3953, garm#834).
 func TestNoAnswerIsNoVerdict(t *testing.T) {
 	faults := map[string]forgejo.Fault{
@@ -552,7 +552,7 @@ func TestNoAnswerIsNoVerdict(t *testing.T) {
 	}
 }
 
-// TestAListLeavesOut: a runner that a list left out is asked for, and lives on (garm#834).
+// TestAListLeavesOut checks that a runner that is missing from a list is read individually, and keeps running (garm#834).
 func TestAListLeavesOut(t *testing.T) {
 	for name, f := range map[string]forgejo.Fault{"One": {Kind: forgejo.FaultOmit}, "All": {Kind: forgejo.FaultEmpty}} {
 		t.Run(name, func(t *testing.T) {
@@ -572,7 +572,7 @@ func TestAListLeavesOut(t *testing.T) {
 	}
 }
 
-// TestNoCallsWithoutNews: a runner of which a look tells nothing new is asked for by nobody.
+// TestNoCallsWithoutNews checks that a runner causes no requests while polls show no change.
 func TestNoCallsWithoutNews(t *testing.T) {
 	w := newWorld(t)
 	w.ready()
@@ -585,7 +585,7 @@ func TestNoCallsWithoutNews(t *testing.T) {
 	}
 }
 
-// TestCreateFails for reasons that trying again does not change, and takes back what it did.
+// TestCreateFails checks that creation fails on permanent errors, and undoes its completed steps.
 func TestCreateFails(t *testing.T) {
 	jobs := schema.GroupResource{Group: "batch", Resource: "jobs"}
 	refuse := func(err error) func(*world) {
@@ -671,7 +671,7 @@ func TestCreateFails(t *testing.T) {
 	}
 }
 
-// TestARightThatIsNewTakesAMoment: what is forbidden is tried again for a while.
+// TestARightThatIsNewTakesAMoment checks that a forbidden request is retried for a while.
 func TestARightThatIsNewTakesAMoment(t *testing.T) {
 	w := newWorld(t)
 	refused := 0

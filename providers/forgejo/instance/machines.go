@@ -34,7 +34,7 @@ func newMachines(c metadata.Interface) *machines {
 	return &machines{client: c, watches: map[schema.GroupVersionResource]context.CancelFunc{}}
 }
 
-// Start watching, until ctx is done.
+// Start watches until ctx is done.
 func (m *machines) Start(ctx context.Context) error {
 	resources := []schema.GroupVersionResource{child.Workload.GroupVersion().WithResource("workloads")}
 	for _, r := range child.MachineResources {

@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// boots a guest.
+// boots configures the runner to run in a virtual machine.
 func boots(mg *v1alpha1.RunnerInstance) {
 	mg.Spec.ForProvider.Config.Pod = nil
 	mg.Spec.ForProvider.Config.VM = &steading.RunnerVM{CredentialsDisk: "forgejo-runner", Template: runtime.RawExtension{
@@ -36,14 +36,14 @@ func (w *world) vm() *kubevirtv1.VirtualMachine {
 	return read[kubevirtv1.VirtualMachine](w, inJob)
 }
 
-// guest is in a phase from now on.
+// guest sets the phase of the guest.
 func (w *world) guest(p kubevirtv1.VirtualMachineInstancePhase) {
 	w.vmi = &kubevirtv1.VirtualMachineInstance{ObjectMeta: metav1.ObjectMeta{Namespace: inJob.Namespace, Name: inJob.Name, UID: "vmi-1"}}
 	w.vmi.Status.Phase = p
 	w.vmi.Status.PhaseTransitionTimestamps = []kubevirtv1.VirtualMachineInstancePhaseTransitionTimestamp{{Phase: p, PhaseTransitionTimestamp: metav1.NewTime(w.clock.Now())}}
 }
 
-// TestAMachineIsConsumedAndHalted: the guest runs on after its job, and is stopped; the machine is history.
+// TestAMachineIsConsumedAndHalted checks that a guest that keeps running after its job is stopped, and that the machine is kept as history.
 func TestAMachineIsConsumedAndHalted(t *testing.T) {
 	w := newWorld(t)
 	w.runner(boots)
@@ -82,8 +82,8 @@ func TestAMachineIsConsumedAndHalted(t *testing.T) {
 	}
 }
 
-// TestAMachineThatFinishedStaysOff: by the run strategy Once KubeVirt starts it again when somebody deletes its instance, which
-// is kept, since its log goes with it.
+// TestAMachineThatFinishedStaysOff checks that a finished machine does not restart. With the run strategy Once, KubeVirt would restart it
+// if its instance were deleted. The instance is kept, since it holds the log.
 func TestAMachineThatFinishedStaysOff(t *testing.T) {
 	w := newWorld(t)
 	w.runner(boots)
@@ -103,7 +103,7 @@ func TestAMachineThatFinishedStaysOff(t *testing.T) {
 	}
 }
 
-// TestAGuestThatCrashesReportedNothing, be it that its machine failed or was deleted.
+// TestAGuestThatCrashesReportedNothing covers both a failed and a deleted machine.
 func TestAGuestThatCrashesReportedNothing(t *testing.T) {
 	for name, crash := range map[string]func(*world){
 		"Failed":   func(w *world) { w.guest(kubevirtv1.Failed) },
@@ -128,7 +128,8 @@ func TestAGuestThatCrashesReportedNothing(t *testing.T) {
 	}
 }
 
-// TestAMachineThatIsStartedAgainIsNotTheRunner, whatever the clock of its node says: the credential was used by then.
+// TestAMachineThatIsStartedAgainIsNotTheRunner checks that a restarted machine does not count as the runner, regardless of its node's
+// clock, because the credential has already been used.
 func TestAMachineThatIsStartedAgainIsNotTheRunner(t *testing.T) {
 	for name, ahead := range map[string]time.Duration{"ClockBehind": -5 * time.Minute, "ClockAhead": 5 * time.Minute} {
 		t.Run(name, func(t *testing.T) {
@@ -152,7 +153,8 @@ func TestAMachineThatIsStartedAgainIsNotTheRunner(t *testing.T) {
 	}
 }
 
-// TestWithoutKubeVirt a machine cannot be made, and one whose KubeVirt was taken away can be deleted.
+// TestWithoutKubeVirt checks that a machine cannot be created without KubeVirt, and that a runner can still be deleted after KubeVirt is
+// removed.
 func TestWithoutKubeVirt(t *testing.T) {
 	w := newWorld(t)
 	w.unserved = true
@@ -173,7 +175,7 @@ func TestWithoutKubeVirt(t *testing.T) {
 	}
 }
 
-// TestMachinesAreWatchedOnceTheyAreServed, without a restart.
+// TestMachinesAreWatchedOnceTheyAreServed checks that the watch starts without a restart of the provider.
 func TestMachinesAreWatchedOnceTheyAreServed(t *testing.T) {
 	s := fake.NewTestScheme()
 	must(t, metav1.AddMetaToScheme(s))
@@ -187,7 +189,7 @@ func TestMachinesAreWatchedOnceTheyAreServed(t *testing.T) {
 
 	machine := child.VirtualMachine.GroupVersion().WithResource("virtualmachines")
 	for _, round := range []string{"a", "b"} {
-		// In this order, since the fake has no event between a list and the watch after it.
+		// The order matters, since the fake drops events between a list and the following watch.
 		add(t, c, machine, "VirtualMachine", "acme-ci", round, map[string]string{names.LabelManagedBy: names.ManagedBy, names.LabelRunner: round})
 		add(t, c, definitionsResource, "CustomResourceDefinition", "", "virtualmachines.kubevirt.io", nil)
 		want := reconcile.Request{}
@@ -217,7 +219,7 @@ func TestMachinesAreWatchedOnceTheyAreServed(t *testing.T) {
 	}
 }
 
-// add an object that somebody made.
+// add creates an object in the fake client.
 func add(t *testing.T, c *fake.FakeMetadataClient, r schema.GroupVersionResource, kind, namespace, n string, labels map[string]string) {
 	t.Helper()
 	o := &metav1.PartialObjectMetadata{

@@ -7,19 +7,19 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A memory holds facts about a runner that no object records. A restart resets its timers, which can delay a verdict but never
-// hasten it.
+// A memory holds in-process state about a runner that no object records. A restart resets its timers, which can delay a runner's result but
+// never hasten it.
 type memory struct {
 	// registered is when the runner was registered by this process.
 	registered time.Time
 	// gone, ended and idle are when the runner was first seen deregistered, exited, and without a job.
 	gone, ended, idle time.Time
-	// stopped is when the child of a busy runner was first told to stop.
+	// stopped is when the child of a busy runner was first requested to stop.
 	stopped time.Time
 	// secret is the UID of the credentials Secret, and seen is when it was last known to exist.
 	secret types.UID
 	seen   time.Time
-	// spent is whether the credential was deleted after the verdict.
+	// spent is true if the credential was deleted after the result was recorded.
 	spent bool
 	// child is the UID of the child, if this process created it.
 	child types.UID
@@ -52,7 +52,7 @@ func (m *memories) forget(uid types.UID) {
 	delete(m.by, uid)
 }
 
-// since returns how long a condition has been true. It keeps the start time in t, and clears it when the condition is false.
+// since returns how long a condition has been true. It stores the start time in t, and clears t when the condition is false.
 func since(t *time.Time, so bool, now time.Time) time.Duration {
 	switch {
 	case !so:

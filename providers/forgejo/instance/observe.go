@@ -28,12 +28,12 @@ type external struct {
 	memory *memory
 	// attempted means that an earlier reconcile began the creation, so a registration may exist.
 	attempted bool
-	// child as Observe saw it, and whether it is being deleted.
+	// child is the state that Observe read, and childGoes is true if the child is being deleted.
 	child     child.State
 	childGoes bool
 }
 
-// Observe updates the runner's status and may reach a verdict. A runner is Missing until it has a recorded registration and a
+// Observe updates the runner's status, and may record its final result. A runner is Missing until it has a recorded registration and a
 // child.
 func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
 	e.attempted = !meta.GetExternalCreatePending(mg).IsZero()
@@ -53,7 +53,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (ki
 	}
 }
 
-// Apply creates a runner, or releases one that has a verdict.
+// Apply creates a runner, or releases a runner that has a result.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if mg.Status.AtProvider.Reason != "" {
 		return e.release(ctx, mg)
@@ -61,7 +61,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 	return e.create(ctx, mg)
 }
 
-// observeUndecided observes a runner that has no verdict yet.
+// observeUndecided observes a runner that has no result yet.
 func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if st.Registration == nil {
@@ -99,8 +99,8 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	return kit.Current, nil
 }
 
-// unregistered returns StartupTimeout for a runner that could not be registered in time. It returns no verdict while polls of the
-// server fail too.
+// unregistered returns StartupTimeout for a runner that could not be registered in time. It returns no result while polls of the server
+// also fail.
 func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance) verdict {
 	tried := mg.GetCondition(xpv2.TypeSynced)
 	limit := mg.Spec.ForProvider.Config.StartupTimeoutSeconds
@@ -166,7 +166,7 @@ func reference(mg *v1alpha1.RunnerInstance, uid types.UID) *v1alpha1.ChildRefere
 	return &v1alpha1.ChildReference{Kind: child.KindOf(mg.Spec.ForProvider.Config).Kind, Name: mg.Name, UID: uid}
 }
 
-// judge evaluates the runner against the last poll. If that suggests a verdict, it reads the registration and evaluates again.
+// judge evaluates the runner against the last poll. If that suggests a result, it reads the registration and evaluates again.
 func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verdict, error) {
 	st := &mg.Status.AtProvider
 	s, err := e.session(ctx, mg)
@@ -182,7 +182,7 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 	if r != nil && !isOwn(mg, *r) {
 		r = nil // The ID was reused.
 	}
-	if r != nil && st.State != v1alpha1.StateGone { // The listing may be older than that answer.
+	if r != nil && st.State != v1alpha1.StateGone { // The listing may predate the response that reported it gone.
 		e.heard(mg, *r)
 	}
 	unlisted := r == nil && !began.IsZero() && began.After(e.memory.registered)
@@ -208,7 +208,7 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 			return v, err
 		}
 	}
-	// Deregister before the verdict, so that the runner cannot take a job in between.
+	// Deregister before recording the result, so that the runner cannot take a job in between.
 	if err := s.Deregister(ctx, st.Registration.ID); err != nil {
 		return verdict{}, errors.Wrap(err, "cannot retire the runner")
 	}
@@ -216,13 +216,13 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 	return v, nil
 }
 
-// leaves reports whether a runner should end once it certainly has no job: it is drained, or has waited too long for one.
+// leaves reports whether a runner should be retired once it certainly has no job: it is drained, or has waited too long for a job.
 func (e *external) leaves(mg *v1alpha1.RunnerInstance) bool {
 	p := mg.Spec.ForProvider
 	return p.Drain || mg.Status.AtProvider.ActiveTime == nil && e.o.Clock.Since(mg.CreationTimestamp.Time) >= time.Duration(p.Config.JobTimeoutSeconds)*time.Second
 }
 
-// excuse changes the verdict on a targeted runner to JobGone if its job no longer waits.
+// excuse changes a targeted runner's result to JobGone if its job is no longer waiting.
 func (e *external) excuse(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance, v verdict) (verdict, error) {
 	handle := child.Handle(mg)
 	if handle == "" {
@@ -235,7 +235,7 @@ func (e *external) excuse(ctx context.Context, s Server, mg *v1alpha1.RunnerInst
 	return v.excused(mg.Spec.ForProvider.Job.ID, status), nil
 }
 
-// ask reads the runner's registration. Another runner under its ID also means that it is gone.
+// ask reads the runner's registration. The runner also counts as gone if another runner has its ID.
 func (e *external) ask(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	r, err := s.Runner(ctx, st.Registration.ID)
@@ -251,9 +251,9 @@ func (e *external) ask(ctx context.Context, s Server, mg *v1alpha1.RunnerInstanc
 	return nil
 }
 
-// free reports whether a runner that shows as idle certainly has no job. It shows as idle for about a second after taking one,
-// but the job already shows as running. So any newly running job that it could have taken restarts its idle timer, and so does a
-// queue that is too long to read. A job that names its runner leaves no doubt.
+// free reports whether a runner that shows as idle certainly has no job. A runner shows as idle for about a second after taking a job, but
+// the job already shows as running. Any newly running job that the runner could have taken therefore restarts its idle timer, as does a
+// queue that is too long to read. A job that names its runner is conclusive.
 func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) (bool, error) {
 	if mg.Status.AtProvider.OnlineTime == nil {
 		return true, nil
@@ -297,7 +297,7 @@ func (e *external) heard(mg *v1alpha1.RunnerInstance, r api.Runner) {
 	}
 }
 
-// evaluate collects the current evidence and judges it.
+// evaluate collects the current evidence, and computes the result from it.
 func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.RunnerInstance) (verdict, error) {
 	st, p, now := mg.Status.AtProvider, mg.Spec.ForProvider, e.o.Clock.Now()
 	s := evidence{
@@ -340,7 +340,7 @@ func (e *external) credentialsLost(ctx context.Context, mg *v1alpha1.RunnerInsta
 	return false, nil
 }
 
-// conclude stores a verdict before anything acts on it.
+// conclude writes a result to the status before anything acts on it.
 func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v verdict) (kit.State, error) {
 	now := metav1.NewTime(e.o.Clock.Now())
 	st := &mg.Status.AtProvider

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/child"
 )
 
-// protect keeps node autoscalers from evicting the pod of a runner that has a job. That may be the pod of a virtual machine.
+// protect prevents node autoscalers from evicting the pod of a runner that has a job. The pod may be that of a virtual machine.
 func (e *external) protect(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if mg.Status.AtProvider.ActiveTime == nil || e.child.Phase != child.Running {
 		return nil

@@ -9,8 +9,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestARegistrationThatIsRefused: a token that may read only sees the queue, so that all looks well but for the runners, which
-// nobody can register.
+// TestARegistrationThatIsRefused uses a read-only token, with which polls succeed but no runner can be registered.
 func TestARegistrationThatIsRefused(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultForbidden}))
@@ -25,7 +24,8 @@ func TestARegistrationThatIsRefused(t *testing.T) {
 	}
 }
 
-// TestARunnerThatIsNeverRegistered: a server that lists its queue and registers nobody does not hold a slot for ever.
+// TestARunnerThatIsNeverRegistered checks that a runner does not hold its slot forever if the server lists its queue but fails every
+// registration.
 func TestARunnerThatIsNeverRegistered(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.forgejo.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultUnavailable}))
@@ -55,8 +55,8 @@ func TestARunnerThatIsNeverRegistered(t *testing.T) {
 	}
 }
 
-// TestANumberThatIsAnotherOnes: a server whose database was restored from a backup gives numbers out again. What has a runner's number
-// then is not the runner, and is left alone, be it that the runner is judged, or its record deleted.
+// TestANumberThatIsAnotherOnes covers a server that reuses IDs after its database was restored. The registration that now has the runner's
+// ID must be left alone, both when the runner is evaluated and when it is deleted.
 func TestANumberThatIsAnotherOnes(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -87,8 +87,8 @@ func TestANumberThatIsAnotherOnes(t *testing.T) {
 	}
 }
 
-// TestAServerThatWasAway has not heard of a runner that started meanwhile. It is not blamed for that, but has the time of the outage to
-// be heard of; and nor is one that could not be registered.
+// TestAServerThatWasAway checks that a runner that started during a server outage does not time out, but gets the length of the outage to
+// connect. The same holds for a runner that could not be registered.
 func TestAServerThatWasAway(t *testing.T) {
 	for name, registered := range map[string]bool{"Registered": true, "Unregistered": false} {
 		t.Run(name, func(t *testing.T) {

@@ -14,12 +14,12 @@ import (
 const (
 	// stopping is the requeue delay after stopping a child. It is only a fallback to the watch.
 	stopping = 30 * time.Second
-	// lastReport is how long a busy runner keeps its registration after its child was told to stop.
+	// lastReport is how long a busy runner keeps its registration after its child was requested to stop.
 	lastReport = 10 * time.Second
 )
 
-// release cleans up after a verdict: it stops the child, deletes the credential and deregisters the runner. A failed step does not
-// skip the others.
+// release cleans up a runner that has a result: it stops the child, deletes the credential and deregisters the runner. A failed step does
+// not skip the others.
 func (e *external) release(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	s, stopped := e.stop(ctx, mg)
@@ -38,8 +38,8 @@ func (e *external) release(ctx context.Context, mg *v1alpha1.RunnerInstance) err
 	return nil
 }
 
-// awaitReport reports whether a runner that was told to stop may still report its job, and then asks for another reconcile. Without
-// that report the server shows the job as running for ten minutes or more, and never resolves the jobs that need it.
+// awaitReport reports whether a runner that is being stopped may still report its job, and if so requeues. Without that report the server
+// shows the job as running for ten minutes or more, and never resolves the jobs that depend on it.
 func (e *external) awaitReport(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
 	st := &mg.Status.AtProvider
 	if st.Registration == nil || st.State == v1alpha1.StateGone || since(&e.memory.stopped, true, e.o.Clock.Now()) >= lastReport {
@@ -66,7 +66,7 @@ func (e *external) spend(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 	return err
 }
 
-// deregister the runner, unless the server said that it is gone.
+// deregister deletes the runner's registration, unless the server has reported that it is gone.
 func (e *external) deregister(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	if st.State == v1alpha1.StateGone || st.Registration == nil && !e.attempted {

@@ -10,18 +10,18 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// pagesOfALook is how many requests a look reads the registrations by: the last page is empty.
+// pagesOfALook is the number of requests with which a poll reads the registrations. The last page is empty.
 const pagesOfALook = 2
 
-// TestRequestsOfARunnersLife counts what a runner costs that is made, waits through some looks, takes a job and is through with
-// it: requests to the API server that no cache answers, and requests to Forgejo but for the looks, which all runners share.
+// TestRequestsOfARunnersLife counts the requests for a runner that is created, waits through some polls, and completes a job. It counts
+// uncached requests to the API server, and requests to Forgejo other than the polls, which all runners share.
 func TestRequestsOfARunnersLife(t *testing.T) {
 	w := newWorld(t)
 	w.runner()
 	w.requests = nil
 	w.forgejo.ResetCounts()
 	w.converge()
-	for range 3 { // Its pod starts, and says so.
+	for range 3 { // Its pod starts and reports its status.
 		w.clock.Step(time.Second)
 		w.converge()
 	}
@@ -54,19 +54,19 @@ func TestRequestsOfARunnersLife(t *testing.T) {
 		delete(got, node)
 	}
 	want := map[string]int{
-		// What was made, and the credential that is taken away.
+		// The created objects, and the deleted credential.
 		"create Secret": 1, "create Job": 1, "delete Secret": 1,
-		// Its time, for the bill.
+		// The run time, for usage accounting.
 		"create UsageSample": 1,
-		// Before and after it is made.
+		// Before and after the creation.
 		"update RunnerInstance": 2,
-		// That it is registered, made, has a child, runs, is online, has a job, is judged, and released.
+		// One update each for: registered, created, has a child, running, online, has a job, has a result, released.
 		"status RunnerInstance": 8,
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("requests to the API server: -want, +got:\n%s", diff)
 	}
-	// It is registered, read back, and asked for before the verdict; that it is gone is believed of a scope that is there.
+	// The runner is registered, read back, and read again before its result. It only counts as gone after a check that the scope exists.
 	calls := w.forgejo.Calls()
 	have := []int{calls[forgejo.RouteRegister], calls[forgejo.RouteRunner], calls[forgejo.RouteDeregister], calls[forgejo.RouteJobs], calls[forgejo.RouteRunners] - pagesOfALook*looks - 1}
 	if diff := cmp.Diff([]int{1, 2, 0, 0, 1}, have); diff != "" {

@@ -14,22 +14,22 @@ import (
 
 // A Server is a forge, used with one pool's scope and token.
 type Server interface {
-	// Register a runner that takes one job.
+	// Register registers a runner that takes one job.
 	Register(ctx context.Context, name, description string) (api.Registration, error)
-	// Deregister deletes a registration. A missing one is no error.
+	// Deregister deletes a registration. It succeeds if the registration does not exist.
 	Deregister(ctx context.Context, id int64) error
 	// User returns the ID of the token's user, or zero if it is unknown or the scope is not a user's.
 	User(ctx context.Context) (int64, error)
-	// Runner asks for one registration. The error is [api.ErrGone] when the server says that there is none.
+	// Runner reads one registration. The error is [api.ErrGone] if the server reports that it does not exist.
 	Runner(ctx context.Context, id int64) (api.Runner, error)
 	// Runners lists the registrations.
 	Runners(ctx context.Context) ([]api.Runner, error)
-	// Job returns a job attempt's status, from data no older than after. It is empty if the readable part of the queue lacks the
-	// job. labels must include all of the job's.
+	// Job returns a job attempt's status, from data no older than after. The status is empty if the job is not in the readable part of the
+	// queue. labels must include all of the job's labels.
 	Job(ctx context.Context, handle string, labels []string, after time.Time) (api.JobStatus, error)
 	// Jobs lists the waiting and running jobs that need only these labels, and reports whether the list is complete.
 	Jobs(ctx context.Context, labels []string) (jobs []api.Job, all bool, err error)
-	// Listed returns a registration from the last poll or the watch, or nil, and when that reading began. The time is zero if there
+	// Listed returns a registration from the last poll or the watch, or nil, and the time when that read began. The time is zero if there
 	// is no valid listing.
 	Listed(id int64) (r *api.Runner, began time.Time)
 	// Recovered returns when the last outage ended, and its length. Both are zero if there was none, or polls are failing now.
@@ -40,11 +40,11 @@ type Server interface {
 	Watch(instance client.ObjectKey)
 }
 
-// Servers hands out sessions with servers.
+// Servers provides sessions with servers.
 type Servers interface {
 	// Session returns a session that uses the token from a Secret in the namespace.
 	Session(ctx context.Context, f steading.Forge, namespace string) (Server, error)
-	// Untrack an instance that has nothing on the server any more.
+	// Untrack stops tracking an instance that no longer has a registration.
 	Untrack(instance client.ObjectKey)
 }
 
@@ -59,13 +59,13 @@ func stateOf(r api.Runner) v1alpha1.ForgejoState {
 	}
 }
 
-// heardOf reports whether a runner has ever connected. It declares its version and labels before anything else.
+// heardOf reports whether a runner has ever connected. A runner declares its version and labels before anything else.
 func heardOf(r api.Runner) bool {
 	return r.Status != api.RunnerOffline || r.Version != "" || len(r.Labels) > 0
 }
 
-// isOwn reports whether r, which has the ID of the runner's registration, is that registration. A server with a restored database
-// reuses IDs. Where it shows no UUID, the mark decides.
+// isOwn reports whether r, which has the ID of the runner's registration, is that registration. A server with a restored database reuses
+// IDs. If the server shows no UUID, the mark is compared instead.
 func isOwn(mg *v1alpha1.RunnerInstance, r api.Runner) bool {
 	if r.UUID == "" {
 		return r.Description == markOf(mg)

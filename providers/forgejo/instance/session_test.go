@@ -15,13 +15,13 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// TestATokenThatWasReplaced: a runner whose own token was withdrawn is drained by the one that its pool has now, and does not hold
-// its slot for ever.
+// TestATokenThatWasReplaced checks that a runner whose own token was revoked is drained with its pool's current token, and does not hold
+// its slot forever.
 func TestATokenThatWasReplaced(t *testing.T) {
 	cases := map[string]struct {
 		reason string
 		change func(*v1alpha1.Runner)
-		// anew is whether the pool was made anew since.
+		// anew is true if the pool has been recreated since.
 		anew bool
 		want v1alpha1.RunnerReason
 	}{
@@ -84,8 +84,7 @@ func TestATokenThatWasReplaced(t *testing.T) {
 	}
 }
 
-// TestATokenOfAnotherUser: where the scope is the user whose token it is, nothing is there by the token of another one. That is no
-// verdict.
+// TestATokenOfAnotherUser checks that in the user scope, a runner that another user's token cannot see does not get a result.
 func TestATokenOfAnotherUser(t *testing.T) {
 	w := newWorld(t)
 	by := func(user string) *api.Client {

@@ -26,7 +26,7 @@ type Options struct {
 	kit.Options
 	// Servers that runners are registered with.
 	Servers *server.Servers
-	// LetGoAfter is how long deregistration is tried when a runner is deleted. Zero: two minutes.
+	// LetGoAfter is how long deregistration is tried when a runner is deleted. The default is two minutes.
 	LetGoAfter time.Duration
 }
 
@@ -70,7 +70,7 @@ func instanceOf(_ context.Context, obj client.Object) []reconcile.Request {
 // sessions adapts package server to [Servers].
 type sessions struct{ *server.Servers }
 
-// Session with a server.
+// Session returns a session with a server.
 func (s sessions) Session(ctx context.Context, f steading.Forge, namespace string) (Server, error) {
 	one, err := s.Servers.Session(ctx, f, namespace)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// TestTheAPITokenReachesNoRunner: nothing that a runner is made of has the token that the queue is watched by, in either kind of
-// runner, and its own credential is in its Secret and nowhere else.
+// TestTheAPITokenReachesNoRunner checks, for both kinds of runner, that none of a runner's objects contains the pool's API token, and that
+// the runner's own credential is only in its Secret.
 func TestTheAPITokenReachesNoRunner(t *testing.T) {
 	for name, change := range map[string][]func(*v1alpha1.RunnerInstance){"Pod": nil, "VM": {boots}} {
 		t.Run(name, func(t *testing.T) {
@@ -41,7 +41,7 @@ func TestTheAPITokenReachesNoRunner(t *testing.T) {
 	}
 }
 
-// written is all that the API server has of a kind, with what Secrets hold in the clear.
+// written returns all objects of a kind in the API server, with the data of Secrets decoded.
 func (w *world) written(l client.ObjectList) []byte {
 	w.t.Helper()
 	must(w.t, w.List(w.t.Context(), l))

@@ -11,23 +11,24 @@ import (
 )
 
 const (
-	// grace is how long a child gets to end by itself, and the server to catch up. The server shows a runner as active for ten
-	// seconds after its last report.
+	// grace is how long a child gets to exit by itself, and the server to catch up. The server shows a runner as active for ten seconds
+	// after its last report.
 	grace = 10 * time.Second
-	// exit is how long a runner may run on once its registration is seen to be gone. It exits right after its last report, but goes
-	// on with a job that was cancelled. With the watch's interval and the kubelet's two seconds to kill it, that stays below ten.
+	// exit is how long a runner may keep running once its registration is seen to be gone. A runner exits right after its last report, but
+	// continues a job that was canceled. Together with the watch's interval and the two seconds that the kubelet takes to kill it, this
+	// stays below ten seconds.
 	exit = 5 * time.Second
-	// shutdown is how long a guest or a machine's container may take from its last report until it is seen to have ended.
+	// shutdown is how long a guest or a machine's container may take from its last report until its exit is observed.
 	shutdown = time.Minute
 	// idleConfirmation is the time between the two readings that prove a runner idle. One is not enough: a runner shows as idle
 	// for a second after taking a job.
 	idleConfirmation = 12 * time.Second
 )
 
-// evidence is everything that a verdict depends on.
+// evidence is everything that a runner's result depends on.
 type evidence struct {
 	now, created time.Time
-	// state is the latest state on the server. Empty: unknown.
+	// state is the latest state on the server, or empty if unknown.
 	state v1alpha1.ForgejoState
 	// online and active mean that the runner was ever seen in that state. job is when it was first seen active.
 	online, active bool
@@ -37,13 +38,13 @@ type evidence struct {
 	inPod bool
 	// credentialsLost means that a starting child's Secret is gone.
 	credentialsLost bool
-	// drain is whether the pool does not want the runner any more.
+	// drain is true if the pool no longer needs the runner.
 	drain bool
 	// goneFor, endedFor and idleFor are how long the runner has been seen deregistered, exited, and without a job.
 	goneFor, endedFor, idleFor time.Duration
 	// startup limits the time to first contact. lifetime limits the wait for a job, and separately the job itself.
 	startup, lifetime time.Duration
-	// excused suspends the startup timeout until then, after a server outage. Zero: no outage.
+	// excused is the time until which the startup timeout is suspended after a server outage. It is zero if there was no outage.
 	excused time.Time
 }
 
@@ -51,7 +52,7 @@ type evidence struct {
 type verdict struct {
 	reason  v1alpha1.RunnerReason
 	message string
-	// free means that the verdict holds only if the runner certainly has no job.
+	// free means that the result applies only if the runner certainly has no job.
 	free bool
 	// again is the longest delay until the next reconcile of an undecided runner.
 	again time.Duration
@@ -78,8 +79,8 @@ func (s evidence) judge() verdict {
 	return verdict{again: s.deadline()}
 }
 
-// gone judges a runner whose registration has disappeared. The server deletes that when the job is reported, and when it is
-// cancelled. Only a runner that has reported exits.
+// gone evaluates a runner whose registration has disappeared. The server deletes the registration when the job is reported, and when it is
+// canceled. Only a runner that has reported its job exits.
 func (s evidence) gone() (verdict, bool) {
 	switch wait := s.exitWait(); {
 	case s.state != v1alpha1.StateGone:
@@ -102,8 +103,8 @@ func (s evidence) gone() (verdict, bool) {
 	}
 }
 
-// exitWait is how long a runner without a registration gets to exit. Only a clean exit shows that one which was never seen active
-// had a short job, so that one gets longer wherever its exit is seen late.
+// exitWait returns how long a runner without a registration gets to exit. For a runner that was never seen active, only a clean exit shows
+// that it ran a short job, so it gets longer wherever its exit is observed late.
 func (s evidence) exitWait() time.Duration {
 	switch {
 	case s.active, s.online && s.inPod && s.child.Phase == child.Running:
@@ -121,7 +122,7 @@ func (s evidence) evicted() verdict {
 	return verdict{reason: v1alpha1.RunnerEvicted, message: explain("its job was cut short", cmp.Or(s.child.Evicted, s.ending()))}
 }
 
-// ended judges a runner that exited but is still registered, so it reported no job.
+// ended evaluates a runner that exited but is still registered, and so reported no job.
 func (s evidence) ended() (verdict, bool) {
 	switch {
 	case !s.over(), s.state == "":
@@ -139,7 +140,7 @@ func (s evidence) ended() (verdict, bool) {
 	}
 }
 
-// excused replaces the verdict with JobGone unless the runner's job still waits.
+// excused replaces the result with JobGone unless the runner's job is still waiting.
 func (v verdict) excused(job int64, status api.JobStatus) verdict {
 	switch status {
 	case api.JobWaiting:
@@ -158,8 +159,8 @@ func (s evidence) ending() string {
 	return s.child.Message
 }
 
-// tooOld judges a runner that exceeded its lifetime. One without a known job may just have taken one, so it ends only once it is
-// certainly idle, or after maxLifetimes.
+// tooOld evaluates a runner that exceeded its lifetime. A runner without a known job may just have taken one, so it times out only once it
+// is certainly idle, or after maxLifetimes.
 func (s evidence) tooOld() (verdict, bool) {
 	switch {
 	case s.state == "":
@@ -187,7 +188,7 @@ func (s evidence) idle() bool {
 	return s.state == v1alpha1.StateOffline && !s.online || s.idleFor >= idleConfirmation
 }
 
-// neverStarted judges a runner that lost its credential or ran out of time before it connected.
+// neverStarted evaluates a runner that lost its credential or timed out before it connected.
 func (s evidence) neverStarted() (verdict, bool) {
 	switch {
 	case s.online || s.state == "":
@@ -202,7 +203,7 @@ func (s evidence) neverStarted() (verdict, bool) {
 	}
 }
 
-// drained ends an unwanted runner once it is certainly idle. A runner that was ever active is left to finish.
+// drained retires an unwanted runner once it is certainly idle. A runner that was ever active is left to finish.
 func (s evidence) drained() (verdict, bool) {
 	switch {
 	case s.active || s.state == "" || !s.drain && !s.expired():

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// container of the runner's Workload, as provider-engine reports it.
+// container sets the container state of the runner's Workload, as provider-engine reports it.
 func (w *world) container(state enginev1.WorkloadState, code int32, message string) {
 	w.t.Helper()
 	o := read[enginev1.Workload](w, inJob)

@@ -49,18 +49,18 @@ const name = "acme-linux-4kx9vb2m"
 var (
 	key   = client.ObjectKey{Namespace: names.SystemNamespace, Name: name}
 	inJob = client.ObjectKey{Namespace: "acme-ci", Name: name}
-	// errDead is what everything answers to a process that is dead.
+	// errDead is returned by every call after the process has crashed.
 	errDead = errors.New("the process is dead")
 )
 
-// A world is a control plane, a Forgejo, and the controller of one runner, which may die.
+// A world is the test fixture: a control plane, a Forgejo server, and the controller of one runner, which may crash.
 type world struct {
 	t *testing.T
 	client.WithWatch
 	forgejo *forgejo.Server
 	api     *api.Client
 	url     string
-	// token that the server is spoken to by.
+	// token authenticates requests to the server.
 	token  string
 	clock  *clocktesting.FakeClock
 	events *record.FakeRecorder
@@ -68,31 +68,33 @@ type world struct {
 
 	// repository whose jobs are queued.
 	repository string
-	// listed and looked are the last look at the server.
+	// listed and polled are the result and the time of the last poll.
 	listed map[int64]api.Runner
 	polled time.Time
 	// watched is whether the registration is read between polls.
 	watched bool
-	// failing is since when looks fail, recovered when they went well again, and outage how long they had failed.
+	// failing is when polls began to fail, recovered is when they succeeded again, and outage is how long they had failed.
 	failing, recovered time.Time
 	outage             time.Duration
 	// noSession is why there is no session with the server.
 	noSession error
-	// withdrawn are tokens that the server does not take any more, by their Secret.
+	// withdrawn holds the errors for tokens that the server no longer accepts, by Secret.
 	withdrawn map[string]error
-	// vmi is the instance of the runner's machine. It is kept here: of its numbers the fake API server knows not all.
+	// vmi is the instance of the runner's machine. It is stored here, because the fake API server does not support all of its numeric
+	// types.
 	vmi *kubevirtv1.VirtualMachineInstance
-	// unserved is whether the API server has no KubeVirt.
+	// unserved is true if the API server does not serve KubeVirt.
 	unserved bool
-	// refuse answers a write to the API server in its place, and hide a read that no cache answers.
+	// refuse intercepts writes to the API server, and hide intercepts uncached reads.
 	refuse func(verb string, o client.Object) error
 	hide   func(k client.ObjectKey) error
 
-	// calls that changed anything, in order.
+	// calls lists the mutating calls, in order.
 	calls []string
-	// requests to the API server: writes, and reads that no cache answers.
+	// requests lists the requests to the API server: writes and uncached reads.
 	requests []string
-	// budget of calls until the process dies; negative: it lives on. The last one may take effect and its answer be lost.
+	// budget is the number of calls until the process crashes, or negative for no crash. If lost is set, the last call takes effect but its
+	// response is lost.
 	budget int
 	lost   bool
 	died   bool
@@ -123,7 +125,7 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// serve Forgejo, to an administrator.
+// serve starts Forgejo, with an administrator's token.
 func (w *world) serve() {
 	w.t.Helper()
 	must(w.t, w.forgejo.AddUser("root", true))
@@ -140,7 +142,7 @@ func (w *world) serve() {
 	w.t.Cleanup(w.api.Close)
 }
 
-// restart the process: what it had in memory is gone.
+// restart simulates a restart of the process, which loses its in-memory state.
 func (w *world) restart() {
 	w.budget, w.died = -1, false
 	o := kit.Options{
@@ -155,7 +157,7 @@ func (w *world) restart() {
 	w.r = kit.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect}.Reconciler(w, o)
 }
 
-// call is one that changes something. It is not made by a process that is dead.
+// call runs a mutating call, unless the process has crashed.
 func (w *world) call(what string, do func() error) error {
 	if w.budget == 0 {
 		w.died = true
@@ -216,7 +218,7 @@ func (u uncached) List(ctx context.Context, l client.ObjectList, opts ...client.
 	return u.w.List(ctx, l, opts...)
 }
 
-// served returns the error of a kind that the API server does not have.
+// served returns the error for a kind that the API server does not serve.
 func (w *world) served(o client.Object) error {
 	gvk, err := w.GroupVersionKindFor(o)
 	if err == nil && w.unserved && gvk.Group == child.VirtualMachine.Group {
@@ -261,7 +263,7 @@ func (w *world) intercept() interceptor.Funcs {
 	}
 }
 
-// Session with the server.
+// Session returns a session with the server.
 func (w *world) Session(_ context.Context, f steading.Forge, _ string) (Server, error) {
 	if w.noSession != nil {
 		return nil, w.noSession
@@ -272,7 +274,7 @@ func (w *world) Session(_ context.Context, f steading.Forge, _ string) (Server, 
 	return serverOf{w}, nil
 }
 
-// Untrack nothing.
+// Untrack does nothing.
 func (w *world) Untrack(client.ObjectKey) {}
 
 type serverOf struct{ w *world }
@@ -364,12 +366,11 @@ func (w *world) poll() {
 	}
 }
 
-// reconcile once.
 func (w *world) reconcile() (reconcile.Result, error) {
 	return w.r.Reconcile(w.t.Context(), reconcile.Request{NamespacedName: key})
 }
 
-// converge until it would wait for an event, or for a time.
+// converge reconciles until the controller would wait for an event or a delay.
 func (w *world) converge() time.Duration {
 	w.t.Helper()
 	for range 12 {
@@ -385,7 +386,7 @@ func (w *world) converge() time.Duration {
 	return 0
 }
 
-// later is after so long, and a look.
+// later advances the clock by d, and polls.
 func (w *world) later(d time.Duration) {
 	w.t.Helper()
 	w.clock.Step(d)
@@ -393,7 +394,7 @@ func (w *world) later(d time.Duration) {
 	w.converge()
 }
 
-// record of the runner, nil when it is gone.
+// record returns the RunnerInstance, or nil if it is gone.
 func (w *world) record() *v1alpha1.RunnerInstance {
 	w.t.Helper()
 	return read[v1alpha1.RunnerInstance](w, key)
@@ -408,7 +409,7 @@ func (w *world) status() v1alpha1.RunnerInstanceObservation {
 	return mg.Status.AtProvider
 }
 
-// read an object, nil if it is not there.
+// read returns an object, or nil if it does not exist.
 func read[T any, P interface {
 	*T
 	client.Object
@@ -432,13 +433,13 @@ func (w *world) secret() *corev1.Secret {
 	return read[corev1.Secret](w, client.ObjectKey{Namespace: "acme-ci", Name: name + "-credentials"})
 }
 
-// registrations that are there.
+// registrations returns the server's registrations.
 func (w *world) registrations() []forgejo.Registration {
 	w.t.Helper()
 	return slices.DeleteFunc(w.forgejo.Registrations(), func(r forgejo.Registration) bool { return !r.Deleted.IsZero() })
 }
 
-// pod of the Job in a phase, with its container in a state.
+// pod sets the phase of the Job's pod and the state of its container.
 func (w *world) pod(phase corev1.PodPhase, state corev1.ContainerState) {
 	w.t.Helper()
 	j := w.job()
@@ -474,14 +475,14 @@ func (w *world) podEnds(code int32) {
 	must(w.t, w.Status().Update(w.t.Context(), j))
 }
 
-// rpc is what the runner says to the server, by the credential in its Secret.
+// rpc calls the server as the runner, with the credential from its Secret.
 func (w *world) rpc(procedure string, in, out any) {
 	w.t.Helper()
 	s := w.secret()
 	w.rpcAs(s.Annotations[names.AnnotationRegistrationUUID], string(s.Data["token"]), procedure, in, out)
 }
 
-// rpcAs is what some runner says to the server.
+// rpcAs calls the server as the runner with this UUID and token.
 func (w *world) rpcAs(uuid, token, procedure string, in, out any) {
 	w.t.Helper()
 	body, err := json.Marshal(in)
@@ -500,13 +501,13 @@ func (w *world) rpcAs(uuid, token, procedure string, in, out any) {
 	must(w.t, json.NewDecoder(res.Body).Decode(out))
 }
 
-// connect the runner.
+// connect connects the runner to the server.
 func (w *world) connect() {
 	w.t.Helper()
 	w.rpc("Declare", map[string]any{"version": "v12.8.0", "labels": []string{"docker"}}, &map[string]any{})
 }
 
-// take a job that is queued, and return its task.
+// take lets the runner take a queued job, and returns its task.
 func (w *world) take() string {
 	w.t.Helper()
 	task := w.fetch()
@@ -514,7 +515,7 @@ func (w *world) take() string {
 	return task
 }
 
-// fetch a job that is queued, and say nothing of it yet.
+// fetch lets the runner fetch a queued job without reporting on it yet.
 func (w *world) fetch() string {
 	w.t.Helper()
 	_, err := w.forgejo.Queue(forgejo.NewJob{Repository: w.repository, Labels: []string{"docker"}})
@@ -531,7 +532,7 @@ func (w *world) fetch() string {
 	return res.Task.ID
 }
 
-// steal a job that waits, as the runner of another pool does, and return that one's registration.
+// steal lets a runner of another pool take a waiting job, and returns that runner's registration ID.
 func (w *world) steal() int64 {
 	w.t.Helper()
 	r, err := w.api.Register(w.t.Context(), "thief", "another pool's")
@@ -549,7 +550,7 @@ func (w *world) steal() int64 {
 	return r.ID
 }
 
-// targeted runner that is ready, for a job that waits and whose id is returned.
+// targeted creates a ready runner that targets a waiting job, and returns the job's ID.
 func (w *world) targeted() int64 {
 	w.t.Helper()
 	id, err := w.forgejo.Queue(forgejo.NewJob{Repository: "root/web", Labels: []string{"docker"}})
@@ -563,13 +564,13 @@ func (w *world) targeted() int64 {
 	return id
 }
 
-// report on a task.
+// report sends the runner's report on a task.
 func (w *world) report(task, result string) {
 	w.t.Helper()
 	w.rpc("UpdateTask", map[string]any{"state": map[string]any{"id": task, "result": result}}, &map[string]any{})
 }
 
-// runner that its pool just made.
+// runner creates a RunnerInstance, as its pool does.
 func (w *world) runner(change ...func(*v1alpha1.RunnerInstance)) {
 	w.t.Helper()
 	mg := &v1alpha1.RunnerInstance{ObjectMeta: metav1.ObjectMeta{
@@ -598,7 +599,7 @@ func (w *world) runner(change ...func(*v1alpha1.RunnerInstance)) {
 	w.calls = nil
 }
 
-// ready runner that waits for a job.
+// ready creates a runner that waits for a job.
 func (w *world) ready(change ...func(*v1alpha1.RunnerInstance)) {
 	w.t.Helper()
 	w.runner(change...)
@@ -612,7 +613,7 @@ func (w *world) ready(change ...func(*v1alpha1.RunnerInstance)) {
 	w.calls = nil
 }
 
-// drain the runner, as its pool asks for.
+// drain marks the runner as drained, as its pool does.
 func (w *world) drain() {
 	w.t.Helper()
 	mg := w.record()
@@ -621,14 +622,14 @@ func (w *world) drain() {
 	w.calls = nil
 }
 
-// delete the record.
+// delete deletes the RunnerInstance.
 func (w *world) delete() {
 	w.t.Helper()
 	must(w.t, w.Delete(w.t.Context(), w.record()))
 	w.calls = nil
 }
 
-// wantNothing is left, but for history.
+// wantNothing expects that nothing is left, except for history.
 func (w *world) wantNothing(history bool) {
 	w.t.Helper()
 	if r := w.registrations(); len(r) > 0 {
@@ -645,7 +646,7 @@ func (w *world) wantNothing(history bool) {
 	}
 }
 
-// wantOneRunner is there: one registration, whose credential works, and a child that names itself by it.
+// wantOneRunner expects one registration with a working credential, and a child that uses that registration.
 func (w *world) wantOneRunner() {
 	w.t.Helper()
 	st, all := w.status(), w.registrations()

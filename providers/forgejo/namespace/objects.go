@@ -50,14 +50,14 @@ func spawner(ns string) client.Object {
 	return tenantrefs.Right(names.ProviderForgejo, ns, names.RunnerSpawner, names.RunnerSpawnerRole, runtimev1.Identity{})
 }
 
-// engineReader is provider-engine's right to read the credentials that it copies into containers.
+// engineReader returns the RoleBinding that lets provider-engine read the credentials that it copies into containers.
 func engineReader(tenant, ns string) client.Object {
 	b := tenantrefs.Right(names.ProviderEngine, ns, names.RunnerEngineReader, names.RunnerEngineReaderRole, runtimev1.Identity{})
 	stamp(b, tenant)
 	return b
 }
 
-// account of the runners' pods. It has no rights, and no token of it is mounted.
+// account returns the ServiceAccount of the runners' pods. It has no permissions, and its token is not mounted.
 func account(ns string) client.Object {
 	return &corev1.ServiceAccount{
 		TypeMeta:                     metav1.TypeMeta{APIVersion: "v1", Kind: "ServiceAccount"},
@@ -75,8 +75,8 @@ func quota(ns string, most int64) client.Object {
 	}
 }
 
-// egress blocks the metadata services. It selects all pods, because CDI's importer pods fetch URLs from the template and carry no
-// label of ours.
+// egress blocks the metadata services. It selects all pods, because CDI's importer pods fetch URLs from the template and carry no Steading
+// label.
 func egress(ns string, apiServerPorts []uint16) client.Object {
 	return policy(ns, names.RunnerEgress, networkingv1.NetworkPolicySpec{
 		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
@@ -133,7 +133,7 @@ func (g *Policies) put(ctx context.Context, tenant string, object client.Object)
 	return true, changes[0].Write(ctx, g.client)
 }
 
-// removeAll deletes our policy objects. The provider's RoleBinding goes last, so its absence means that nothing is left.
+// removeAll deletes the tenant's policy objects. The provider's RoleBinding is deleted last, so its absence means that nothing is left.
 func (g *Policies) removeAll(ctx context.Context, tenant, ns string) error {
 	delete(g.of(tenant).verified, ns)
 	all := policyObjects(tenant, ns, 0)

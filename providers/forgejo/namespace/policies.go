@@ -27,10 +27,10 @@ type Policies struct {
 	client client.Client
 	// cached reads Runners, RunnerInstances and the metadata of namespaces.
 	cached client.Reader
-	// uncached reads the policy objects, since the provider's rights are per namespace.
+	// uncached reads the policy objects, since the provider's permissions are per namespace.
 	uncached client.Reader
 	clock    clock.Clock
-	// apiServerPorts are open to runners besides the usual ones.
+	// apiServerPorts are open to runners in addition to the usual ports.
 	apiServerPorts []uint16
 
 	mu      sync.Mutex
@@ -41,10 +41,10 @@ type Policies struct {
 type tenantState struct {
 	// mu serializes the tenant's pools, which share policy objects. Other tenants do not wait for it.
 	mu sync.Mutex
-	// verified has the namespaces whose policy objects were correct, and down those that were cleaned up.
+	// verified holds the namespaces whose policy objects were correct, and down holds the namespaces that were cleaned up.
 	verified map[string]verification
 	down     map[string]types.UID
-	// left has the UIDs of the deleted pools that have given up their namespaces, and may still be in the cache.
+	// left holds the UIDs of the deleted pools that have released their namespaces, and may still be in the cache.
 	left map[types.UID]bool
 }
 
@@ -73,13 +73,13 @@ func (g *Policies) of(tenant string) *tenantState {
 	return g.tenants[tenant]
 }
 
-// A RefusedError says why a pool's runners may not run in its job namespace.
+// A RefusedError explains why a pool's runners may not run in its job namespace.
 type RefusedError struct{ message string }
 
-// Error says what an operator or the tenant can do.
+// Error returns the cause, and what an operator or the tenant can do.
 func (e *RefusedError) Error() string { return e.message }
 
-// Reason of the condition RunnersMade.
+// Reason returns the reason for the condition RunnersMade.
 func (e *RefusedError) Reason() xpv2.ConditionReason { return steading.ReasonJobNamespaceRefused }
 
 func refused(format string, args ...any) error {
@@ -101,7 +101,7 @@ func (g *Policies) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	uid, err := g.given(ctx, tenant, ns)
 	if err != nil {
 		if errors.As(err, new(*RefusedError)) && !users.occupied(ns) {
-			// The operator may have taken the namespace back.
+			// The operator may have revoked the namespace's assignment.
 			err = errors.Join(err, g.removeAll(ctx, tenant, ns))
 		}
 		return err
@@ -116,8 +116,8 @@ func (g *Policies) Ensure(ctx context.Context, r *v1alpha1.Runner) error {
 	return g.tidy(ctx, tenant, users)
 }
 
-// recentlyVerified reports whether the last verification still holds. A runner that failed to start since then voids it, because
-// a policy object may be missing.
+// recentlyVerified reports whether the last verification is still valid. A runner that failed to start since then invalidates it, because a
+// policy object may be missing.
 func (t *tenantState) recentlyVerified(ns string, want verification, u *users) bool {
 	have, ok := t.verified[ns]
 	at := have.at
@@ -125,8 +125,8 @@ func (t *tenantState) recentlyVerified(ns string, want verification, u *users) b
 	return ok && have == want && want.at.Sub(at) < again && !u.failedSince(ns, at)
 }
 
-// Release gives up the current and former job namespaces of a deleted pool, whose runners must be gone. The last pool to leave
-// removes the policy objects. A missing or terminating namespace is no error.
+// Release releases the current and former job namespaces of a deleted pool, whose runners must be gone. The last pool to leave removes the
+// policy objects. A missing or terminating namespace is not an error.
 func (g *Policies) Release(ctx context.Context, r *v1alpha1.Runner) error {
 	t := g.of(r.Spec.ForProvider.Identity.Tenant)
 	t.mu.Lock()
@@ -160,7 +160,7 @@ func (g *Policies) release(ctx context.Context, tenant, ns string, users *users)
 	return g.applyAll(ctx, tenant, ns, users)
 }
 
-// given returns the namespace's UID if an operator gave it to the tenant's runners, or else a [RefusedError].
+// given returns the namespace's UID if an operator has assigned it to the tenant's runners, or else a [RefusedError].
 func (g *Policies) given(ctx context.Context, tenant, name string) (types.UID, error) {
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
@@ -199,7 +199,7 @@ type users struct {
 	most map[string]int64
 }
 
-// usersOf needs the tenant's lock.
+// usersOf lists a tenant's pools and runners. The caller holds the tenant's lock.
 func (g *Policies) usersOf(ctx context.Context, tenant string) (*users, error) {
 	u := &users{runners: map[string]*v1alpha1.Runner{}, most: map[string]int64{}}
 	of := []client.ListOption{client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: tenant}}

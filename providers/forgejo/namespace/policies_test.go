@@ -33,20 +33,20 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// A world is a cluster with a guard.
+// A world is the test fixture: a cluster, and the Policies under test.
 type world struct {
 	t *testing.T
 	client.WithWatch
 	clock.Clock
-	// slept is how long nothing happened.
+	// slept is the simulated elapsed time.
 	slept time.Duration
 	g     *Policies
 	calls []string
-	// reads of single objects.
+	// reads counts the reads of single objects.
 	reads int
-	// forbidden is how often the provider's right is not known yet.
+	// forbidden is the number of requests that are denied before the provider's RoleBinding takes effect.
 	forbidden int
-	// noRight is whether it has none at all.
+	// noRight is true if the provider has no permissions at all.
 	noRight bool
 }
 
@@ -86,7 +86,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	return w
 }
 
-// Now is later by what was slept through.
+// Now returns the clock's time plus the simulated elapsed time.
 func (w *world) Now() time.Time { return w.Clock.Now().Add(w.slept) }
 
 func must(t *testing.T, err error) {
@@ -96,7 +96,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// ci is a namespace that was given to acme's runners.
+// ci returns a namespace that is assigned to acme's runners.
 func ci(name string, change ...func(*corev1.Namespace)) *corev1.Namespace {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{names.LabelRunnersFor: "acme"}}}
 	for _, c := range change {
@@ -114,14 +114,14 @@ func pool(name, ns string, most int32) *v1alpha1.Runner {
 	return r
 }
 
-// runner of the pool linux, in acme-ci.
+// runner returns a runner of the pool linux, in acme-ci.
 func runner() *v1alpha1.RunnerInstance {
 	i := &v1alpha1.RunnerInstance{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-linux-4kx9vb2m", Labels: map[string]string{names.LabelTenant: "acme"}}}
 	i.Spec.ForProvider.Pool.Name, i.Spec.ForProvider.Config.JobNamespace = "acme-linux", "acme-ci"
 	return i
 }
 
-// rails that stand in a namespace, as they are.
+// existing returns the policy objects that exist in a namespace.
 func (w *world) existing(ns string) []client.Object {
 	w.t.Helper()
 	var found []client.Object
@@ -175,7 +175,8 @@ func TestGuardRailsAreMadeAndLeftAlone(t *testing.T) {
 	}
 }
 
-// TestEveryPodIsHeldIn: what fills a machine's disk fetches what its template says, and is no runner.
+// TestEveryPodIsHeldIn checks that the policy also covers pods that are not runners, such as the importer of a machine's disk, which
+// fetches URLs from the template.
 func TestEveryPodIsHeldIn(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
@@ -208,7 +209,7 @@ func TestEveryPodIsHeldIn(t *testing.T) {
 	}
 }
 
-// TestPoolsShareTheQuota: it has room for the runners of all that name the namespace, until the last one goes.
+// TestPoolsShareTheQuota checks that the quota covers the runners of all pools that name the namespace, until the last pool is deleted.
 func TestPoolsShareTheQuota(t *testing.T) {
 	linux, bsd := pool("linux", "acme-ci", 20), pool("bsd", "acme-ci", 4)
 	w := newWorld(t, ci("acme-ci"), linux, bsd, pool("other", "acme-other", 100), runner())
@@ -269,7 +270,8 @@ func TestNamespacesAreRefused(t *testing.T) {
 	}
 }
 
-// TestNobodyIsAskedForTheClustersNamespaces: a label there would give a tenant's jobs what runs the cluster.
+// TestNobodyIsAskedForTheClustersNamespaces checks that no message suggests labeling a system namespace, which would expose the cluster's
+// own workloads to a tenant's jobs.
 func TestNobodyIsAskedForTheClustersNamespaces(t *testing.T) {
 	for _, name := range []string{"kube-system", "kube-public", "default", "crossplane-system"} {
 		w := newWorld(t, ci(name, func(ns *corev1.Namespace) { ns.Labels = nil }))
@@ -280,7 +282,7 @@ func TestNobodyIsAskedForTheClustersNamespaces(t *testing.T) {
 	}
 }
 
-// TestOthersObjectsAreRefused, not taken over, and not taken down either.
+// TestOthersObjectsAreRefused checks that foreign objects cause an error, and are neither adopted nor deleted.
 func TestOthersObjectsAreRefused(t *testing.T) {
 	for i, kind := range []string{"RoleBinding", "ServiceAccount", "ResourceQuota", "NetworkPolicy"} {
 		for of, tenant := range map[string]string{"Nobody": "", "AnotherTenant": "globex"} {
@@ -367,7 +369,8 @@ func TestGuardRailsAreRepaired(t *testing.T) {
 	}
 }
 
-// TestWhatStandsIsLookedAtSeldom: a look at the queue costs no request, until something suggests one.
+// TestWhatStandsIsLookedAtSeldom checks that a poll of the queue causes no request for the policy objects, unless something suggests a
+// change.
 func TestWhatStandsIsLookedAtSeldom(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-unused"))
 	r := pool("linux", "acme-ci", 20)
@@ -400,7 +403,7 @@ func TestWhatStandsIsLookedAtSeldom(t *testing.T) {
 	}
 }
 
-// TestAFormerNamespaceStandsUntilItIsSwept: by the guard rails the provider may take what is left away.
+// TestAFormerNamespaceStandsUntilItIsSwept checks that the policy objects remain, because the provider needs them to delete leftovers.
 func TestAFormerNamespaceStandsUntilItIsSwept(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-new"))
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
@@ -424,7 +427,8 @@ func TestAFormerNamespaceStandsUntilItIsSwept(t *testing.T) {
 	}
 }
 
-// TestANamespaceThatIsLeftIsTidied: when a pool names another one the guard rails stay until its last runner is gone from there.
+// TestANamespaceThatIsLeftIsTidied checks that when a pool moves to another namespace, the old policy objects remain until its last runner
+// there is gone.
 func TestANamespaceThatIsLeftIsTidied(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), ci("acme-new"), runner())
 	must(t, w.g.Ensure(t.Context(), pool("linux", "acme-ci", 20)))
@@ -439,7 +443,7 @@ func TestANamespaceThatIsLeftIsTidied(t *testing.T) {
 	}
 }
 
-// TestANamespaceThatIsTakenBack is left, once no runner is in it.
+// TestANamespaceThatIsTakenBack checks that an unassigned namespace is cleaned up once it has no runners.
 func TestANamespaceThatIsTakenBack(t *testing.T) {
 	w := newWorld(t, ci("acme-ci"), runner())
 	r := pool("linux", "acme-ci", 20)
@@ -457,7 +461,8 @@ func TestANamespaceThatIsTakenBack(t *testing.T) {
 	}
 }
 
-// TestReleaseOfANamespaceThatIsGone, or in which the provider has no right any more, holds nobody up (actions-runner-controller#4484).
+// TestReleaseOfANamespaceThatIsGone checks that a release is not blocked by a deleted namespace, or one in which the provider has lost its
+// permissions (actions-runner-controller#4484).
 func TestReleaseOfANamespaceThatIsGone(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.g.Release(t.Context(), pool("linux", "acme-ci", 20)))

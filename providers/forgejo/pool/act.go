@@ -19,15 +19,15 @@ import (
 // suffix is the length of the random part of a runner's name.
 const suffix = 8
 
-// act carries out the decision. A failed cleanup does not keep new runners from being created.
+// act executes the decision. A failed cleanup does not prevent new runners from being created.
 func (p *reconciliation) act(ctx context.Context) error {
 	err := p.spawn(ctx)
 	p.cleanupErr = errors.Join(p.drain(ctx), p.prune(ctx), p.sweep(ctx))
 	return err
 }
 
-// spawn creates the missing runners. A failed create may still have succeeded, so it is not retried. Instead spawn asks for a new
-// poll, for which the runners are read uncached.
+// spawn creates the missing runners. A failed create may still have succeeded, so it is not retried. Instead spawn requests a new poll, for
+// which the runners are read uncached.
 func (p *reconciliation) spawn(ctx context.Context) error {
 	var (
 		mu     sync.Mutex

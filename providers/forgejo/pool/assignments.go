@@ -21,21 +21,21 @@ type Bidder struct {
 	Created time.Time
 	// Labels that it serves.
 	Labels []string
-	// Session is the ID of the session that it polls through. Empty: none.
+	// Session is the ID of the session that the pool polls through, or empty if it has none.
 	Session string
 	// Open means that it can create runners now.
 	Open bool
 	// Room is its available runners plus its free slots, including runners that were created for a job.
 	Room int
-	// Pinned are the jobs that its runners were made for.
+	// Pinned holds the jobs that the pool's runners were created for.
 	Pinned map[jobKey]bool
-	// Waiting jobs that it sees, oldest first.
+	// Waiting holds the waiting jobs that the pool sees, oldest first.
 	Waiting []api.Job
 }
 
-// Assignments gives each waiting job to one of a server's pools. A pool keeps a job while it has a runner or room for it. Other
-// jobs go to the oldest matching pool with room, or else to the oldest matching pool. The state is in memory only, and is rebuilt
-// from the RunnerInstances after a restart.
+// Assignments assigns each waiting job to one of a server's pools. A pool keeps a job while it has a runner or room for it. Other jobs go
+// to the oldest matching pool with room, or else to the oldest matching pool. The state is in memory only, and is rebuilt from the
+// RunnerInstances after a restart.
 type Assignments struct {
 	mu      sync.Mutex
 	servers map[string]*assignments
@@ -92,7 +92,7 @@ func (c *Assignments) Close(pool client.ObjectKey, pinned map[jobKey]bool) {
 	}
 }
 
-// leave removes a pool from all servers but one.
+// leave removes a pool from all servers except the one named by but.
 func (c *Assignments) leave(pool client.ObjectKey, but string) {
 	for url, s := range c.servers {
 		if url == but {
@@ -106,8 +106,8 @@ func (c *Assignments) leave(pool client.ObjectKey, but string) {
 	}
 }
 
-// Unserved counts the jobs that no pool of a server matches. The key lists the labels that the closest pool lacks, cut to one
-// line.
+// Unserved counts the jobs that no pool of a server matches. The key lists the labels that are missing from the closest pool, shortened to
+// one line.
 func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -124,7 +124,7 @@ func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int 
 	return n
 }
 
-// lacks returns the labels that the closest pool lacks for a job, or false if some pool matches.
+// lacks returns the job's labels that are missing from the closest pool, or false if some pool matches.
 func (s *assignments) lacks(runsOn []string) ([]string, bool) {
 	var fewest []string
 	for _, p := range s.sorted() {
@@ -173,7 +173,7 @@ func (s *assignments) bid(b Bidder) []api.Job {
 	return mine
 }
 
-// rooms are how many more jobs each pool has room for.
+// rooms returns how many more jobs each pool has room for.
 func (s *assignments) rooms() map[client.ObjectKey]int {
 	room := map[client.ObjectKey]int{}
 	for key, p := range s.pools {
@@ -217,7 +217,7 @@ func (s *assignments) choose(k jobKey, j api.Job, b Bidder, room map[client.Obje
 	return assignment{pool: candidates[0].Pool}
 }
 
-// sees reports whether p also sees one of b's jobs: they share a session, or p's own bid has it.
+// sees reports whether p also sees one of b's jobs: they share a session, or p's own bid contains the job.
 func (p Bidder) sees(k jobKey, b Bidder) bool {
 	return p.Session == b.Session || p.Pinned[k] || slices.ContainsFunc(p.Waiting, func(j api.Job) bool { return keyOf(queued(j)) == k })
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// bidder is an open pool with room for ten, that was made n minutes after the epoch.
+// bidder returns an open pool with room for ten jobs, created n minutes after the epoch.
 func bidder(name string, n int, edit ...func(*Bidder)) Bidder {
 	b := Bidder{
 		Pool: client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, Created: epoch.Add(time.Duration(n) * time.Minute),

@@ -14,20 +14,20 @@ import (
 // doublings caps the backoff. With a poll interval of 30 seconds, the longest delay is 16 minutes.
 const doublings = 5
 
-// A Backoff counts the failed starts since a runner last completed a job. Runners created before a failure was known count as one
-// attempt: they probably fail for the same reason, and say nothing about later fixes.
+// A Backoff counts the failed starts since a runner last completed a job. Runners created before a failure was known count as one attempt:
+// they probably fail for the same reason, and do not reflect later fixes.
 type Backoff struct {
-	// Verdicts is the total number of verdicts counted.
+	// Verdicts is the total number of runner results counted.
 	Verdicts int64
-	// Failures in a row.
+	// Failures is the number of consecutive failures.
 	Failures int32
-	// Raised is what Verdicts was when Failures last grew.
+	// Raised is the value of Verdicts when Failures last increased.
 	Raised int64
-	// Next is when runners may be created again. Zero: now.
+	// Next is when runners may be created again. Zero means immediately.
 	Next time.Time
 }
 
-// count returns the backoff after one more verdict.
+// count returns the backoff after one more runner result.
 func (t Backoff) count(i *forgejov1.RunnerInstance, interval time.Duration) Backoff {
 	t.Verdicts++
 	o := i.Status.AtProvider
@@ -44,8 +44,8 @@ func (t Backoff) count(i *forgejov1.RunnerInstance, interval time.Duration) Back
 	return t
 }
 
-// madeAt returns the pool's verdict count at a runner's creation, or the current count if that is unknown. Counts are compared
-// instead of times, because clocks differ.
+// madeAt returns the pool's result count at a runner's creation, or the current count if that is unknown. Counts are compared instead of
+// times, because clocks differ.
 func madeAt(i *forgejov1.RunnerInstance, t Backoff) int64 {
 	n, err := strconv.ParseInt(i.Annotations[names.AnnotationMadeAt], 10, 64)
 	if err != nil {
@@ -69,7 +69,7 @@ func failedToStart(i *forgejov1.RunnerInstance) bool {
 	case forgejov1.RegistrationLost:
 		return o.OnlineTime == nil
 	case forgejov1.RunnerExited:
-		// A guest image that passes --handle without --wait ends at once when the server withholds its job.
+		// A guest image that passes --handle without --wait exits immediately when the server withholds its job.
 		return o.OnlineTime == nil || i.Spec.ForProvider.Config.VM == nil || child.Handle(i) == ""
 	case forgejov1.StartupTimeout, forgejov1.CredentialsLost, forgejov1.CreateFailed:
 		return true
@@ -102,7 +102,7 @@ func parseBackoff(mark string) (Backoff, bool) {
 	return t, true
 }
 
-// counted reports whether a runner's verdict has been counted.
+// counted reports whether a runner's result has been counted.
 func counted(i *forgejov1.RunnerInstance) bool {
 	_, ok := parseBackoff(i.Annotations[names.AnnotationCounted])
 	return ok
@@ -120,7 +120,7 @@ func latestBackoff(status Backoff, instances []forgejov1.RunnerInstance) Backoff
 	return last
 }
 
-// uncounted are the runners whose verdict is not counted yet, in the order of their verdicts.
+// uncounted returns the runners whose result is not counted yet, in order of completion.
 func uncounted(instances []forgejov1.RunnerInstance) []*forgejov1.RunnerInstance {
 	var all []*forgejov1.RunnerInstance
 	for n := range instances {

@@ -60,16 +60,16 @@ func TestVerdictsThatCount(t *testing.T) {
 	}
 }
 
-// TestABurstDoublesOnce, however many of its runners fail, in whatever order, and whatever is forgotten meanwhile. A runner
-// that was made after a failure was known doubles again.
+// TestABurstDoublesOnce checks that a burst of runners doubles the delay once, regardless of how many fail, their order, and any loss of
+// state. A runner that was created after a failure was known doubles it again.
 func TestABurstDoublesOnce(t *testing.T) {
 	for seed := range uint64(200) {
 		rnd := rand.New(rand.NewPCG(seed, 3))
 		var (
 			backoff  Backoff
 			out      []forgejov1.RunnerInstance
-			spawned  = map[string]int{} // When runners were made, as number of an event.
-			raised   int                // When the wait was last doubled, likewise.
+			spawned  = map[string]int{} // The event number at which each runner was created.
+			raised   int                // The event number at which the delay was last doubled.
 			failures int32
 		)
 		for event := 1; event < 120; event++ {
@@ -107,7 +107,7 @@ func TestABurstDoublesOnce(t *testing.T) {
 			if i.Status.AtProvider.Reason != forgejov1.RunnerConsumed && backoff.Failures == before.Failures && !backoff.Next.Equal(before.Next) {
 				t.Fatalf("seed %d, event %d: the next try moves from %v to %v, and nothing was doubled", seed, event, before.Next, backoff.Next)
 			}
-			if rnd.IntN(3) == 0 { // The provider starts anew.
+			if rnd.IntN(3) == 0 { // The provider restarts.
 				back, ok := parseBackoff(backoff.mark())
 				if !ok {
 					t.Fatalf("seed %d: the mark %q is none", seed, backoff.mark())
@@ -118,7 +118,8 @@ func TestABurstDoublesOnce(t *testing.T) {
 	}
 }
 
-// TestACountIsReadBack from the record that was counted last, when the provider ended before the status was written.
+// TestACountIsReadBack checks that the backoff is recovered from the last counted RunnerInstance, if the provider exited before it wrote
+// the status.
 func TestACountIsReadBack(t *testing.T) {
 	written := Backoff{Verdicts: 7, Failures: 2, Next: epoch}
 	counted := instance("acme-linux-0", ended(forgejov1.RunnerExited, 0))

@@ -16,12 +16,12 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/cache"
 )
 
-// cacheTrusted is how long a cache that was ready is not read again.
+// cacheTrusted is how long a ready cache goes without being read again.
 const cacheTrusted = 5 * time.Minute
 
-// A cacheCheck is the last result of making sure of the pool's cache.
+// A cacheCheck is the result of the last call of ensureCache.
 type cacheCheck struct {
-	// config that it was for. Nil: the pool has no cache.
+	// config is the config that was checked, or nil if the pool has no cache.
 	config *forgejov1.RunnerConfig
 	ready  bool
 	at     time.Time
@@ -33,7 +33,7 @@ func (p *reconciliation) cacheIn(namespace string) cache.Cache {
 	return cache.Cache{Client: p.client, Uncached: p.uncached, Pool: p.pool, Namespace: namespace}
 }
 
-// ensureCache creates the cache that the config asks for. Runners need its Secret to start, but can do without its server.
+// ensureCache creates the cache that the config specifies. Runners need its Secret to start, but can run without its server.
 func (p *reconciliation) ensureCache(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
 	last := &p.memory.cache
 	if !hasCache(config.Pod) || config.Pod.RunnerImage == "" {
@@ -52,7 +52,7 @@ func (p *reconciliation) ensureCache(ctx context.Context, config forgejov1.Runne
 	return nil
 }
 
-// cacheTrouble says that the pool's cache does not run, or returns "".
+// cacheTrouble returns a message if the pool's cache is not running, or else "".
 func (p *reconciliation) cacheTrouble() string {
 	last := p.memory.cache
 	if last.config == nil || last.ready {
@@ -76,7 +76,7 @@ func (p *reconciliation) sweepCaches(ctx context.Context) error {
 			continue
 		}
 		err := p.cacheIn(namespace).Remove(ctx)
-		// Without its right the provider can do no more there: the namespace is being deleted, or was taken back.
+		// Forbidden is final: the namespace is being deleted, or is no longer assigned to the tenant.
 		if err == nil || kerrors.IsForbidden(err) {
 			delete(p.memory.cached, namespace)
 			p.memory.cache.at = time.Time{}

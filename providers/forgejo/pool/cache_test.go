@@ -31,7 +31,7 @@ func TestACacheLastsAsLongAsItIsAskedFor(t *testing.T) {
 				t.Fatalf("there are %d volumes, and the reasons are %s", volumes(), reasons)
 			}
 			end(w)
-			w.restart(w.kube) // Nothing remembers the cache.
+			w.restart(w.kube) // The restart loses all in-memory state about the cache.
 			w.reconcile()
 			if volumes() != 0 {
 				t.Error("its volume is left")

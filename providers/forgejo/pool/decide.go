@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// State is all that a decision depends on.
+// State is the input of a decision.
 type State struct {
 	Now      time.Time
 	Settings steading.RunnerPoolSpec
@@ -22,17 +22,17 @@ type State struct {
 	Minimum int
 	// BadWindows names the schedule's invalid windows, which are ignored.
 	BadWindows error
-	// Gate keeps runners from being made. Nil: nothing does.
+	// Gate prevents runners from being created. It is nil if nothing does.
 	Gate *Gate
-	// Config is the config for new runners. Nil: unknown, so no runner counts as outdated.
+	// Config is the config for new runners. If it is nil, the config is unknown, and no runner counts as outdated.
 	Config *forgejov1.RunnerConfig
 	// Session is the ID of the session that Listing comes from.
 	Session string
-	// Listing is the last poll's result. Nil: there is no valid one.
+	// Listing is the last poll's result, or nil if there is no valid one.
 	Listing *server.Listing
 	// Gone has the unlisted registrations that the server confirmed as deleted.
 	Gone map[int64]bool
-	// Offline has the time since which each registration has been listed as offline without a break.
+	// Offline holds the time since which each registration has been continuously listed as offline.
 	Offline map[int64]time.Time
 	// Jobs are the waiting jobs assigned to this pool, oldest first.
 	Jobs []api.Job
@@ -40,38 +40,38 @@ type State struct {
 	Withheld map[jobKey]hold
 	// Instances of this pool.
 	Instances []forgejov1.RunnerInstance
-	// Plan that was left by the last decision.
+	// Plan is the remaining plan from the last decision.
 	Plan Plan
 }
 
 // A Gate is a reason not to create runners.
 type Gate struct {
-	// Reason of the condition RunnersMade.
+	// Reason is the reason for the condition RunnersMade.
 	Reason  xpv2.ConditionReason
 	Message string
 }
 
-// A Decision is what to do.
+// A Decision lists the actions for a pool.
 type Decision struct {
-	// Spawn these runners.
+	// Spawn lists the runners to create.
 	Spawn []Want
-	// Drain these instances, by name.
+	// Drain names the instances to drain.
 	Drain []string
 	// Delete names the instances that are excess history or orphaned.
 	Delete []string
-	// Plan that is left.
+	// Plan is the remaining plan.
 	Plan Plan
-	// Again asks for a new poll, because the settings changed after the plan was made.
+	// Again requests a new poll, because the settings changed after the plan was computed.
 	Again bool
-	// Live, Available and Active runners, before anything is done.
+	// Live, Available and Active count the runners before any action is taken.
 	Live, Available, Active int
 	// Waiting counts the waiting jobs, minus those that runners took since the poll.
 	Waiting int
-	// Unserved are the jobs that have no runner yet and get none now.
+	// Unserved counts the jobs that have no runner yet and get none now.
 	Unserved int
 }
 
-// Decide what to do about a pool.
+// Decide computes the actions for a pool.
 func Decide(s State) Decision {
 	snap := snapshotOf(s)
 	d := Decision{Plan: s.Plan, Drain: drained(s), Delete: append(excessHistory(s), orphaned(s)...)}
@@ -98,7 +98,7 @@ func Decide(s State) Decision {
 	return d
 }
 
-// plan makes the plan for a new listing, and picks the idle runners to drain.
+// plan computes the plan for a new listing, and picks the idle runners to drain.
 func (d *Decision) plan(s State, snap snapshot, id ListingID) {
 	s = s.withoutWithheld()
 	wants, idle := plan(s, snap)

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// group of n runners alike, with ids from 1 on.
+// group returns n identical runners, with IDs starting at 1.
 func group(n int, edit ...func(*forgejov1.RunnerInstance)) []forgejov1.RunnerInstance {
 	var all []forgejov1.RunnerInstance
 	for k := range n {
@@ -46,7 +46,7 @@ func TestSpawn(t *testing.T) {
 		instances []forgejov1.RunnerInstance
 		states    map[int64]api.RunnerStatus
 		gone      map[int64]bool
-		offline   time.Duration // for so long is the first
+		offline   time.Duration // how long the first runner has been offline
 		want      int
 	}{
 		"Nothing":            {reason: "an empty queue needs no runner", limit: 10, want: 0},
@@ -122,7 +122,8 @@ func onlineSince(after time.Duration) func(*forgejov1.RunnerInstance) {
 	}
 }
 
-// TestLostRunnersGiveWay to those that are wanted, at maxRunners; but none that is needed for nothing, or that has a job.
+// TestLostRunnersGiveWay checks that at maxRunners, lost runners are drained to make room for wanted ones, but not if no room is needed or
+// they have a job.
 func TestLostRunnersGiveWay(t *testing.T) {
 	const a, b = "acme-linux-00000001", "acme-linux-00000002"
 	online := onlineSince(-time.Hour)
@@ -157,7 +158,7 @@ func TestLostRunnersGiveWay(t *testing.T) {
 	}
 }
 
-// TestNothingIsDecidedByAnOldLook: a server that fails makes no runner.
+// TestNothingIsDecidedByAnOldLook checks that no runner is created while polls fail.
 func TestNothingIsDecidedByAnOldLook(t *testing.T) {
 	s := State{Now: epoch, Settings: settings(), Jobs: jobs(3), Plan: Plan{Wants: make([]Want, 3)}}
 	if d := Decide(s); len(d.Spawn) > 0 || len(d.Plan.Wants) != 3 {
@@ -165,7 +166,8 @@ func TestNothingIsDecidedByAnOldLook(t *testing.T) {
 	}
 }
 
-// TestAFreedSlotTakesWhatIsLeftOfTheLook: a look decides once; a runner that takes its job meanwhile asks for no other.
+// TestAFreedSlotTakesWhatIsLeftOfTheLook checks that each poll is planned once, so a runner that takes its job in the meantime does not
+// cause another runner.
 func TestAFreedSlotTakesWhatIsLeftOfTheLook(t *testing.T) {
 	two := settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
 	s := State{Now: epoch, Settings: two, Listing: listing(nil), Jobs: jobs(3)}
@@ -189,7 +191,7 @@ func TestAFreedSlotTakesWhatIsLeftOfTheLook(t *testing.T) {
 	}
 }
 
-// TestWhatIsLeftOfALookIsBySettingsOfThen: once they change, nothing is made of it, and another look is asked for, once.
+// TestWhatIsLeftOfALookIsBySettingsOfThen checks that a change of settings discards the remaining plan, and requests one new poll.
 func TestWhatIsLeftOfALookIsBySettingsOfThen(t *testing.T) {
 	s := State{
 		Now: epoch, Generation: 1, Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 }), Listing: listing(nil), Jobs: jobs(5),
@@ -226,7 +228,7 @@ func TestAGateHoldsRunnersBackAndLetsThemGo(t *testing.T) {
 	}
 }
 
-// TestWhatWaitsIsLessWhatWasTakenSince the look, which is as old as the interval at the most.
+// TestWhatWaitsIsLessWhatWasTakenSince checks that the waiting count excludes jobs taken since the poll, which is at most one interval old.
 func TestWhatWaitsIsLessWhatWasTakenSince(t *testing.T) {
 	cases := map[string]struct {
 		reason    string
@@ -252,8 +254,8 @@ func TestWhatWaitsIsLessWhatWasTakenSince(t *testing.T) {
 	}
 }
 
-// TestSurplusIsRetired: runners beyond what the queue and the minimum need go, once they have waited for too long; and none
-// that is needed, has or had a job, or may just have taken one.
+// TestSurplusIsRetired checks that runners beyond the needs of the queue and the minimum are retired once they have been idle for too long,
+// but never one that is needed, has or had a job, or may just have taken one.
 func TestSurplusIsRetired(t *testing.T) {
 	online := func(ago time.Duration) func(*forgejov1.RunnerInstance) {
 		return func(i *forgejov1.RunnerInstance) {
@@ -262,7 +264,7 @@ func TestSurplusIsRetired(t *testing.T) {
 	}
 	idle := func(n int) []forgejov1.RunnerInstance {
 		var all []forgejov1.RunnerInstance
-		for k := range n { // The first is there the longest.
+		for k := range n { // The first runner is the oldest.
 			id := int64(k + 1)
 			all = append(all, instance(fmt.Sprintf("acme-linux-%08d", id), registered(id), online(time.Hour-time.Duration(k)*time.Minute)))
 		}
@@ -308,8 +310,8 @@ func TestSurplusIsRetired(t *testing.T) {
 	}
 }
 
-// TestSparesAreRenewed, one at a time, before a job that they took late would be cut short; but none that is needed at once, and
-// none while another one is not there yet.
+// TestSparesAreRenewed checks that spares are replaced one at a time, before a job that they took late would be cut short. No spare is
+// replaced if it is needed immediately, or while another is still starting.
 func TestSparesAreRenewed(t *testing.T) {
 	const a, b = "acme-linux-00000001", "acme-linux-00000002"
 	made := func(ago time.Duration) func(*forgejov1.RunnerInstance) {
@@ -497,8 +499,8 @@ func TestReasons(t *testing.T) {
 	}
 }
 
-// TestARunnerThatDoesNotStartIsTold while it may still, which is for ten minutes by default: meanwhile it counts as one that can take a
-// job.
+// TestARunnerThatDoesNotStartIsTold checks that a runner that does not start is reported before it times out, which takes ten minutes by
+// default. Until then it counts as available.
 func TestARunnerThatDoesNotStartIsTold(t *testing.T) {
 	const image = "container job: cannot pull image node:2x"
 	unpulled := func(i *forgejov1.RunnerInstance) { i.Status.AtProvider.Message = image }

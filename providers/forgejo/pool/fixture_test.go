@@ -77,7 +77,7 @@ func madeFor(j api.Job) func(*forgejov1.RunnerInstance) {
 	}
 }
 
-// ended with a verdict, after a time.
+// ended returns an edit that gives a runner a result after the given time.
 func ended(reason forgejov1.RunnerReason, after time.Duration) func(*forgejov1.RunnerInstance) {
 	return func(i *forgejov1.RunnerInstance) {
 		o := &i.Status.AtProvider

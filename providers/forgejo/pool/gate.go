@@ -62,8 +62,7 @@ func refusal(reason xpv2.ConditionReason, err error) *Gate {
 	return &Gate{Reason: reason, Message: kit.CleanMessage(err.Error())}
 }
 
-// checkNamespace runs survey, and caches a success until the next poll or change of settings. It caches nothing without a
-// listing.
+// checkNamespace runs survey, and caches a success until the next poll or change of settings. Without a listing, it caches nothing.
 func (p *reconciliation) checkNamespace(ctx context.Context, config forgejov1.RunnerConfig, id ListingID) *Gate {
 	g := &p.memory.preflight
 	if p.namespace.err == nil && g.known && g.gate == nil && g.listing == id && id != (ListingID{}) && g.generation == p.pool.Generation {
@@ -73,7 +72,7 @@ func (p *reconciliation) checkNamespace(ctx context.Context, config forgejov1.Ru
 	return g.gate
 }
 
-// survey checks the job namespace, the template and the EngineGroup, and then makes sure of the cache.
+// survey checks the job namespace, the template and the EngineGroup, and then ensures that the cache exists.
 func (p *reconciliation) survey(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
 	labels, preflight := p.labels(ctx)
 	if err := p.check(config, labels); err != nil {

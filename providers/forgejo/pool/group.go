@@ -13,8 +13,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// closedGroup says why the pool may not use its EngineGroup. Provider-engine enforces that; asking first keeps runners from being
-// registered in vain. A missing group and a closed one get the same message, so that tenants learn nothing of others' groups.
+// closedGroup returns a gate if the pool may not use its EngineGroup. provider-engine enforces this, but checking first avoids registering
+// runners that cannot start. A missing group and a closed group get the same message, so that tenants cannot discover other tenants'
+// groups.
 func (p *reconciliation) closedGroup(ctx context.Context, c forgejov1.RunnerConfig) *Gate {
 	if c.Engine == nil {
 		return nil

@@ -36,8 +36,8 @@ func definition(name string) *metav1.PartialObjectMetadata {
 	return o
 }
 
-// lacking returns a gate if the cluster lacks a kind that the config needs. It checks the cached CRDs first, and then discovery,
-// which lags a moment behind.
+// lacking returns a gate if the cluster does not serve a kind that the config needs. It checks the cached CRDs first, and then discovery,
+// which lags slightly behind.
 func (p *reconciliation) lacking(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
 	var missing []string
 	for _, name := range p.kinds.Defined(config) {

@@ -14,7 +14,7 @@ import (
 
 // A memory holds a pool's state between reconciles. After a restart it is rebuilt from stored objects and new polls.
 type memory struct {
-	// token is whether the token's Secret may have changed since it was read.
+	// token is true if the token's Secret may have changed since it was read.
 	token atomic.Bool
 
 	// right means that the token's RoleBinding was created.
@@ -29,18 +29,18 @@ type memory struct {
 	lifted   time.Time
 	// config is the last known runner config, or nil.
 	config *forgejov1.RunnerConfig
-	// recent are the last runners that ended, nil until one did or the status was read.
+	// recent holds the most recently finished runners. It is nil until a runner finishes or the status is read.
 	recent []steading.EndedRunner
-	// asked says whether each registration that is missing from the listing askedOf is gone.
+	// asked records whether each registration that is missing from the listing askedOf is gone.
 	askedOf ListingID
 	asked   map[int64]bool
-	// offline is kept for [State.Offline].
+	// offline stores [State.Offline] between reconciles.
 	offline map[int64]time.Time
-	// made are the runners that were made and that the cache does not show yet, by name.
+	// made holds the created runners that the cache does not show yet, by name.
 	made map[string]madeRunner
 	// read means that the cache and made together cover all runners. Until then they are listed uncached.
 	read bool
-	// starting has the runners that lack a registration or a child, with the start of the poll that caused them.
+	// starting holds the runners that have no registration or no child yet, with the start time of the poll that caused them.
 	starting map[string]time.Time
 	// waiting has the time at which each job was first seen waiting.
 	waiting map[jobKey]time.Time
@@ -55,12 +55,12 @@ type memory struct {
 	cache  cacheCheck
 	// cached are the namespaces in which the pool may have a cache.
 	cached map[string]bool
-	// namespaces that runners were made in, nil until it is read.
+	// namespaces holds the namespaces in which runners were created. It is nil until it is read.
 	namespaces map[string]bool
 	status     written
 }
 
-// A madeRunner is one that the cache may not show yet.
+// A madeRunner is a created runner that the cache may not show yet.
 type madeRunner struct {
 	instance forgejov1.RunnerInstance
 	at       time.Time

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// gathered is what is told of pool linux of tenant acme, and of all pools together.
+// gathered returns the metrics of pool linux of tenant acme, and the metrics of all pools together.
 func gathered(t *testing.T) map[string]float64 {
 	t.Helper()
 	families, err := metrics.Registry.Gather()
@@ -46,7 +46,7 @@ func gathered(t *testing.T) map[string]float64 {
 	return all
 }
 
-// TestTheQueueIsNotToldOfWhileItIsNotSeen: the numbers of the last good look say nothing about now.
+// TestTheQueueIsNotToldOfWhileItIsNotSeen checks that the queue's metrics are removed while polls fail, because the last values are stale.
 func TestTheQueueIsNotToldOfWhileItIsNotSeen(t *testing.T) {
 	w := newWorld(t)
 	forgetMetrics(linux)
@@ -82,8 +82,8 @@ func TestTheQueueIsNotToldOfWhileItIsNotSeen(t *testing.T) {
 	exported("the pool is paused", false)
 }
 
-// TestMetricsTellOfAPool: the depth of its queue, the oldest wait, its runners, how long they took to be there and ran, and what
-// became of them; and nothing any more when it is gone.
+// TestMetricsTellOfAPool checks a pool's metrics: queue depth, oldest wait, runner counts, startup and run times, and results. They must
+// disappear when the pool is deleted.
 func TestMetricsTellOfAPool(t *testing.T) {
 	w := newWorld(t)
 	forgetMetrics(linux)
@@ -104,7 +104,7 @@ func TestMetricsTellOfAPool(t *testing.T) {
 	}
 	w.queue(2)
 	w.poll()
-	// Whether its runners are counted yet is up to which pass saw the look.
+	// Whether the runners are counted yet depends on which reconcile saw the poll.
 	is("at once", map[string]float64{"waiting_jobs": 2, "oldest_wait_seconds": 0})
 	i := w.have(2)[0]
 	w.clock.Step(5 * time.Second)

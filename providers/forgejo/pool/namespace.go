@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A jobNamespace is what an operator has decided for a pool's pods. It is read once in a reconcile, so that the right to be
-// privileged is never seen without the class that came with it.
+// A jobNamespace holds the operator's settings for a pool's pods. It is read once per reconcile, so that the permission to run privileged
+// pods is never seen without the class that was set with it.
 type jobNamespace struct {
 	labels map[string]string
 	// class is nil if the namespace names none.
 	class *runtimev1.GrantedClass
-	// err says why the labels or the class are unknown.
+	// err is the reason why the labels or the class are unknown.
 	err error
 }
 
@@ -39,7 +39,7 @@ func (p *reconciliation) readNamespace(ctx context.Context) jobNamespace {
 	return n
 }
 
-// readClass needs no watch, since each poll reconciles the pool.
+// readClass reads a class from the ClusterProviderConfig. It needs no watch, since each poll reconciles the pool.
 func (p *reconciliation) readClass(ctx context.Context, class string) (*runtimev1.GrantedClass, error) {
 	config := &runtimev1.ClusterProviderConfig{}
 	if err := p.uncached.Get(ctx, client.ObjectKey{Name: names.DefaultProviderConfig}, config); client.IgnoreNotFound(err) != nil {

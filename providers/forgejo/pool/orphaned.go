@@ -11,9 +11,9 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// orphaned names the runners whose server or scope the pool has left and that cannot be queried any more, for example after a
-// rename or a change of the token's user. They can get no verdict and would hold their slots forever, so they are deleted. A busy
-// one first gets its job timeout.
+// orphaned names the runners whose server or scope the pool no longer uses and that cannot be queried any more, for example after a rename
+// or a change of the token's user. They can never get a result and would hold their slots forever, so they are deleted. A busy runner is
+// first given until its job timeout.
 func orphaned(s State) []string {
 	if s.Listing == nil {
 		return nil // The pool's new server may not work either.
@@ -34,7 +34,7 @@ func left(i *forgejov1.RunnerInstance, s State) bool {
 	return elsewhere(i, s.Settings.Forge()) || s.Listing.User != 0 && r != nil && r.OwnerID != 0 && r.OwnerID != s.Listing.User
 }
 
-// elsewhere reports whether a runner is of another server or scope.
+// elsewhere reports whether a runner belongs to another server or scope.
 func elsewhere(i *forgejov1.RunnerInstance, now steading.Forge) bool {
 	return !server.Same(i.Spec.ForProvider.Config.Forge(), now)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// TestRunnersOfAServerThatWasLeft: a pool that was pointed to another server is not held up by one that is gone.
+// TestRunnersOfAServerThatWasLeft checks that a pool that was pointed to another server is not blocked when the old server is gone.
 func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 	moved := func(s *steading.RunnerPoolSpec) { s.Forgejo.URL = "https://new.example.com" }
 	renamed := func(s *steading.RunnerPoolSpec) { s.Forgejo.Scope = steading.ForgejoScope{Organization: "acme-inc"} }
@@ -85,7 +85,8 @@ func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 	}
 }
 
-// TestRunnersElsewhereTakeNoJobs of the server that the pool was pointed to, where nobody is asked for their numbers either.
+// TestRunnersElsewhereTakeNoJobs checks that runners of the old server do not count for the new server's jobs, and that their IDs are not
+// queried there.
 func TestRunnersElsewhereTakeNoJobs(t *testing.T) {
 	moved := settings(func(s *steading.RunnerPoolSpec) { s.Forgejo.URL = "https://new.example.com" })
 	config := configOf(moved, "")

@@ -26,7 +26,7 @@ func (w *world) overlap() {
 	w.must(w.kube.Create(context.Background(), younger))
 }
 
-// passAll of these pools, in this order.
+// passAll reconciles these pools, in this order.
 func (w *world) passAll(pools ...client.ObjectKey) {
 	w.t.Helper()
 	for _, p := range pools {
@@ -35,7 +35,7 @@ func (w *world) passAll(pools ...client.ObjectKey) {
 	}
 }
 
-// another look at the server of pool more, which passes no pool.
+// another polls the server of pool more again, without reconciling any pool.
 func (w *world) another() {
 	w.t.Helper()
 	s := w.r.memories.of(more).session
@@ -48,7 +48,7 @@ func (w *world) another() {
 	w.looked = l.Number
 }
 
-// madeBy counts the runners that were made, by pool.
+// madeBy counts the created runners by pool.
 func (w *world) madeBy() map[string]int {
 	w.t.Helper()
 	made := map[string]int{}
@@ -58,15 +58,15 @@ func (w *world) madeBy() map[string]int {
 	return made
 }
 
-// TestPoolsThatOverlapMakeOneRunnerForAJob: the older takes what it has room for, the other one the rest, whichever is passed
-// first, and neither makes more at the next looks.
+// TestPoolsThatOverlapMakeOneRunnerForAJob checks that the older pool takes the jobs that it has room for, and the other pool the rest, in
+// either reconcile order. Neither creates more runners after later polls.
 func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
 	for name, pools := range map[string][]client.ObjectKey{"OlderFirst": {linux, more}, "YoungerFirst": {more, linux}} {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
 			w.overlap()
 			w.poll()
-			w.passAll(pools...) // Both are known to each other.
+			w.passAll(pools...) // Register both pools with the assignments.
 			w.queue(5)
 			for range 3 {
 				w.another()
@@ -93,7 +93,8 @@ func TestPoolsThatOverlapMakeOneRunnerForAJob(t *testing.T) {
 	}
 }
 
-// TestAPoolThatCannotActLeavesJobsToOthers, also those that it had room for; but not those that it made runners for.
+// TestAPoolThatCannotActLeavesJobsToOthers checks that such a pool also releases the jobs that it had room for, but not the jobs that it
+// created runners for.
 func TestAPoolThatCannotActLeavesJobsToOthers(t *testing.T) {
 	cases := map[string]func(w *world){
 		"Paused": func(w *world) {
@@ -116,7 +117,7 @@ func TestAPoolThatCannotActLeavesJobsToOthers(t *testing.T) {
 			w.passAll(linux, more)
 			w.queue(1)
 			w.another()
-			w.passAll(linux, more) // The older makes a runner.
+			w.passAll(linux, more) // The older pool creates a runner.
 			spoil(w)
 			w.passAll(linux)
 			w.queue(3)

@@ -12,9 +12,9 @@ import (
 
 // A Plan lists the runners that one poll found missing and that are not created yet.
 type Plan struct {
-	// Listing that it was made from. Zero: no plan.
+	// Listing is the listing that the plan was computed from. It is zero if there is no plan.
 	Listing ListingID
-	// Generation of the settings that it was made for.
+	// Generation is the generation of the settings that the plan was computed for.
 	Generation int64
 	Wants      []Want
 }
@@ -101,7 +101,7 @@ func lost(s State, snap snapshot, wants int) []string {
 	return names[:min(max(0, wants-max(0, room)), len(names))]
 }
 
-// offers splits the available runners: covered has the waiting jobs with a runner of their own, and free the other runners. A
+// offers splits the available runners: covered holds the waiting jobs that have their own runner, and free holds the other runners. A
 // targeted runner can take no other job, so it is never free.
 func offers(s State, snap snapshot, waiting map[jobKey]bool) (free []*forgejov1.RunnerInstance, covered map[jobKey]bool) {
 	covered = map[jobKey]bool{}

@@ -18,14 +18,14 @@ import (
 )
 
 const (
-	// cacheLag is how long a new runner may be missing from the cache before the API server is asked.
+	// cacheLag is how long a new runner may be missing from the cache before the API server is queried.
 	cacheLag = 10 * time.Second
 	// maxConcurrent limits one pool's concurrent requests.
 	maxConcurrent = 8
 )
 
-// readInstances lists the pool's runners from the cache, and adds new ones that it lacks. After a start or a failed create it
-// also lists uncached until the next plan, because runners may exist that this process does not know of.
+// readInstances lists the pool's runners from the cache, and adds new runners that the cache does not show yet. After a start or a failed
+// create it also lists uncached until the next plan, because runners may exist that this process has no record of.
 func (p *reconciliation) readInstances(ctx context.Context) error {
 	all, err := p.list(ctx, p.client)
 	if err != nil {
@@ -96,7 +96,7 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if p.namespace.err == nil { // Otherwise the class is unknown, and the runners that exist stay.
+	if p.namespace.err == nil { // Otherwise the class is unknown, and existing runners are kept.
 		p.state.Config = config
 	}
 	p.liftByConfig(p.state.Config)
@@ -127,7 +127,7 @@ func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfi
 	return &c, nil
 }
 
-// ask reads each registration that the listing lacks, once for each poll. On an error it is assumed to exist.
+// ask reads each registration that is missing from the listing, once per poll. On an error, the registration is assumed to exist.
 func (p *reconciliation) ask(ctx context.Context, id ListingID) {
 	if p.memory.askedOf != id {
 		p.memory.askedOf, p.memory.asked = id, map[int64]bool{}
@@ -157,7 +157,7 @@ func (p *reconciliation) ask(ctx context.Context, id ListingID) {
 			return nil
 		})
 	}
-	_ = runs.Wait() // A runner that could not be read is asked for again.
+	_ = runs.Wait() // A runner that could not be read is queried again.
 }
 
 // noteOffline tracks since when registrations are offline. A missing listing resets the times, because all runners look offline

@@ -52,8 +52,8 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	return all[:min(len(all), maxReasons)]
 }
 
-// stalled says how many runners cannot start, with the oldest one's obstacle, which the others probably share. They count as
-// available until they time out, so nothing else would show the problem.
+// stalled returns a message with the number of runners that cannot start, and the oldest one's obstacle, which the others probably share.
+// They count as available until they time out, so nothing else would show the problem.
 func stalled(s State) string {
 	all := slices.DeleteFunc(slices.Clone(s.Instances), func(i forgejov1.RunnerInstance) bool { return obstacle(&i, s.Now) == "" })
 	if len(all) == 0 {
@@ -69,7 +69,7 @@ func stalled(s State) string {
 	return what + ": " + obstacle(&oldest, s.Now)
 }
 
-// obstacle returns what keeps a runner from starting, or "".
+// obstacle returns the reason why a runner has not started, or "".
 func obstacle(i *forgejov1.RunnerInstance, now time.Time) string {
 	o := i.Status.AtProvider
 	tried := i.GetCondition(xpv2.TypeSynced)

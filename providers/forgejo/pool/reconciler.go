@@ -24,7 +24,7 @@ import (
 type Policies interface {
 	// Ensure checks that the pool may use its job namespace, and creates the policy objects there.
 	Ensure(ctx context.Context, r *forgejov1.Runner) error
-	// Release gives up a deleted pool's job namespaces. A missing one is no error.
+	// Release releases a deleted pool's job namespaces. A missing namespace is not an error.
 	Release(ctx context.Context, r *forgejov1.Runner) error
 }
 
@@ -122,7 +122,7 @@ type reconciliation struct {
 	bid bool
 	// cleanupErr has the errors of draining, pruning and sweeping, which do not stop new runners.
 	cleanupErr error
-	// again is a requeue delay for changes that no watch covers. Zero: none.
+	// again is a requeue delay for changes that no watch covers, or zero for none.
 	again time.Duration
 }
 

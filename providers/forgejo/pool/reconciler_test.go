@@ -46,12 +46,12 @@ func TestAQueuedJobGetsARunner(t *testing.T) {
 	}
 }
 
-// TestRunnersThatTheCacheDoesNotShow are not made again.
+// TestRunnersThatTheCacheDoesNotShow checks that runners that are missing from the cache are not created again.
 func TestRunnersThatTheCacheDoesNotShow(t *testing.T) {
 	w := newWorld(t)
 	w.through(interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
 		if _, ok := l.(*forgejov1.RunnerInstanceList); ok {
-			return nil // It never catches up.
+			return nil // The cache never catches up.
 		}
 		return c.List(ctx, l, opts...)
 	}})
@@ -60,7 +60,7 @@ func TestRunnersThatTheCacheDoesNotShow(t *testing.T) {
 		w.poll()
 	}
 	w.have(3)
-	// One that was killed by hand is made up for, though the cache does not show that either.
+	// A runner that was deleted by hand is replaced, even though the cache does not show the deletion either.
 	i := w.instances()[0]
 	w.must(w.kube.Delete(context.Background(), &i))
 	w.gone(&i)
@@ -68,7 +68,8 @@ func TestRunnersThatTheCacheDoesNotShow(t *testing.T) {
 	w.have(3)
 }
 
-// TestACreateWhoseAnswerIsLost may have made the runner: it counts, though neither the pool nor the cache knows of it.
+// TestACreateWhoseAnswerIsLost checks that a runner counts if its create succeeded but the response was lost, even though neither the pool
+// nor the cache has a record of it.
 func TestACreateWhoseAnswerIsLost(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 2 })
 	w.through(interceptor.Funcs{
@@ -81,7 +82,7 @@ func TestACreateWhoseAnswerIsLost(t *testing.T) {
 		},
 		List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
 			if _, ok := l.(*forgejov1.RunnerInstanceList); ok {
-				return nil // It never catches up.
+				return nil // The cache never catches up.
 			}
 			return c.List(ctx, l, opts...)
 		},
@@ -90,7 +91,7 @@ func TestACreateWhoseAnswerIsLost(t *testing.T) {
 	w.queue(5)
 	for range 3 {
 		w.looks()
-		for range 2 { // What failed is tried again before there is another look.
+		for range 2 { // The failed reconcile is retried before the next poll.
 			_, _ = w.r.Reconcile(context.Background(), reconcile.Request{NamespacedName: linux})
 		}
 	}
@@ -112,7 +113,7 @@ func TestARestartMakesNoSecondRunner(t *testing.T) {
 	w.have(3)
 }
 
-// TestAServerThatFailsMakesNoRunner, whatever it answers, and no registration of a look that failed is swept.
+// TestAServerThatFailsMakesNoRunner checks that a failed poll, whatever the response, creates no runner and sweeps no registration.
 func TestAServerThatFailsMakesNoRunner(t *testing.T) {
 	for _, f := range []forgejo.Fault{
 		{Route: forgejo.RouteJobs, Kind: forgejo.FaultUnavailable},
@@ -147,7 +148,7 @@ func TestAServerThatFailsMakesNoRunner(t *testing.T) {
 	}
 }
 
-// TestAListThatLeavesARunnerOut makes no second runner, and sweeps nothing (garm#834).
+// TestAListThatLeavesARunnerOut checks that an incomplete list creates no second runner, and sweeps nothing (garm#834).
 func TestAListThatLeavesARunnerOut(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
@@ -184,7 +185,7 @@ func TestUnlistedRunnersAreReadOncePerPoll(t *testing.T) {
 	}
 }
 
-// TestARunnerThatIsLostGivesWay once it was offline for long, unless it was the server that was away.
+// TestARunnerThatIsLostGivesWay checks that a runner is replaced after being offline for long, unless the server itself was down.
 func TestARunnerThatIsLostGivesWay(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.MaxRunners = 1 })
 	w.queue(1)
@@ -246,7 +247,7 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 		at := w.clock.Now()
 		w.reconcile()
 		w.tells("StartupTimeout")
-		// A restart, and history that is gone, forget nothing.
+		// Neither a restart nor deleted history loses any state.
 		w.restart(w.kube)
 		w.clock.Step(time.Second)
 		w.poll()
@@ -283,8 +284,8 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 	}
 }
 
-// TestABurstThatFailsWaitsOnce: five runners that were made at once and fail one after the other wait as one does, over a
-// restart too.
+// TestABurstThatFailsWaitsOnce checks that five runners that were created together and fail one by one cause the same delay as one runner,
+// also across a restart.
 func TestABurstThatFailsWaitsOnce(t *testing.T) {
 	w := newWorld(t)
 	w.queue(5)
@@ -317,7 +318,7 @@ func TestABurstThatFailsWaitsOnce(t *testing.T) {
 	}
 }
 
-// TestTheNextTryNeedsNoLook: what is missing is made as soon as the time is over.
+// TestTheNextTryNeedsNoLook checks that missing runners are created as soon as the backoff expires, without a new poll.
 func TestTheNextTryNeedsNoLook(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
@@ -334,7 +335,7 @@ func TestTheNextTryNeedsNoLook(t *testing.T) {
 	w.have(2)
 }
 
-// TestTheLastRunnersAreTold: a pass that sees the pool as it was before the last one leaves out none that ended then.
+// TestTheLastRunnersAreTold checks that a reconcile with a stale cached pool does not drop runners that finished in the previous reconcile.
 func TestTheLastRunnersAreTold(t *testing.T) {
 	w := newWorld(t)
 	w.queue(3)
@@ -356,7 +357,7 @@ func TestTheLastRunnersAreTold(t *testing.T) {
 	}
 }
 
-// TestAVerdictIsCountedOnce, wherever the provider ends.
+// TestAVerdictIsCountedOnce checks that a result is counted once, at whichever point the provider crashes.
 func TestAVerdictIsCountedOnce(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -447,7 +448,8 @@ func TestWhatKeepsRunnersFromBeingMadeIsSaid(t *testing.T) {
 	}
 }
 
-// TestAllThatIsWrongIsSaidAtOnce: who mends one fault does not meet the next only then. While they stay, nothing is written.
+// TestAllThatIsWrongIsSaidAtOnce checks that all problems are reported together, so that a user does not discover them one by one. While
+// they persist, nothing is written.
 func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 	refuseTemplate := func(w *world) {
 		w.r.check = func(forgejov1.RunnerConfig, map[string]string) error { return refusedTemplateError{} }
@@ -509,7 +511,7 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 			}})
 			w.poll()
 			tc.spoil(w)
-			// As the settings are tried once, they are changed.
+			// Change the settings, since each generation is dry-run only once.
 			w.edit(func(s *steading.RunnerPoolSpec) { s.MaxRunners++ })
 			w.clock.Step(30 * time.Second)
 			w.until("the look is over", func() bool { return w.session().Poll().Outcome == outcomeOf(tc.watched) })
@@ -531,7 +533,7 @@ func TestAllThatIsWrongIsSaidAtOnce(t *testing.T) {
 	}
 }
 
-// TestAFaultThatComesWhileTheServerIsAwayIsSaid, and not only when it is back.
+// TestAFaultThatComesWhileTheServerIsAwayIsSaid checks that a new problem is reported during a server outage, and not only after it.
 func TestAFaultThatComesWhileTheServerIsAwayIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
@@ -543,7 +545,7 @@ func TestAFaultThatComesWhileTheServerIsAwayIsSaid(t *testing.T) {
 	}
 }
 
-// outcomeOf a look by the reason of QueueWatched.
+// outcomeOf returns the poll outcome for a reason of QueueWatched.
 func outcomeOf(r xpv2.ConditionReason) steading.PollOutcome {
 	if r == steading.ReasonPolled {
 		return steading.PollSucceeded
@@ -551,7 +553,8 @@ func outcomeOf(r xpv2.ConditionReason) steading.PollOutcome {
 	return steading.PollFailed
 }
 
-// TestATemplateIsHeldToNoNamespaceThatIsNotThePools: the one that is given to it may let in what another does not.
+// TestATemplateIsHeldToNoNamespaceThatIsNotThePools checks that a template is not validated against a namespace that the pool may not use,
+// since the namespace that it eventually gets may allow more.
 func TestATemplateIsHeldToNoNamespaceThatIsNotThePools(t *testing.T) {
 	w := newWorld(t)
 	w.policies.err = refusedNamespaceError{}
@@ -571,7 +574,8 @@ func TestATemplateIsHeldToNoNamespaceThatIsNotThePools(t *testing.T) {
 	}
 }
 
-// TestWhyTheQueueIsNotLookedAtIsSaid, where it is for the control plane that the provider cannot even ask the server.
+// TestWhyTheQueueIsNotLookedAtIsSaid checks that the cause is reported when a control plane error prevents the provider from polling the
+// server.
 func TestWhyTheQueueIsNotLookedAtIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.through(interceptor.Funcs{Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
@@ -597,8 +601,8 @@ type refusedTemplateError struct{}
 func (refusedTemplateError) Error() string                { return "spec.vm.template: unknown field" }
 func (refusedTemplateError) Reason() xpv2.ConditionReason { return steading.ReasonTemplateRefused }
 
-// TestATemplateIsTriedBeforeRunnersAreMade, until the API server takes it, and then not again before the settings change. That it
-// is not allowed is tried again soon: the right may have been given a moment ago.
+// TestATemplateIsTriedBeforeRunnersAreMade checks that a template is dry-run until the API server accepts it, and not again until the
+// settings change. A forbidden dry run is retried soon, since the permission may just have been granted.
 func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
@@ -639,7 +643,8 @@ func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
 	}
 }
 
-// TestTheOperatorsImageIsTaken as soon as it is named. What runners run in is tried first: before, it could not be.
+// TestTheOperatorsImageIsTaken checks that the operator's image is used as soon as it is set. The child is dry-run first, which was
+// impossible without an image.
 func TestTheOperatorsImageIsTaken(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.Pod.RunnerImage = "" })
 	w.queue(1)
@@ -676,7 +681,7 @@ func TestAnEditDrainsWhatItMust(t *testing.T) {
 	w.have(2)
 }
 
-// TestAnEditAsksForALook: it does not take the interval until it counts.
+// TestAnEditAsksForALook checks that an edit triggers a poll, instead of waiting for the interval.
 func TestAnEditAsksForALook(t *testing.T) {
 	w := newWorld(t, func(s *steading.RunnerPoolSpec) { s.PollIntervalSeconds = 3600 })
 	w.poll()
@@ -713,7 +718,7 @@ func TestHistoryIsDeletedBeyondItsLimits(t *testing.T) {
 	}
 }
 
-// TestSweep takes what is this pool's and no record accounts for, and nothing else.
+// TestSweep checks that a sweep deletes the pool's objects that no RunnerInstance accounts for, and nothing else.
 func TestSweep(t *testing.T) {
 	w := newWorld(t)
 	w.queue(1)
@@ -764,7 +769,8 @@ func TestSweep(t *testing.T) {
 	}
 }
 
-// TestWhatCannotBeSweptKeepsNothingElse: neither other registrations nor what is in the job namespace, nor that runners are made.
+// TestWhatCannotBeSweptKeepsNothingElse checks that one failed sweep does not block the sweep of other registrations or of the job
+// namespace, or the creation of runners.
 func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
@@ -804,7 +810,7 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	if made.Status != corev1.ConditionTrue || !strings.Contains(made.Message, "cannot sweep") || r.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 		t.Errorf("the conditions are %+v", r.Status.Conditions)
 	}
-	w.reconcile() // What failed is tried again.
+	w.reconcile() // The failed sweep is retried.
 	for _, r := range w.forgejo.Registrations() {
 		if r.Deleted.IsZero() {
 			t.Errorf("the registration %s is left", r.Name)
@@ -812,7 +818,7 @@ func TestWhatCannotBeSweptKeepsNothingElse(t *testing.T) {
 	}
 }
 
-// TestAFormerNamespaceIsSwept until nothing of the pool is left there, over a restart too.
+// TestAFormerNamespaceIsSwept checks that a former namespace is swept until none of the pool's objects are left, also across a restart.
 func TestAFormerNamespaceIsSwept(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
@@ -859,7 +865,7 @@ func TestATokenThatIsGoneStopsNewRunnersOnly(t *testing.T) {
 	w.queue(1)
 	w.poll()
 	w.must(w.kube.Delete(context.Background(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "forgejo-pat"}}))
-	w.r.memories.of(linux).token.Store(true) // The watch tells.
+	w.r.memories.of(linux).token.Store(true) // Simulate the watch event.
 	w.queue(1)
 	w.poll()
 	w.have(1)
@@ -874,8 +880,8 @@ func TestATokenThatIsGoneStopsNewRunnersOnly(t *testing.T) {
 	}
 }
 
-// TestATokenThatIsReplacedIsTriedAtOnce, where runners could not be made by the one before: they may have been refused for it. What
-// another token cannot have mended waits, and so does a Secret that has the same token still.
+// TestATokenThatIsReplacedIsTriedAtOnce checks that a new token cancels the backoff if runners could not be created, since the old token
+// may have been the cause. The backoff continues for failures that a token cannot fix, and if the Secret still has the same token.
 func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
 	cases := map[string]struct {
 		reason forgejov1.RunnerReason
@@ -894,7 +900,7 @@ func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
 				w.replaceToken()
 				w.looked = 0
 			}
-			w.r.memories.of(linux).token.Store(true) // The watch tells.
+			w.r.memories.of(linux).token.Store(true) // Simulate the watch event.
 			w.poll()
 			if made := len(w.instances()) == 2; made != tc.want {
 				t.Errorf("another runner is made: %t, want %t", made, tc.want)
@@ -902,7 +908,7 @@ func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
 			if o := w.get().Status.AtProvider; o.ConsecutiveFailures != 1 || (o.NextTryTime == nil) != tc.want {
 				t.Errorf("%d failures, and the next try is at %v", o.ConsecutiveFailures, o.NextTryTime)
 			}
-			// The cache shows what was written before.
+			// The cache returns the previous status.
 			stale := w.get()
 			stale.Status = waits.Status
 			w.must(w.kube.Status().Update(context.Background(), stale))
@@ -913,7 +919,7 @@ func TestATokenThatIsReplacedIsTriedAtOnce(t *testing.T) {
 	}
 }
 
-// backOff after the runner of the only job ended for a reason. It returns the pool as it waits.
+// backOff puts the pool into backoff by failing the runner of its only job with the reason. It returns the waiting pool.
 func (w *world) backOff(reason forgejov1.RunnerReason) *forgejov1.Runner {
 	w.t.Helper()
 	w.queue(1)
@@ -929,8 +935,8 @@ func (w *world) backOff(reason forgejov1.RunnerReason) *forgejov1.Runner {
 	return waits
 }
 
-// TestAConfigThatIsChangedIsTriedAtOnce: who corrects an image does not wait for up to sixteen minutes to see whether it was that. What
-// runners are not made with mends nothing.
+// TestAConfigThatIsChangedIsTriedAtOnce checks that a user who corrects an image does not have to wait up to sixteen minutes for the
+// result. Settings that do not affect runners do not cancel the backoff.
 func TestAConfigThatIsChangedIsTriedAtOnce(t *testing.T) {
 	cases := map[string]struct {
 		edit func(*steading.RunnerPoolSpec)
@@ -948,7 +954,7 @@ func TestAConfigThatIsChangedIsTriedAtOnce(t *testing.T) {
 			if made := len(w.instances()) == 2; made != tc.want {
 				t.Errorf("another runner is made: %t, want %t", made, tc.want)
 			}
-			// The cache shows what was written before.
+			// The cache returns the previous status.
 			stale := w.get()
 			stale.Status = waits.Status
 			w.must(w.kube.Status().Update(context.Background(), stale))
@@ -990,7 +996,7 @@ func TestAPoolGoesAfterItsRunners(t *testing.T) {
 	}
 }
 
-// TestAPoolGoesWithoutItsServer, its token or its job namespace (ARC#4655, #4484).
+// TestAPoolGoesWithoutItsServer checks that a pool can be deleted without its server, its token or its job namespace (ARC#4655, #4484).
 func TestAPoolGoesWithoutItsServer(t *testing.T) {
 	w := newWorld(t)
 	w.poll()
@@ -1060,7 +1066,7 @@ func TestStatusIsWrittenSeldom(t *testing.T) {
 	}
 }
 
-// TestAChangeUnderneathLosesNoStatus has the pool changed between the pass's read and its write, as a new composition does.
+// TestAChangeUnderneathLosesNoStatus changes the pool between the reconcile's read and its write, as a new composition does.
 func TestAChangeUnderneathLosesNoStatus(t *testing.T) {
 	w := newWorld(t)
 	changes := 0

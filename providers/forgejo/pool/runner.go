@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// stuck is how long a runner with a verdict keeps its slot without being released. A dead node never reports that it stopped.
+// stuck is how long a runner with a result keeps its slot without being released. A dead node never reports that the runner stopped.
 const stuck = 5 * time.Minute
 
 // silent is how long a runner may be offline before it counts as lost.
@@ -19,7 +19,7 @@ const silent = 5 * time.Minute
 // longestCreation is twice the deadline of the reconcile that creates a runner.
 const longestCreation = 2 * time.Minute
 
-// judged reports whether a runner has a verdict.
+// judged reports whether a runner has a final result.
 func judged(i *forgejov1.RunnerInstance) bool {
 	p := i.Status.AtProvider.Phase
 	return p == forgejov1.RunnerCompleted || p == forgejov1.RunnerFailed
@@ -47,7 +47,7 @@ func hasJob(i *forgejov1.RunnerInstance) bool {
 
 // A snapshot is the runners' state at one poll, completed by reads of unlisted registrations.
 type snapshot struct {
-	// of is the server and scope that were polled.
+	// of holds the server and scope that were polled.
 	of      steading.Forge
 	began   time.Time
 	runners map[int64]api.Runner
@@ -109,8 +109,8 @@ func (s snapshot) lost(i *forgejov1.RunnerInstance) bool {
 	return ok && offline && i.Status.AtProvider.OnlineTime != nil && s.began.Sub(since) >= silent
 }
 
-// since reports whether a runner may have registered after the poll began, and so could take any listed job. A creation without a
-// recorded end counts for as long as it can have lasted.
+// since reports whether a runner may have registered after the poll began, and so could take any listed job. A creation without a recorded
+// end time is assumed to have lasted as long as possible.
 func (s snapshot) since(i *forgejov1.RunnerInstance) bool {
 	if meta.ExternalCreateIncomplete(i) {
 		return !s.before(meta.GetExternalCreatePending(i).Add(longestCreation))

@@ -81,7 +81,7 @@ func poolOf(_ context.Context, o client.Object) []reconcile.Request {
 // concernsPool passes the RunnerInstance events that change a pool's numbers.
 func concernsPool() predicate.Predicate {
 	return predicate.Funcs{
-		CreateFunc: func(event.CreateEvent) bool { return false }, // The pool made it.
+		CreateFunc: func(event.CreateEvent) bool { return false }, // The pool created the runner itself.
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			a, ok := e.ObjectOld.(*forgejov1.RunnerInstance)
 			b, isToo := e.ObjectNew.(*forgejov1.RunnerInstance)

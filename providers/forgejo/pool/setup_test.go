@@ -29,8 +29,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// TestSetup adds the controller to a manager of which all kinds are known, and tells the metric of the last poll from then on; a second one
-// is refused.
+// TestSetup adds the controller to a manager whose scheme has all kinds, and checks that the poll age metric is then registered. A second
+// Setup must fail.
 func TestSetup(t *testing.T) {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, extv1.AddToScheme, forgejov1.AddToScheme, steading.AddToScheme} {
@@ -70,7 +70,7 @@ func TestSetup(t *testing.T) {
 	}
 }
 
-// TestWhatWakesAPool: what changes its numbers, and nothing that is its own doing or does not concern it.
+// TestWhatWakesAPool checks that only events that change a pool's numbers enqueue it, and not its own changes or unrelated ones.
 func TestWhatWakesAPool(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -110,7 +110,7 @@ func TestWhatWakesAPool(t *testing.T) {
 	}
 }
 
-// TestWhichPoolsAreWoken by a namespace: those that name it.
+// TestWhichPoolsAreWoken checks that a namespace enqueues the pools that name it.
 func TestWhichPoolsAreWoken(t *testing.T) {
 	w := newWorld(t)
 	other := w.runner(func(s *steading.RunnerPoolSpec) { s.JobNamespace = "acme-other" })

@@ -21,7 +21,7 @@ import (
 )
 
 const (
-	// statusInterval is the minimum time between two status writes that are not pressing.
+	// statusInterval is the minimum time between two status writes that are not urgent.
 	statusInterval = 2 * time.Second
 	// maxRecent limits the ended runners in the status.
 	maxRecent = 10
@@ -44,8 +44,8 @@ func (p *reconciliation) writeStatus(ctx context.Context, failed error) (wait ti
 	return 0, nil
 }
 
-// pressing reports whether a change must be written at once. That holds for conditions, which other controllers wait for, and for
-// the verdict count and namespaces, which must not be lost.
+// pressing reports whether a change must be written immediately. That is true for conditions, which other controllers wait for, and for the
+// result count and namespaces, which must not be lost.
 func pressing(last, want *forgejov1.RunnerStatus) bool {
 	return last == nil || last.Counted != want.Counted || !slices.Equal(last.Namespaces, want.Namespaces) || !last.Equal(&want.ConditionedStatus)
 }
@@ -127,7 +127,7 @@ func pollOf(p server.Poll) *steading.RunnerPoolPoll {
 	return out
 }
 
-// watched is the condition QueueWatched.
+// watched returns the condition QueueWatched.
 func (p *reconciliation) watched(failed error) xpv2.Condition {
 	switch {
 	case p.sessionErr != nil:

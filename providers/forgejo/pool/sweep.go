@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// sweepInterval is the time between sweeps of the job namespaces. Runners clean up after themselves, so a sweep only finds
-// leftovers of a RunnerInstance that was removed without that.
+// sweepInterval is the time between sweeps of the job namespaces. Runners clean up after themselves, so a sweep only finds leftovers of a
+// RunnerInstance that was removed without its cleanup.
 const sweepInterval = 10 * time.Minute
 
 // swept are the kinds that a sweep lists. A released runner loses its Secret, and keeps its child as history.
@@ -131,7 +131,7 @@ func (p *reconciliation) sweepNamespace(ctx context.Context, namespace string) (
 		l.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
 		err := p.uncached.List(ctx, l, client.InNamespace(namespace), client.MatchingLabels{names.LabelPool: p.key.Name})
 		if kmeta.IsNoMatchError(err) || kerrors.IsNotFound(err) || kerrors.IsForbidden(err) {
-			// The kind is not served, or the provider has no rights here and so no objects.
+			// Either the kind is not served, or the provider has no permissions here and therefore no objects.
 			continue
 		}
 		errs = append(errs, errors.Wrapf(err, "cannot list the kind %s in namespace %s", kind.Kind, namespace))

@@ -16,8 +16,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// countVerdicts counts and reports new verdicts. It stores the new backoff on the RunnerInstance before the status is written, so
-// a crash neither loses a verdict nor counts it twice. Optimistic locking keeps a stale cached copy from being counted again.
+// countVerdicts counts and reports new runner results. It stores the new backoff on the RunnerInstance before the status is written, so a
+// crash neither loses a result nor counts it twice. Optimistic locking prevents a stale cached copy from being counted again.
 func (p *reconciliation) countVerdicts(ctx context.Context) error {
 	p.backoff = p.latestBackoff()
 	if p.memory.recent == nil {
@@ -65,7 +65,7 @@ func (p *reconciliation) liftByConfig(now *forgejov1.RunnerConfig) {
 	}
 }
 
-// latestBackoff returns the backoff with the most verdicts among the status, the memory and the annotations.
+// latestBackoff returns the backoff with the highest result count among the status, the memory and the annotations.
 func (p *reconciliation) latestBackoff() Backoff {
 	o := p.pool.Status.AtProvider
 	t := Backoff{Verdicts: p.pool.Status.Counted, Failures: o.ConsecutiveFailures, Raised: p.pool.Status.Raised}

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/server"
 )
 
-// walk is a queue, its runners, and a pool that decides about them, in a random order.
+// walk simulates a queue, its runners and a pool, with events in random order.
 type walk struct {
 	t       *testing.T
 	rnd     *rand.Rand
@@ -24,17 +24,17 @@ type walk struct {
 	spec    steading.RunnerPoolSpec
 	queue   []api.Job
 	online  map[int64]api.RunnerStatus // by registration
-	offline map[int64]time.Time        // since when looks list it so
+	offline map[int64]time.Time        // since when polls have listed it as offline
 	pool    []forgejov1.RunnerInstance
 	listing *server.Listing
 	jobs    []api.Job
 	plan    Plan
 	lastID  int64
-	decided map[int64]map[jobKey]int // runners made for a job, by look
-	// listed and free are what was true when the look was taken.
+	decided map[int64]map[jobKey]int // runners created for a job, by poll
+	// free is the number of free runners at the time of the poll.
 	free int
 	made int
-	// drained are the runners that were, by what the look said of them.
+	// drained counts the drained runners, by their status in the poll.
 	drained map[api.RunnerStatus]int
 }
 
@@ -59,7 +59,7 @@ func (w *walk) id() int64 {
 	return w.lastID
 }
 
-// step of one of the parts.
+// step runs one random event.
 func (w *walk) step() {
 	w.now = w.now.Add(time.Duration(1+w.rnd.IntN(3)) * time.Second)
 	switch w.rnd.IntN(10) {
@@ -102,7 +102,7 @@ func (w *walk) takeALook() {
 		}
 	}
 	w.offline = since
-	// History goes.
+	// Delete old history.
 	w.pool = slices.DeleteFunc(w.pool, func(i forgejov1.RunnerInstance) bool {
 		return judged(&i) && w.now.Sub(i.Status.AtProvider.CompletionTime.Time) > 10*time.Second
 	})
@@ -111,7 +111,7 @@ func (w *walk) takeALook() {
 	w.free, w.made = w.canTake(), 0
 }
 
-// canTake are the runners that can take any job, or one that waits. One that was lost for long is not counted on.
+// canTake counts the runners that can take any job, or a specific waiting job. A runner that has been lost for long does not count.
 func (w *walk) canTake() int {
 	waiting, n := map[jobKey]bool{}, 0
 	for _, j := range w.jobs {
@@ -162,14 +162,14 @@ func (w *walk) register() {
 	}
 }
 
-// noteMade of a runner, a while after it was registered.
+// noteMade records the end of a runner's creation, some time after it was registered.
 func (w *walk) noteMade() {
 	if i := w.pick(func(i *forgejov1.RunnerInstance) bool { return meta.ExternalCreateIncomplete(i) }); i != nil {
 		meta.SetExternalCreateSucceeded(i, w.now)
 	}
 }
 
-// lose a runner that waits for a job, and let some time go by. It may come back.
+// lose takes a waiting runner offline, and advances the clock. The runner may come back.
 func (w *walk) lose() {
 	w.now = w.now.Add(time.Duration(w.rnd.IntN(60)) * time.Second)
 	if i := w.pick(func(i *forgejov1.RunnerInstance) bool { return w.state(i) == api.RunnerIdle }); i != nil {
@@ -177,7 +177,7 @@ func (w *walk) lose() {
 	}
 }
 
-// takeJob as the server has it: a targeted runner its own, others the oldest.
+// takeJob assigns a job as the server does: a targeted runner gets its own job, and other runners get the oldest.
 func (w *walk) takeJob() {
 	i := w.pick(func(i *forgejov1.RunnerInstance) bool {
 		return w.state(i) == api.RunnerIdle || w.state(i) == api.RunnerOffline
@@ -202,7 +202,7 @@ func (w *walk) finish() {
 	}
 }
 
-// judge a runner that is gone, or that is drained and has no job.
+// judge gives a result to a runner that is gone, or that is drained and has no job.
 func (w *walk) judge() {
 	if i := w.pick(func(i *forgejov1.RunnerInstance) bool {
 		return i.Spec.ForProvider.Drain && w.state(i) != api.RunnerActive
@@ -223,7 +223,7 @@ func (w *walk) judge() {
 	}
 }
 
-// gone are the registrations that are asked for, because the look does not list them.
+// gone returns the results of reading the registrations that the poll does not list.
 func (w *walk) gone() map[int64]bool {
 	g := map[int64]bool{}
 	if w.listing == nil {
@@ -261,7 +261,7 @@ func (w *walk) decide() {
 	w.check()
 }
 
-// noteJob fails for a second runner of one look's job.
+// noteJob fails the test if one poll creates a second runner for a job.
 func (w *walk) noteJob(j forgejov1.QueuedJob) {
 	by := w.decided[w.listing.Number]
 	if by == nil {
@@ -290,7 +290,7 @@ func (w *walk) check() {
 	}
 }
 
-// settle has everything happen that can, until nothing does. In the end no spare is renewed.
+// settle runs all possible events until nothing changes. Toward the end, no spare is replaced.
 func (w *walk) settle() {
 	for n := range 150 {
 		for k := range w.pool {
@@ -311,8 +311,9 @@ func (w *walk) settle() {
 	}
 }
 
-// TestNeverTooManyAndAlwaysEnough, in any order of things: never more runners than max, never a second one for a job that was
-// polled twice, all jobs served in the end, and the spares there (the seed's arithmetic; ARC#4138, ARC#4374, ARC#3200).
+// TestNeverTooManyAndAlwaysEnough checks, for any order of events, that there are never more runners than the maximum, that a job that was
+// polled twice never gets a second runner, that all jobs are eventually served, and that the spares exist (the seed's arithmetic; ARC#4138,
+// ARC#4374, ARC#3200).
 func TestNeverTooManyAndAlwaysEnough(t *testing.T) {
 	lost, renewed := 0, 0
 	for seed := range uint64(200) {

@@ -46,7 +46,7 @@ func serves(labels, runsOn []string) bool {
 	return len(runsOn) > 0 && len(missing(labels, runsOn)) == 0
 }
 
-// missing returns the entries of runsOn that labels lacks, sorted.
+// missing returns the entries of runsOn that are not in labels, sorted.
 func missing(labels, runsOn []string) []string {
 	var m []string
 	for _, l := range runsOn {
@@ -58,7 +58,7 @@ func missing(labels, runsOn []string) []string {
 	return slices.Compact(m)
 }
 
-// fair orders what is wanted so that the owner with the fewest runners comes first each time. Spares stay last.
+// fair orders the wanted runners so that the owner with the fewest runners comes first each time. Spares stay last.
 func fair(wants []Want, running map[int64]int) []Want {
 	owned := map[int64][]Want{}
 	var owners []int64

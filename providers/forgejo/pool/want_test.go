@@ -5,7 +5,8 @@ import (
 	"testing"
 )
 
-// TestLongNamesOfJobsAreCut: each runner's record has a copy, and whoever writes a workflow names its jobs.
+// TestLongNamesOfJobsAreCut checks that job names are truncated, because each RunnerInstance holds a copy and workflow authors choose the
+// names.
 func TestLongNamesOfJobsAreCut(t *testing.T) {
 	j := job(1)
 	j.Name = strings.Repeat("x", 254) + strings.Repeat("é", 1<<20)

@@ -11,7 +11,8 @@ import (
 )
 
 const (
-	// withheldAfter is how long a job has to wait beside an idle runner. Forgejo still lists a dead runner as idle for a minute.
+	// withheldAfter is how long a job must wait while a runner is idle before it counts as withheld. Forgejo still lists a dead runner as
+	// idle for a minute.
 	withheldAfter = 90 * time.Second
 	// withheldFor is how long a job counts as withheld without new evidence. It spans the start of the next spare, and bounds
 	// the delay in a pool that has no room for one.
@@ -25,9 +26,9 @@ type hold struct {
 	repository int64
 }
 
-// withheld finds the jobs that the server lists as waiting but gives to no runner, as behind a concurrency group. The API does not
-// mark them, so the evidence is an idle runner that could have taken them. Waiting says since when each job waits, and before is
-// the previous result.
+// withheld finds the jobs that the server lists as waiting but gives to no runner, for example because of a concurrency group. The API does
+// not mark them, so the evidence is an idle runner that could have taken them. waiting holds the time since which each job has waited, and
+// before is the previous result.
 func withheld(s State, waiting map[jobKey]time.Time, before map[jobKey]hold) map[jobKey]hold {
 	snap, limit := snapshotOf(s), s.Listing.Began.Add(-withheldAfter)
 	var idle []*forgejov1.RunnerInstance
@@ -51,7 +52,7 @@ func withheld(s State, waiting map[jobKey]time.Time, before map[jobKey]hold) map
 	return found
 }
 
-// startedRuns are the workflow runs with a running job. A concurrency group releases all jobs of a run at once.
+// startedRuns returns the workflow runs with a running job. A concurrency group releases all jobs of a run at once.
 func startedRuns(jobs []api.Job) map[int64]bool {
 	started := map[int64]bool{}
 	for _, j := range jobs {
@@ -62,8 +63,8 @@ func startedRuns(jobs []api.Job) map[int64]bool {
 	return started
 }
 
-// releasedRepositories are those in which a withheld job has stopped waiting. Forgejo 15 does not say which run a job is of, so any
-// other job of the repository may have been released with it.
+// releasedRepositories returns the repositories in which a withheld job has stopped waiting. Forgejo 15 does not report which run a job
+// belongs to, so any other job of the repository may have been released with it.
 func releasedRepositories(l *server.Listing, before map[jobKey]hold) map[int64]bool {
 	status := map[jobKey]api.JobStatus{}
 	for _, j := range l.Jobs {
@@ -84,8 +85,8 @@ func asksFor(i *forgejov1.RunnerInstance, j api.Job) bool {
 	return (handle == "" || handle == j.Handle) && serves(i.Spec.ForProvider.Config.Labels, j.RunsOn)
 }
 
-// withoutWithheld replaces the withheld jobs by one spare for each of their repositories. Targeted runners for them could fill
-// the pool, and keep out the very job that they wait behind.
+// withoutWithheld replaces the withheld jobs by one spare for each of their repositories. Targeted runners for them could fill the pool,
+// and block the job that they are waiting for.
 func (s State) withoutWithheld() State {
 	repositories := map[int64]bool{}
 	var jobs []api.Job
@@ -100,7 +101,7 @@ func (s State) withoutWithheld() State {
 	return s
 }
 
-// stranded names the targeted runners whose job is not among the pool's any more. They would wait for it until they time out.
+// stranded names the targeted runners whose job is no longer assigned to the pool. They would wait for it until they time out.
 func stranded(s State, snap snapshot) []string {
 	waits := map[string]bool{}
 	for _, j := range s.Jobs {
@@ -110,7 +111,7 @@ func stranded(s State, snap snapshot) []string {
 	for n := range s.Instances {
 		i := &s.Instances[n]
 		handle := child.Handle(i)
-		// In a queue that is too long to read the job may still wait, so the runner gets to ask for it first.
+		// If the queue is too long to read, the job may still be waiting, so the runner first gets a chance to request it.
 		known := s.Listing.All || snap.idle(i)
 		if handle != "" && !waits[handle] && known && !judged(i) && !snap.busy(i) && snap.available(i) {
 			names = append(names, i.Name)

@@ -24,7 +24,7 @@ func (w *world) unjudged() []forgejov1.RunnerInstance {
 	return slices.DeleteFunc(w.instances(), func(i forgejov1.RunnerInstance) bool { return judged(&i) })
 }
 
-// play some polls. After each, new runners come online, drained ones end, and the others ask the server for a job once.
+// play simulates some polls. After each, new runners come online, drained runners exit, and the others request a job once.
 func (w *world) play(polls int, credentials map[string]api.Registration) {
 	w.t.Helper()
 	for range polls {
@@ -110,7 +110,7 @@ func TestAMatrixThatIsReleasedGetsAllItsRunnersAtOnce(t *testing.T) {
 	}
 }
 
-// withoutReports loses a runner's reports, so that its job stays running.
+// withoutReports drops a runner's reports, so that its job stays running.
 type withoutReports struct{}
 
 func (withoutReports) RoundTrip(r *http.Request) (*http.Response, error) {

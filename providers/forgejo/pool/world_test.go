@@ -36,14 +36,14 @@ import (
 
 var linux = client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-linux"}
 
-// world is an API server with pool linux of tenant acme, the Forgejo whose queue it watches, and the pool's reconciler. What
-// becomes of runners the test says.
+// world is the test fixture: an API server with pool linux of tenant acme, the Forgejo server whose queue the pool watches, and the pool's
+// reconciler. The test controls what happens to runners.
 type world struct {
 	t        *testing.T
 	kube     client.WithWatch
 	forgejo  *forgejo.Server
 	clock    *clocktesting.FakeClock
-	stop     func() // The servers' looks.
+	stop     func() // Stops the servers' polls.
 	policies *fakeGuard
 	kinds    fakeKinds
 	trial    fakeTrial
@@ -53,7 +53,7 @@ type world struct {
 	looked   int64
 }
 
-// fakeGuard has guard rails, or says why not. How often it is asked is counted.
+// fakeGuard is a fake of Policies that succeeds or returns a set error. It counts its calls.
 type fakeGuard struct {
 	asked           int
 	err, releaseErr error
@@ -70,7 +70,7 @@ func (g *fakeGuard) Release(_ context.Context, r *forgejov1.Runner) error {
 	return g.releaseErr
 }
 
-// fakeKinds are one definition that machines need. It is served when it is said to be.
+// fakeKinds is a fake of Kinds with one CRD that machines need. The test sets whether the CRD is served.
 type fakeKinds struct{ served bool }
 
 func (*fakeKinds) Defined(c forgejov1.RunnerConfig) []string {
@@ -82,7 +82,7 @@ func (*fakeKinds) Defined(c forgejov1.RunnerConfig) []string {
 
 func (k *fakeKinds) Served(c forgejov1.RunnerConfig) bool { return c.VM == nil || k.served }
 
-// fakeTrial takes what it is tried with, or says why not. What is tried is counted.
+// fakeTrial is a fake dry run that succeeds or returns a set error. It counts its calls.
 type fakeTrial struct {
 	err   error
 	tried int
@@ -129,7 +129,7 @@ func newWorld(t *testing.T, edit ...func(*steading.RunnerPoolSpec)) *world {
 	return w
 }
 
-// runner of the pool, as it is composed.
+// runner returns the pool's Runner, as it is composed.
 func (w *world) runner(edit ...func(*steading.RunnerPoolSpec)) *forgejov1.Runner {
 	spec := settings(append([]func(*steading.RunnerPoolSpec){func(s *steading.RunnerPoolSpec) { s.Forgejo.URL = w.url }}, edit...)...)
 	return &forgejov1.Runner{
@@ -140,7 +140,7 @@ func (w *world) runner(edit ...func(*steading.RunnerPoolSpec)) *forgejov1.Runner
 	}
 }
 
-// restart the provider, which sees the API server through c.
+// restart restarts the provider, with c as its client.
 func (w *world) restart(c client.Client) {
 	w.t.Helper()
 	rec := record.NewFakeRecorder(1000)
@@ -189,7 +189,7 @@ func (w *world) reconcile() reconcile.Result {
 	return res
 }
 
-// written has the numbers of the status written, which is done seldom.
+// written advances the clock past the status rate limit, reconciles, and returns the pool.
 func (w *world) written() *forgejov1.Runner {
 	w.t.Helper()
 	w.clock.Step(statusInterval)
@@ -213,7 +213,7 @@ func (w *world) poll() reconcile.Result {
 	return w.reconcile()
 }
 
-// looks has the server looked at once more.
+// looks polls the server once more.
 func (w *world) looks() {
 	w.t.Helper()
 	if w.looked == 0 {
@@ -229,7 +229,7 @@ func (w *world) looks() {
 	w.looked = l.Number
 }
 
-// failedLook is one that the server spoils.
+// failedLook runs a poll that the server fails.
 func (w *world) failedLook() {
 	w.t.Helper()
 	w.clock.Step(30 * time.Second)
@@ -237,7 +237,7 @@ func (w *world) failedLook() {
 	w.reconcile()
 }
 
-// replaceToken in its Secret by another one of the same user.
+// replaceToken replaces the token in the Secret with another token of the same user.
 func (w *world) replaceToken() {
 	w.t.Helper()
 	token, err := w.forgejo.AddToken("ann", "write:organization")
@@ -271,7 +271,7 @@ func (w *world) have(n int) []forgejov1.RunnerInstance {
 	return all
 }
 
-// register a runner as its own controller does.
+// register registers a runner, as the instance controller does.
 func (w *world) register(i *forgejov1.RunnerInstance) {
 	w.t.Helper()
 	reg, err := w.session().Client().Register(context.Background(), i.Name, names.RegistrationMark("xr", i.Name))
@@ -284,7 +284,7 @@ func (w *world) register(i *forgejov1.RunnerInstance) {
 	w.must(w.kube.Status().Update(context.Background(), i))
 }
 
-// judge a runner, which is then released.
+// judge gives a runner a result, and releases it.
 func (w *world) judge(i *forgejov1.RunnerInstance, reason forgejov1.RunnerReason) {
 	w.t.Helper()
 	if reg := i.Status.AtProvider.Registration; reg != nil {
@@ -294,7 +294,7 @@ func (w *world) judge(i *forgejov1.RunnerInstance, reason forgejov1.RunnerReason
 	w.must(w.kube.Status().Update(context.Background(), i))
 }
 
-// gone takes a runner's record away, as its own controller does once it is deleted.
+// gone removes a deleted RunnerInstance, as the instance controller does.
 func (w *world) gone(i *forgejov1.RunnerInstance) {
 	w.t.Helper()
 	w.must(client.IgnoreNotFound(w.kube.Get(context.Background(), client.ObjectKeyFromObject(i), i)))
@@ -314,7 +314,7 @@ func (w *world) isGone() bool {
 	return kerrors.IsNotFound(w.kube.Get(context.Background(), linux, &forgejov1.Runner{}))
 }
 
-// edit the settings, as a new generation.
+// edit changes the settings, and increments the generation.
 func (w *world) edit(f func(*steading.RunnerPoolSpec)) {
 	w.t.Helper()
 	r := w.get()
@@ -323,7 +323,7 @@ func (w *world) edit(f func(*steading.RunnerPoolSpec)) {
 	w.must(w.kube.Update(context.Background(), r))
 }
 
-// told are the events on the claim since it was last asked.
+// told returns the events on the claim since the last call.
 func (w *world) told() []string {
 	var all []string
 	for {

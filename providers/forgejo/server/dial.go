@@ -17,14 +17,14 @@ import (
 
 const dialTimeout = 5 * time.Second
 
-// allowedBy is the setting that says where a server may be, for messages.
+// allowedBy is the name of the setting that lists the allowed server addresses, for use in messages.
 const allowedBy = "spec.allowedServers"
 
 // A dialer enforces the address policy. It remembers a failure that the user can fix, because the API client reports every dial
 // error as ErrUnavailable.
 type dialer struct {
 	policy address.Policy
-	// plain means HTTP without TLS, which needs an address that the operator has allowed.
+	// plain means HTTP without TLS, which needs an IP address that the operator has allowed.
 	plain bool
 
 	refusal atomic.Pointer[error]
@@ -62,7 +62,7 @@ func (d *dialer) mayBePlain(to string) error {
 		a.Addr(), d.policy.Setting, allowedBy)
 }
 
-// note remembers a refusal by the policy or an unknown host name. Any other result clears it.
+// note records a rejection by the policy or an unknown hostname. Any other result clears the record.
 func (d *dialer) note(err error) {
 	var (
 		refused *address.RefusedError

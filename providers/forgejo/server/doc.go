@@ -1,8 +1,8 @@
 // Package server polls Forgejo and Gitea servers. All pools with the same server, scope and token share one session.
 //
-// A session polls at the shortest interval of its pools. It lists the registrations first and the jobs second, so a job that is
-// taken in between is not counted twice. It then enqueues its pools, and the runners that changed state or were not listed. A
-// failed poll enqueues no runners, and invalidates [Session.Listing] until a poll succeeds.
+// A session polls at the shortest interval of its pools. It lists the registrations first and the jobs second, so a job that is taken in
+// between is not counted twice. It then enqueues its pools, and the runners that changed state or were not listed. A failed poll enqueues
+// no runners, and invalidates [Session.Listing] until a poll succeeds.
 //
-// Between polls it watches the registrations of the runners that run, so that a cancelled job is stopped within seconds.
+// Between polls it watches the registrations of running runners, so that a canceled job is stopped within seconds.
 package server

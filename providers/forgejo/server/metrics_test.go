@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// TestPollAgeGrowsByItself: a server that is never looked at again, or does not answer, is told by a metric that nobody has to
-// set, and that has a pool's labels only.
+// TestPollAgeGrowsByItself checks that the metric reveals a server that is no longer polled or does not respond, without any code setting
+// it. The metric has only a pool's labels.
 func TestPollAgeGrowsByItself(t *testing.T) {
 	w := newWorld(t, "127.0.0.0/8")
 	pool := client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-linux"}
@@ -31,7 +31,7 @@ func TestPollAgeGrowsByItself(t *testing.T) {
 	}
 }
 
-// age of the only pool's last look.
+// age returns the age of the only pool's last poll.
 func age(t *testing.T, s *Servers) float64 {
 	t.Helper()
 	r := prometheus.NewPedanticRegistry()

@@ -117,8 +117,7 @@ func (s *Session) pollOnce(ctx context.Context) {
 	}
 }
 
-// ask makes a poll's requests. An unknown version is read last, so that one fault always fails the same request with the same
-// message.
+// ask sends a poll's requests. An unknown version is read last, so that one fault always fails the same request with the same message.
 func (s *Session) ask(ctx context.Context, version string, a *api.Account) (Listing, string, error) {
 	user, err := s.User(ctx)
 	if err != nil {
@@ -146,7 +145,7 @@ func (s *Session) ask(ctx context.Context, version string, a *api.Account) (List
 	return Listing{User: user, Jobs: jobs, All: all, Runners: byID(listed, jobs)}, version, nil
 }
 
-// byID indexes the runners. One that a running job names is active, whatever its own status says.
+// byID indexes the runners by ID. A runner that a running job names is active, regardless of its own status.
 func byID(listed []api.Runner, jobs []api.Job) map[int64]api.Runner {
 	runners := make(map[int64]api.Runner, len(listed))
 	for _, r := range listed {

@@ -11,9 +11,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/address"
 )
 
-// An UnusableError means that a wrong token, address or setting keeps requests from being sent.
+// An UnusableError means that a wrong token, URL or setting prevents requests from being sent.
 type UnusableError struct {
-	// Reason of the condition QueueWatched.
+	// Reason is the reason for the condition QueueWatched.
 	Reason xpv2.ConditionReason
 
 	message string

@@ -11,7 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestReasonsAreDocumented: who looks up a reason of QueueWatched finds it there, also one that other conditions have.
+// TestReasonsAreDocumented checks that every reason of QueueWatched is documented for that condition, including reasons that other
+// conditions share.
 func TestReasonsAreDocumented(t *testing.T) {
 	raw, err := os.ReadFile("../../../docs/reasons.yaml")
 	if err != nil {

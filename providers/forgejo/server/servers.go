@@ -46,7 +46,7 @@ type Servers struct {
 
 	mu       sync.Mutex
 	sessions map[string]*Session
-	// budgets of tenants, by their namespaces.
+	// budgets holds the tenants' budgets, by namespace.
 	budgets map[string]*api.Budget
 	// tokens has the last token read from each Secret, and proven the last one with a successful poll.
 	tokens, proven map[tokenRef]string
@@ -105,7 +105,7 @@ func (s *Servers) Current(ctx context.Context, f steading.Forge, namespace strin
 	s.mu.Lock()
 	s.tokens[refOf(f, namespace)] = token
 	s.mu.Unlock()
-	if _, polled := session.Listing(); polled { // Another pool has the same token, so this one makes runners before the next poll.
+	if _, polled := session.Listing(); polled { // Another pool has the same token, so this pool creates runners before the next poll.
 		s.prove(session)
 	}
 	return session, nil
@@ -117,7 +117,7 @@ func (s *Servers) prove(one *Session) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range refs {
-		if s.tokens[r] == one.token { // It was not changed since.
+		if s.tokens[r] == one.token { // The token has not changed since.
 			s.proven[r] = one.token
 		}
 	}

@@ -20,10 +20,10 @@ type Listing struct {
 	Number int64
 	// Began is the start of the poll. The registrations were read first, then the jobs.
 	Began time.Time
-	// Jobs of the scope that wait or run, and whether these are all: see [api.Client.Queue].
+	// Jobs holds the scope's waiting and running jobs. All is true if that list is complete; see [api.Client.Queue].
 	Jobs []api.Job
 	All  bool
-	// User is the ID of the token's user in the user scope. Zero: unknown, or another scope.
+	// User is the ID of the token's user in the user scope. It is zero if unknown, or in another scope.
 	User int64
 	// Runners are the listed registrations by ID. An unlisted one may still exist.
 	Runners map[int64]api.Runner
@@ -47,7 +47,7 @@ type Poll struct {
 	Outage time.Duration
 	// Version of the server, empty while it is not known.
 	Version string
-	// Err is why it failed.
+	// Err is the error of a failed poll.
 	Err error
 }
 
@@ -63,7 +63,7 @@ type Session struct {
 	budget *api.Budget
 	// reading serializes Jobs. Many runners that end at once would otherwise each hold a copy of the list.
 	reading sync.Mutex
-	// nudge makes the poll loop recompute its timer.
+	// nudge signals the poll loop to recompute its timer.
 	nudge chan struct{}
 	// watching signals that a registration has to be watched.
 	watching chan struct{}
@@ -74,7 +74,7 @@ type Session struct {
 	pools   map[client.ObjectKey]subscription
 	tracked map[client.ObjectKey]*track
 	gone    map[int64]struct{}
-	// readings are the watch's, by the registration's ID.
+	// readings holds the watch's results, by registration ID.
 	readings map[int64]reading
 	running  bool
 	// asked means that an early poll was requested.
@@ -111,7 +111,7 @@ func newSession(s *Servers, key, url string, c *api.Client, d *dialer, b *api.Bu
 	}
 }
 
-// Client of the server. For one registration, ask [Session.Runner].
+// Client returns the server's API client. To read one registration, use [Session.Runner].
 func (s *Session) Client() *api.Client { return s.client }
 
 // Server returns the normalized URL, which all sessions with one server share.
@@ -210,8 +210,8 @@ func statusOf(handle string, jobs []api.Job) api.JobStatus {
 	return ""
 }
 
-// Subscribe makes the session poll at least once an interval, and enqueue the pool's Runner after each poll. A new session polls
-// at once.
+// Subscribe causes the session to poll at least once per interval, and to enqueue the pool's Runner after each poll. A new session polls
+// immediately.
 func (s *Session) Subscribe(pool client.ObjectKey, interval time.Duration, labels ...string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -239,7 +239,7 @@ func (s *Session) labels() []string {
 	return slices.Compact(all)
 }
 
-// Unsubscribe a pool.
+// Unsubscribe removes a pool's subscription.
 func (s *Session) Unsubscribe(pool client.ObjectKey) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -318,7 +318,7 @@ func (s *Session) begin() {
 	s.servers.begun.add(s)
 }
 
-// again makes the poll loop recompute when the next poll is due.
+// again signals the poll loop to recompute when the next poll is due.
 func (s *Session) again() {
 	select {
 	case s.nudge <- struct{}{}:

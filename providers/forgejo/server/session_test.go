@@ -68,7 +68,8 @@ func TestRegistrationsAreLookedAtBeforeJobs(t *testing.T) {
 	}
 }
 
-// TestAFailedLookJudgesNothing: whatever a server answers, the last look is not given out any more, and no runner is woken.
+// TestAFailedLookJudgesNothing checks that after a failed poll, whatever the response, the last listing is no longer returned and no runner
+// is enqueued.
 func TestAFailedLookJudgesNothing(t *testing.T) {
 	cases := map[string]struct {
 		fault  forgejo.Fault
@@ -118,7 +119,8 @@ func TestAFailedLookJudgesNothing(t *testing.T) {
 	}
 }
 
-// TestAFaultIsOneMessage, however many looks fail for it: who tells it goes by the message.
+// TestAFaultIsOneMessage checks that one fault gives the same message in every failed poll, because reporting depends on a change of the
+// message.
 func TestAFaultIsOneMessage(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
@@ -137,8 +139,8 @@ func TestAFaultIsOneMessage(t *testing.T) {
 	}
 }
 
-// TestATokenThatNeverWorkedReplacesNoneThatDid: the pool goes by it and says that it is refused, and what is out is looked after
-// by the one before; until there is one that works.
+// TestATokenThatNeverWorkedReplacesNoneThatDid checks that the pool uses the new token and reports its rejection, while existing runners
+// use the previous token until a new one works.
 func TestATokenThatNeverWorkedReplacesNoneThatDid(t *testing.T) {
 	w := newWorld(t, loopback)
 	good := w.session()
@@ -178,7 +180,7 @@ func TestATokenThatNeverWorkedReplacesNoneThatDid(t *testing.T) {
 	}
 }
 
-// TestAnOutageIsMeasured from the first look that failed to the first that went well.
+// TestAnOutageIsMeasured checks that an outage lasts from the first failed poll to the first successful poll.
 func TestAnOutageIsMeasured(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
@@ -200,7 +202,7 @@ func TestAnOutageIsMeasured(t *testing.T) {
 	}
 }
 
-// TestAScopeThatIsNotThereIsSaid, and is not taken for a token that is refused.
+// TestAScopeThatIsNotThereIsSaid checks that a missing scope is reported as such, and not as a rejected token.
 func TestAScopeThatIsNotThereIsSaid(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
@@ -214,7 +216,7 @@ func TestAScopeThatIsNotThereIsSaid(t *testing.T) {
 	}
 }
 
-// TestAJobIsAskedForUnlessALookIsYoungEnough.
+// TestAJobIsAskedForUnlessALookIsYoungEnough checks that a job is queried unless the last poll is recent enough.
 func TestAJobIsAskedForUnlessALookIsYoungEnough(t *testing.T) {
 	w := newWorld(t, loopback)
 	id, err := w.forgejo.Queue(forgejo.NewJob{Repository: "acme/web", Labels: []string{"docker"}})
@@ -293,7 +295,8 @@ func TestAGoneRunnerIsAskedForOnce(t *testing.T) {
 	}
 }
 
-// TestTheUserIsAskedForOnce, where the scope is the user's. It is nobody when it is not told, but while the server does not answer.
+// TestTheUserIsAskedForOnce checks that the user is queried once in the user scope. The ID is zero if the server does not reveal it, but an
+// unavailable server is an error.
 func TestTheUserIsAskedForOnce(t *testing.T) {
 	w := newWorld(t, loopback)
 	session := func(scope string) *Session {
@@ -332,7 +335,7 @@ func TestTheUserIsAskedForOnce(t *testing.T) {
 	}
 }
 
-// TestATokenThatIsDeletedFirst keeps no registration from being taken off (ARC#4655).
+// TestATokenThatIsDeletedFirst checks that runners can still be deregistered after the token's Secret is deleted (ARC#4655).
 func TestATokenThatIsDeletedFirst(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
@@ -381,7 +384,7 @@ func TestWhatATokenSecretLacksIsSaid(t *testing.T) {
 	}
 }
 
-// TestATokenThatIsNoneIsRefused before a server is asked, which is not to blame.
+// TestATokenThatIsNoneIsRefused checks that a malformed token is rejected before any request, so that the server is not blamed.
 func TestATokenThatIsNoneIsRefused(t *testing.T) {
 	w := newWorld(t)
 	s := w.secret()
@@ -393,7 +396,8 @@ func TestATokenThatIsNoneIsRefused(t *testing.T) {
 	}
 }
 
-// TestAQueueThatIsTooLong is looked at by what the pools serve, and nobody concludes from the look that a job does not wait.
+// TestAQueueThatIsTooLong checks that such a queue is filtered by the pools' labels, and that the listing is not taken as proof that a job
+// is not waiting.
 func TestAQueueThatIsTooLong(t *testing.T) {
 	w := newWorld(t, loopback)
 	for range 10_000 {
@@ -416,7 +420,8 @@ func TestAQueueThatIsTooLong(t *testing.T) {
 	}
 }
 
-// TestRunnersReadTheQueueInTurn: many that drain at once would fill the memory with lists of the same jobs.
+// TestRunnersReadTheQueueInTurn checks that reads of the queue are serialized. Many runners that drain at once would otherwise fill memory
+// with copies of the job list.
 func TestRunnersReadTheQueueInTurn(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()
@@ -437,7 +442,7 @@ func TestRunnersReadTheQueueInTurn(t *testing.T) {
 	must(t, errors.Join(<-read, <-read))
 }
 
-// TestAFailedLookKeepsNoLists: the memory is for the servers that can be looked at.
+// TestAFailedLookKeepsNoLists checks that a failed poll frees its lists, leaving the memory for servers that work.
 func TestAFailedLookKeepsNoLists(t *testing.T) {
 	w := newWorld(t, loopback)
 	_, err := w.forgejo.Queue(forgejo.NewJob{Repository: "acme/web", Labels: []string{"docker"}})
@@ -455,7 +460,7 @@ func TestAFailedLookKeepsNoLists(t *testing.T) {
 	}
 }
 
-// TestALoopbackServerIsRefused unless the operator allows it.
+// TestALoopbackServerIsRefused checks that a loopback server is rejected unless the operator allows it.
 func TestALoopbackServerIsRefused(t *testing.T) {
 	w := newWorld(t)
 	s := w.session()
@@ -475,7 +480,7 @@ func TestPlainHTTPOnlyWhereTheOperatorAllowsIt(t *testing.T) {
 	if err := newDialer("http://git", policy).mayBePlain("10.1.2.3:80"); err != nil {
 		t.Errorf("an allowed address: %v", err)
 	}
-	// It is refused before anything is sent.
+	// The address is rejected before anything is sent.
 	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
 	defer cancel()
 	d := newDialer("http://git", policy)
@@ -490,7 +495,7 @@ func TestPlainHTTPOnlyWhereTheOperatorAllowsIt(t *testing.T) {
 	}
 }
 
-// TestANameThatDoesNotResolve is most likely misspelt; one that may resolve in a moment is not.
+// TestANameThatDoesNotResolve distinguishes an unknown hostname, which is most likely misspelled, from a temporary DNS failure.
 func TestANameThatDoesNotResolve(t *testing.T) {
 	failed := errors.New("the server does not answer")
 	for misspelt, dns := range map[bool]*net.DNSError{
@@ -506,7 +511,8 @@ func TestANameThatDoesNotResolve(t *testing.T) {
 	}
 }
 
-// TestAServerIsOneHoweverItIsWritten, but for the case of its path, which is a matter of the server.
+// TestAServerIsOneHoweverItIsWritten checks that different spellings of a URL name the same server, except for the case of the path, which
+// the server interprets.
 func TestAServerIsOneHoweverItIsWritten(t *testing.T) {
 	org := steading.ForgejoScope{Organization: "acme"}
 	cases := map[string]struct {
@@ -558,7 +564,7 @@ func TestASessionThatNobodyUsesEnds(t *testing.T) {
 	}
 }
 
-// TestASessionThatIsTakenUpAgainLooksAnew, and at once: its last look may be of long ago.
+// TestASessionThatIsTakenUpAgainLooksAnew checks that a reused session polls immediately, since its last poll may be old.
 func TestASessionThatIsTakenUpAgainLooksAnew(t *testing.T) {
 	w := newWorld(t, loopback)
 	s := w.session()

@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Pools that took one server for two would each make a runner for every job.
+// Pools that treated one server as two would each create a runner for every job.
 func TestOneServerInEverySpelling(t *testing.T) {
 	plain := steading.ForgeOf(steading.ForgejoServer{URL: "https://git.example.com", Scope: steading.ForgejoScope{Organization: "acme"}}, nil)
 	for url, want := range map[string]bool{

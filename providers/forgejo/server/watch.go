@@ -12,23 +12,23 @@ import (
 )
 
 const (
-	// WatchInterval is the time between two readings of the watched registrations. A runner makes as many requests itself.
+	// WatchInterval is the time between two reads of the watched registrations. A runner itself sends requests at the same rate.
 	WatchInterval = 2 * time.Second
 	// watchTimeout limits one round of readings.
 	watchTimeout = 30 * time.Second
-	// runnersPerPage is what servers list by default.
+	// runnersPerPage is the servers' default page size.
 	runnersPerPage = 50
 )
 
-// A reading is what the watch has learned of a registration.
+// A reading is the watch's observation of a registration.
 type reading struct {
 	// runner is nil if the registration is gone.
 	runner *api.Runner
 	began  time.Time
 }
 
-// Watch reads a tracked instance's registration between polls too. The server does not tell a runner that its job was cancelled.
-// It only deletes the registration, and the job goes on until the runner is stopped.
+// Watch causes a tracked instance's registration to be read between polls too. The server does not notify a runner that its job was
+// canceled. It only deletes the registration, and the job continues until the runner is stopped.
 func (s *Session) Watch(instance client.ObjectKey) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -41,8 +41,8 @@ func (s *Session) Watch(instance client.ObjectKey) {
 	}
 }
 
-// Listed returns what the last poll or the watch has read of a registration, or nil, and when that reading began. The time is zero
-// if there is no valid listing.
+// Listed returns a registration from the last poll or the watch, or nil, and the time when that read began. The time is zero if there is no
+// valid listing.
 func (s *Session) Listed(id int64) (*api.Runner, time.Time) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -58,7 +58,7 @@ func (s *Session) Listed(id int64) (*api.Runner, time.Time) {
 	return nil, s.listing.Began
 }
 
-// watch reads the watched registrations until ctx is done. It runs beside the polls, which may take minutes.
+// watch reads the watched registrations until ctx is done. It runs concurrently with the polls, which may take minutes.
 func (s *Session) watch(ctx context.Context) {
 	for ctx.Err() == nil {
 		if len(s.watched()) == 0 {
@@ -91,8 +91,8 @@ func (s *Session) watched() map[int64]client.ObjectKey {
 	return all
 }
 
-// readWatched lists the registrations if that takes fewer requests than reading each. It leaves errors for the polls to report,
-// and asks nothing while they fail.
+// readWatched reads the watched registrations. It lists them if that takes fewer requests than reading each. It leaves errors for the polls
+// to report, and sends no requests while polls fail.
 func (s *Session) readWatched(ctx context.Context) {
 	if s.Poll().Outcome != steading.PollSucceeded {
 		return
@@ -124,8 +124,8 @@ func (s *Session) readWatched(ctx context.Context) {
 	}
 }
 
-// note stores a reading that is news, and enqueues its instance. That an active runner seems idle is none: the polls know better,
-// since they also read the jobs.
+// note stores a reading that shows a change, and enqueues its instance. It ignores an active runner that appears idle: polls are more
+// reliable there, since they also read the jobs.
 func (s *Session) note(instance client.ObjectKey, read reading) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -29,7 +29,7 @@ var (
 	windows = client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme-windows"}
 )
 
-// world is a Forgejo with organization acme, and servers that look at it.
+// world is the test fixture: a Forgejo server with organization acme, and the Servers that poll it.
 type world struct {
 	t         *testing.T
 	forgejo   *forgejo.Server
@@ -42,7 +42,7 @@ type world struct {
 	instances *queue
 }
 
-// queue notes who is woken.
+// queue records the enqueued objects.
 type queue struct {
 	workqueue.TypedRateLimitingInterface[reconcile.Request]
 	mu    sync.Mutex
@@ -55,7 +55,7 @@ func (q *queue) Add(r reconcile.Request) {
 	q.woken = append(q.woken, r.Name)
 }
 
-// take who was woken, sorted.
+// take returns the enqueued names, sorted, and clears them.
 func (q *queue) take() []string {
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -116,7 +116,7 @@ func (w *world) session() *Session {
 	return s
 }
 
-// secret of the token.
+// secret returns the token's Secret.
 func (w *world) secret() *corev1.Secret {
 	w.t.Helper()
 	s := &corev1.Secret{}
@@ -124,7 +124,7 @@ func (w *world) secret() *corev1.Secret {
 	return s
 }
 
-// until something is so.
+// until waits until a condition is true.
 func (w *world) until(what string, so func() bool) {
 	w.t.Helper()
 	for begin := time.Now(); !so(); time.Sleep(time.Millisecond) {
@@ -134,7 +134,7 @@ func (w *world) until(what string, so func() bool) {
 	}
 }
 
-// looked waits for a look after this one.
+// looked waits for a listing with a number greater than after.
 func (w *world) looked(s *Session, after int64) Listing {
 	w.t.Helper()
 	w.until("there is another look", func() bool {
