@@ -12,16 +12,16 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
-// linkLocal networks are where most clouds have their metadata services.
+// linkLocal holds the link-local networks, in which most clouds have their metadata services.
 var linkLocal = []netip.Prefix{netip.MustParsePrefix("169.254.0.0/16"), netip.MustParsePrefix("fe80::/10")}
 
-// metadataPorts are where metadata services answer: all of them on 80, Google's on the next three, Azure's on the last.
+// metadataPorts are the ports of metadata services: all use 80, Google's also uses the next three, and Azure's the last.
 var metadataPorts = []uint16{80, 987, 988, 8080, 32526}
 
-// APIServerPorts are TCP ports that API servers listen on, besides 443 and 6443.
+// APIServerPorts are TCP ports that API servers listen on, in addition to 443 and 6443.
 type APIServerPorts []uint16
 
-// Validate refuses ports that cannot be opened at every address.
+// Validate rejects ports that cannot be opened for every IP address.
 func (ports APIServerPorts) Validate() error {
 	for _, p := range ports {
 		if p == 0 || slices.Contains(metadataPorts, p) {
@@ -31,11 +31,12 @@ func (ports APIServerPorts) Validate() error {
 	return nil
 }
 
-// Egress lets pods reach everything but the metadata services, where clouds give out the credentials of their nodes.
+// Egress returns rules that let pods reach everything except the metadata services, where clouds expose the credentials of their nodes.
 //
-// The rules have the one form that all common network plugins read alike; engines_test.go has their differences. Cilium matches
-// neither pods nor nodes by address, so pods have a selector and the API server a rule without peers. The AWS VPC CNI gets except
-// and /0 wrong, so the open networks are listed. DNS is open everywhere, since a node's cache has a link-local address.
+// The rules use the only form that all common network plugins interpret alike; engines_test.go models their differences. Cilium matches
+// neither pods nor nodes by IP address, so pods are matched by a selector, and the API server by a rule without peers. The AWS VPC CNI
+// mishandles except and /0, so the open networks are listed explicitly. DNS is open everywhere, since a node's DNS cache has a link-local
+// address.
 func Egress(apiServerPorts ...uint16) []networkingv1.NetworkPolicyEgressRule {
 	peers := append([]networkingv1.NetworkPolicyPeer{{NamespaceSelector: &metav1.LabelSelector{}}}, blocks(openNetworks())...)
 	ports := []networkingv1.NetworkPolicyPort{port(corev1.ProtocolUDP, 53)}

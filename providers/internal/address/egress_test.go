@@ -9,7 +9,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 )
 
-// reached reports whether pods get at an address, at any port.
+// reached reports whether pods can reach an IP address on any port.
 func reached(rules []networkingv1.NetworkPolicyEgressRule, a netip.Addr) bool {
 	in := func(cidr string) bool { return netip.MustParsePrefix(cidr).Contains(a) }
 	for _, r := range rules {
@@ -36,7 +36,7 @@ func TestPodsDoNotReachMetadataServices(t *testing.T) {
 	}
 }
 
-// TestPodsReachWhatClaimsMayName: what a claim may name and what pods reach go by the same list.
+// TestPodsReachWhatClaimsMayName checks that the addresses that claims may name and the addresses that pods can reach follow the same list.
 func TestPodsReachWhatClaimsMayName(t *testing.T) {
 	for _, a := range metadataServices {
 		if reached(Egress(), a) {

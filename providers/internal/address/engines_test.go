@@ -12,7 +12,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// An engine is how a network plugin departs from the specification of egress rules. These are models: no packet is sent.
+// An engine models how a network plugin deviates from the specification of egress rules. No packet is sent.
 type engine struct {
 	// An ipBlock matches neither pods nor nodes (cilium/cilium#47827).
 	blocksAreExternal bool
@@ -136,7 +136,7 @@ func TestAPIServerOnAnotherPort(t *testing.T) {
 	}
 }
 
-// TestEnginesShowTheReportedFaults checks the models, with the obvious policy.
+// TestEnginesShowTheReportedFaults checks that the models reproduce the reported faults with a naive policy.
 func TestEnginesShowTheReportedFaults(t *testing.T) {
 	var obvious []rule
 	if err := yaml.UnmarshalStrict([]byte(`

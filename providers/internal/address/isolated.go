@@ -18,7 +18,7 @@ var reserved = []string{
 	"192.168.0.0/16", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/3",
 }
 
-// publicNetworks leave IPv6 out, because pods often have public IPv6 addresses.
+// publicNetworks returns the public IPv4 networks. It omits IPv6, because pods often have public IPv6 addresses.
 var publicNetworks = sync.OnceValue(func() []string {
 	closed := metadataNetworks()
 	for _, cidr := range reserved {

@@ -15,7 +15,7 @@ import (
 
 var update = flag.Bool("update", false, "write the egress of the providers' network policies anew")
 
-// TestProvidersReachNoMoreThanPods: the manifests of the providers' own network policies cannot share code.
+// TestProvidersReachNoMoreThanPods checks the manifests of the providers' own network policies, which cannot share code with Egress.
 func TestProvidersReachNoMoreThanPods(t *testing.T) {
 	for _, file := range providerPolicies(t) {
 		if diff := cmp.Diff(Egress(), egressIn(t, file)); diff != "" {

@@ -18,12 +18,12 @@ import (
 type Policy struct {
 	// What names the kind of claim in messages, such as "context".
 	What string
-	// Setting and AllowedBy name fields in messages: the claim's address (spec.server) and the operator's allowlist
+	// Setting and AllowedBy name fields in messages: the claim's server field (spec.server) and the operator's allowlist
 	// (spec.allowedTargets).
 	Setting, AllowedBy string
 	// Allowed networks are exempt from the restrictions.
 	Allowed []netip.Prefix
-	// ControlPlane are the addresses of the control plane's own API server.
+	// ControlPlane holds the IP addresses of the control plane's own API server.
 	ControlPlane []netip.Addr
 }
 
@@ -45,7 +45,7 @@ var metadataServices = []netip.Addr{
 	netip.MustParseAddr("fd00:ec2::254"), netip.MustParseAddr("100.100.100.200"), netip.MustParseAddr("168.63.129.16"),
 }
 
-// translated addresses carry an IPv4 address in their last four bytes (RFC 6052).
+// translated is the NAT64 prefix, whose addresses carry an IPv4 address in their last four bytes (RFC 6052).
 var translated = netip.MustParsePrefix("64:ff9b::/96")
 
 // thisNetwork is treated by some systems like the loopback address.
@@ -88,7 +88,7 @@ func (p Policy) special(a netip.Addr) string {
 	return ""
 }
 
-// Dialer connects to addresses that the policy allows.
+// Dialer returns a dialer that connects only to addresses that the policy allows.
 func (p Policy) Dialer(timeout time.Duration) *net.Dialer {
 	return &net.Dialer{
 		Timeout:   timeout,
@@ -103,14 +103,14 @@ func (p Policy) Dialer(timeout time.Duration) *net.Dialer {
 	}
 }
 
-// Key identifies what the policy allows.
+// Key returns a string that identifies what the policy allows.
 func (p Policy) Key() string { return fmt.Sprint(p.Allowed, p.ControlPlane) }
 
 // A RefusedError means that a server's address is forbidden.
 type RefusedError struct {
-	// Address is what the server's name resolved to.
+	// Address is the IP address that the server's hostname resolved to.
 	Address netip.Addr
-	// What describes it, such as "a loopback address".
+	// What describes the address, such as "a loopback address".
 	What string
 
 	policy Policy

@@ -13,7 +13,7 @@ func TestPolicy(t *testing.T) {
 	}
 	cases := map[string]struct {
 		reason string
-		want   string // empty: it is taken
+		want   string // empty if the address is accepted
 	}{
 		"203.0.113.7":              {reason: "Any host of the world is taken."},
 		"10.0.0.7":                 {reason: "So is one of a private network."},

@@ -22,8 +22,8 @@ var fields = map[string]bool{
 	"target": true, "guest": true, "maxGuest": true,
 }
 
-// Check refuses an object with a quantity so large or small that arithmetic on it would stall the process. It takes decoded JSON.
-// Call it before converting to a typed object, because the conversion itself can stall.
+// Check rejects an object with a quantity so large or small that arithmetic on it would stall the process. It takes decoded JSON. Call it
+// before converting to a typed object, because the conversion itself can stall.
 func Check(obj any) error { return check("", obj, false) }
 
 func check(path string, v any, amount bool) error {

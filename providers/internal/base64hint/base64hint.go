@@ -1,4 +1,4 @@
-// Package base64hint explains a refused credential that was copied without decoding it.
+// Package base64hint provides a hint for a rejected credential that was copied without decoding it from base64.
 package base64hint
 
 import (
@@ -6,11 +6,11 @@ import (
 	"encoding/base64"
 )
 
-// Advice is the hint for a value to which it [Applies].
+// Advice is the hint for a value for which [Applies] returns true.
 const Advice = "it looks as if it is still base64 encoded, as kubectl get secret prints it: decode it with base64 -d, and store the result"
 
-// Applies reports whether a value is text in base64. A random token may be valid base64 too, but does not decode to text.
-// It is a guess: use it to explain a refusal, never to refuse.
+// Applies reports whether a value is base64-encoded text. A random token may also be valid base64, but does not decode to text. The result
+// is a heuristic: use it to explain a rejection, never to reject a value.
 func Applies(value string) bool {
 	const shortest = 6
 	text, err := base64.StdEncoding.DecodeString(value)

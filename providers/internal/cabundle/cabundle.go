@@ -1,4 +1,4 @@
-// Package cabundle reads the CA bundles that users give. Unlike [x509.CertPool.AppendCertsFromPEM] it skips nothing, so that a pasted
+// Package cabundle parses the CA bundles that users provide. Unlike [x509.CertPool.AppendCertsFromPEM] it skips nothing, so that a pasted
 // private key or a damaged certificate is reported instead of ignored.
 package cabundle
 

@@ -1,8 +1,8 @@
-// Package chartsecrets carries the Secrets of components between an environment and a bundle. A key that a chart has generated
-// belongs to the data that it locks.
+// Package chartsecrets transfers the Secrets of components between an environment and a bundle. A key that a chart has generated must stay
+// with the data that it protects.
 //
-// Only provider-runtime reaches the environment, and only provider-backup the bundle. So they travel in a Secret of steading-system,
-// the carrier.
+// Only provider-runtime can access the environment, and only provider-backup can access the bundle. The Secrets are therefore passed in a
+// Secret in steading-system, called the carrier.
 package chartsecrets
 
 import (
@@ -24,17 +24,17 @@ import (
 
 const (
 	entry = "secrets.json.gz"
-	// maxPlain is what a bundle's artifact may hold.
+	// maxPlain is the size limit of a bundle's artifact.
 	maxPlain = 16 << 20
 )
 
-// ErrTooLarge says that Secrets do not fit into a carrier.
+// ErrTooLarge indicates that the Secrets do not fit into a carrier.
 var ErrTooLarge = errors.New("the components' Secrets have more than 1 MiB when compressed, or 16 MiB before")
 
-// A List has Secrets with their name, their component's label and their content.
+// A List holds Secrets with only their name, their component label and their content.
 type List []corev1.Secret
 
-// With returns the list with a further Secret, without the metadata that belongs to its cluster.
+// With returns the list with s appended, without its cluster-specific metadata.
 func (l List) With(s corev1.Secret) List {
 	return append(l, corev1.Secret{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "v1", Kind: "Secret"},
@@ -72,7 +72,7 @@ func (l List) Marshal() ([]byte, error) {
 	return json.Marshal(document{metav1.TypeMeta{APIVersion: "v1", Kind: "List"}, l})
 }
 
-// Parse reads what [List.Marshal] wrote. Its error quotes nothing.
+// Parse parses the output of [List.Marshal]. Its error never quotes the input.
 func Parse(plain []byte) (List, error) {
 	var d document
 	if json.Unmarshal(plain, &d) != nil {
@@ -81,7 +81,7 @@ func Parse(plain []byte) (List, error) {
 	return d.Items, nil
 }
 
-// Write creates a carrier that goes with its owner. One that exists stays as it is.
+// Write creates a carrier that is deleted with its owner. An existing carrier is left unchanged.
 func (l List) Write(ctx context.Context, c client.Writer, name string, owner metav1.OwnerReference) error {
 	plain, err := l.Marshal()
 	if err != nil {
@@ -102,7 +102,7 @@ func (l List) Write(ctx context.Context, c client.Writer, name string, owner met
 	}))
 }
 
-// Read returns what a carrier holds, or nothing if there is none.
+// Read returns the Secrets in a carrier, or nil if the carrier does not exist.
 func Read(ctx context.Context, c client.Reader, name string) (List, error) {
 	carrier := &corev1.Secret{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, carrier); err != nil {
@@ -119,7 +119,7 @@ func Read(ctx context.Context, c client.Reader, name string) (List, error) {
 	return Parse(plain)
 }
 
-// ForRelease returns a Secret that Helm takes over as the release's own.
+// ForRelease returns a copy of a Secret that Helm adopts as part of the release.
 func ForRelease(s corev1.Secret, namespace, release string) *corev1.Secret {
 	own := s.DeepCopy()
 	own.Namespace, own.Annotations = namespace, map[string]string{"meta.helm.sh/release-name": release, "meta.helm.sh/release-namespace": namespace}

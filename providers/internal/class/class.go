@@ -1,7 +1,7 @@
-// Package class puts pods and volumes into one of the operator's classes. It knows no client.
+// Package class applies one of the operator's classes to pods and volumes. It makes no API calls.
 //
-// An environment's class holds in two steps. Steading adds it to whatever it deploys, with [Pod] and [Volume]. The admission policy
-// refuse-leaving-classes then refuses what does not have it, by the annotations that [Mark] puts on the namespace.
+// An environment's class is enforced in two steps. Steading adds it to everything that it deploys, with [Pod] and [Volume]. The admission
+// policy refuse-leaving-classes then rejects objects without it, based on the annotations that [Mark] puts on the namespace.
 package class
 
 import (
@@ -16,7 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Overhead returns what each pod counts in the quota beyond its containers. It is zero for nil.
+// Overhead returns the resources that each pod counts toward the quota in addition to its containers. It is zero for nil.
 func Overhead(c *v1alpha1.GrantedClass) steading.Resources {
 	if c == nil {
 		return steading.Resources{}

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Mark describes a class on a namespace, for the admission policy. It empties what have, the namespace as it is, says of an earlier
-// class. The class and have may be nil.
+// Mark records a class in a namespace's label and annotations, for the admission policy. have is the existing namespace; its values from an
+// earlier class are set to empty strings. The class and have may be nil.
 func Mark(ns, have *corev1.Namespace, c *v1alpha1.GrantedClass) {
 	have = cmp.Or(have, &corev1.Namespace{})
 	if c != nil || have.Labels[names.LabelClass] != "" {
@@ -28,7 +28,7 @@ func Mark(ns, have *corev1.Namespace, c *v1alpha1.GrantedClass) {
 	}
 }
 
-// Marked reports whether a namespace describes this class, or no class for nil.
+// Marked reports whether a namespace is marked with this class, or with no class if c is nil.
 func Marked(ns *corev1.Namespace, c *v1alpha1.GrantedClass) bool {
 	for key, value := range annotations(c) {
 		if ns.Annotations[key] != value {
@@ -38,7 +38,7 @@ func Marked(ns *corev1.Namespace, c *v1alpha1.GrantedClass) bool {
 	return ns.Labels[names.LabelClass] == c.GetName()
 }
 
-// annotations has the same keys for every class. All values are empty for nil.
+// annotations returns a class's namespace annotations, with the same keys for every class. All values are empty for nil.
 func annotations(c *v1alpha1.GrantedClass) map[string]string {
 	var tolerations, userNamespace string
 	if c != nil {

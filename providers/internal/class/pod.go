@@ -12,7 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Pod adds a class to a pod. If the pod asks for something else, the error says what. A nil class leaves the pod as it is.
+// Pod applies a class to a pod. It returns an error that names the setting if the pod contradicts the class. A nil class leaves the pod
+// unchanged.
 func Pod(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) error {
 	if c == nil {
 		return nil
@@ -26,7 +27,7 @@ func Pod(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) error {
 	if c.UserNamespace {
 		pod.HostUsers = new(false)
 	}
-	// The pod may share its map and its slice with another.
+	// The pod may share its map and its slice with another pod.
 	if len(c.NodeSelector) > 0 {
 		selector := NodeSelector(c.ClassSettings)
 		maps.Copy(selector, pod.NodeSelector)
@@ -69,7 +70,7 @@ func leaves(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) string {
 	return ""
 }
 
-// NodeSelector returns a class's node selector as a pod has it.
+// NodeSelector returns a class's node selector in the form of a pod spec.
 func NodeSelector(s v1alpha1.ClassSettings) map[string]string {
 	selector := make(map[string]string, len(s.NodeSelector))
 	for key, value := range s.NodeSelector {
@@ -78,7 +79,7 @@ func NodeSelector(s v1alpha1.ClassSettings) map[string]string {
 	return selector
 }
 
-// Extended returns the extended resources that a container asks for. Kubernetes demands a limit for each.
+// Extended returns the extended resources that a container requests. Kubernetes requires a limit for each.
 func Extended(r corev1.ResourceRequirements) map[string]int64 {
 	all := map[string]int64{}
 	for name, amount := range r.Limits {
@@ -89,8 +90,8 @@ func Extended(r corev1.ResourceRequirements) map[string]int64 {
 	return all
 }
 
-// Volume returns the storage class of a volume claim that asks for the given one, or for none. If the result is empty, the claim stays
-// as it is.
+// Volume returns the storage class for a volume claim that requests asked, which may be empty. An empty result means that the claim stays
+// unchanged.
 func Volume(c *v1alpha1.GrantedClass, asked string) (string, error) {
 	if c == nil || c.StorageClassName == "" {
 		return "", nil

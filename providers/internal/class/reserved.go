@@ -12,12 +12,12 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Reserved returns what leads to the nodes of the classes, or nil.
+// Reserved returns the taints, RuntimeClasses and extended resources that give access to the nodes of the classes, or nil.
 func Reserved(classes []v1alpha1.Class) *v1alpha1.Reserved {
 	var taints, runtimes, resources []string
 	for _, c := range classes {
 		for _, t := range Tolerations(c.ClassSettings) {
-			// Kubernetes puts these on any node that is in trouble.
+			// Kubernetes puts these taints on any unhealthy node.
 			if !strings.HasPrefix(t.Key, "node.kubernetes.io/") {
 				taints = append(taints, Spell(t))
 			}
@@ -38,7 +38,7 @@ func Reserved(classes []v1alpha1.Class) *v1alpha1.Reserved {
 	return &v1alpha1.Reserved{Taints: set(taints), RuntimeClasses: set(runtimes), ExtendedResources: set(resources)}
 }
 
-// MarkReserved is [Mark] for what is closed to a namespace. Both have and r may be nil.
+// MarkReserved is like [Mark], for the settings that a namespace may not use. Both have and r may be nil.
 func MarkReserved(ns, have *corev1.Namespace, r *v1alpha1.Reserved) {
 	r = cmp.Or(r, &v1alpha1.Reserved{})
 	for key, list := range map[string][]string{

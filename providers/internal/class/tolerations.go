@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// anything stands for every key, value or effect.
+// anything is the wildcard for a key, value or effect.
 const anything = "*"
 
 // addedByKubernetes are the tolerations that the API server's admission plugins add to pods.
@@ -19,7 +19,7 @@ var addedByKubernetes = []string{
 	corev1.TaintNodeMemoryPressure + "=*:NoSchedule",
 }
 
-// Spell writes a toleration as key=value:effect, as the admission policy does.
+// Spell formats a toleration as key=value:effect, as the admission policy does.
 func Spell(t corev1.Toleration) string {
 	value := t.Value
 	if t.Operator != "" && t.Operator != corev1.TolerationOpEqual {
@@ -28,7 +28,7 @@ func Spell(t corev1.Toleration) string {
 	return cmp.Or(t.Key, anything) + "=" + value + ":" + cmp.Or(string(t.Effect), anything)
 }
 
-// Tolerations returns a class's own tolerations as a pod has them.
+// Tolerations returns a class's own tolerations in the form of a pod spec.
 func Tolerations(s v1alpha1.ClassSettings) []corev1.Toleration {
 	all := make([]corev1.Toleration, 0, len(s.Tolerations))
 	for _, t := range s.Tolerations {
@@ -39,7 +39,7 @@ func Tolerations(s v1alpha1.ClassSettings) []corev1.Toleration {
 	return all
 }
 
-// tolerated lists what a pod of the class may tolerate.
+// tolerated lists the tolerations that a pod of the class may have.
 func tolerated(c *v1alpha1.GrantedClass) []string {
 	var all []string
 	for _, t := range Tolerations(c.ClassSettings) {
@@ -52,7 +52,7 @@ func tolerated(c *v1alpha1.GrantedClass) []string {
 	return slices.Concat(all, c.AddedTolerations, addedByKubernetes)
 }
 
-// covered reports whether a toleration asks for no more than one of a list.
+// covered reports whether a toleration is no broader than some entry of the list.
 func covered(t corev1.Toleration, list []string) bool {
 	for _, operator := range []corev1.TolerationOperator{t.Operator, corev1.TolerationOpExists} {
 		for _, effect := range []corev1.TaintEffect{t.Effect, ""} {

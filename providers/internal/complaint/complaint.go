@@ -1,4 +1,4 @@
-// Package complaint finds the line of a program's stderr that says why it has failed.
+// Package complaint extracts the line of a process's stderr that explains why it failed.
 package complaint
 
 import (
@@ -15,8 +15,8 @@ var (
 	quotedData = regexp.MustCompile(`(near|entry|value:?|for (type|enum) [^:]+:|range:) ['"].*`)
 )
 
-// A Writer keeps one line of a program's stderr: the first that reports an error, or else the last. The other lines are where
-// databases quote rows and statements, which must not reach a status or a log.
+// A Writer retains one line of a process's stderr: the first that reports an error, or else the last. Databases quote rows and statements
+// in the other lines, which must not reach a status or a log.
 type Writer struct {
 	line        []byte
 	first, last string
@@ -41,7 +41,7 @@ func (w *Writer) endLine() {
 	}
 }
 
-// String returns the line without the data that it quotes. It is empty if the program has printed nothing.
+// String returns the line with any quoted data redacted. It is empty if the process printed nothing.
 func (w *Writer) String() string {
 	w.endLine()
 	return quotedData.ReplaceAllString(cmp.Or(w.first, w.last), "$1 [redacted]")

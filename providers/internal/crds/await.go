@@ -24,14 +24,14 @@ const (
 	kindsSaid  = 10 * time.Second
 )
 
-// Discovery tells which kinds of a group and version the API server serves.
+// Discovery lists the kinds of a group and version that the API server serves.
 type Discovery interface {
 	ServerResourcesForGroupVersion(groupVersion string) (*metav1.APIResourceList, error)
 }
 
-// Await waits until the API server serves all the kinds, and periodically logs the missing ones. A provider can start before its
-// CRDs and those of the claims are installed. Without Await, its controllers would retry only every ten seconds and end the
-// process after two minutes.
+// Await waits until the API server serves all the kinds, and periodically logs the missing ones. A provider can start before its CRDs and
+// those of the claims are installed. Without Await, its controllers would retry only every ten seconds and terminate the process after two
+// minutes.
 func Await(ctx context.Context, d Discovery, l logging.Logger, kinds ...schema.GroupVersionKind) error {
 	var missing []string
 	sometimes := rate.Sometimes{Interval: kindsSaid}

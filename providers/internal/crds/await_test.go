@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// growing serves one kind more each time it is asked.
+// growing is a fake discovery client that serves one more kind on each call.
 type growing struct {
 	kinds []string
 	asked int

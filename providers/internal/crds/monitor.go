@@ -28,11 +28,11 @@ import (
 
 // Times between two checks, unless a CRD changes.
 const (
-	// Recheck applies while something is wrong.
+	// Recheck applies while a CRD is missing, outdated or unreadable.
 	Recheck = 30 * time.Second
-	// usual applies while all is well.
+	// usual applies while all CRDs are current.
 	usual = 5 * time.Minute
-	// starting applies until the API server has answered once.
+	// starting applies until the API server has responded once.
 	starting = time.Second
 )
 
@@ -53,7 +53,7 @@ type Options struct {
 	Log    logging.Logger
 }
 
-// A Monitor keeps checking the CRDs of one provider. It runs on every replica, so a new leader has the results already.
+// A Monitor periodically checks the CRDs of one provider. It runs on every replica, so a new leader already has the results.
 type Monitor struct {
 	o       Options
 	changed chan struct{}
@@ -103,7 +103,8 @@ func (m *Monitor) Verdict(ctx context.Context, kind string) (definitions.Verdict
 	return definitions.Judge(m.o.Provider, found...), nil
 }
 
-// Changes returns a source that calls all and enqueues the result whenever a verdict may have changed.
+// Changes returns a source that calls all, and enqueues the requests that it returns, whenever the result of [Monitor.Verdict] may have
+// changed.
 func (m *Monitor) Changes(all handler.MapFunc) source.Source {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -112,7 +113,7 @@ func (m *Monitor) Changes(all handler.MapFunc) source.Source {
 	return source.Channel(events, handler.EnqueueRequestsFromMapFunc(all))
 }
 
-// NeedLeaderElection is false.
+// NeedLeaderElection returns false, so that the monitor runs on every replica.
 func (m *Monitor) NeedLeaderElection() bool { return false }
 
 // Start checks until ctx is done.
@@ -160,7 +161,7 @@ func (m *Monitor) Check(ctx context.Context) time.Duration {
 	return next
 }
 
-// note stores a finding, and tells the subscribers if it is new.
+// note stores a finding, and notifies the subscribers if it is new.
 func (m *Monitor) note(f definitions.Finding) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -179,7 +180,7 @@ func (m *Monitor) note(f definitions.Finding) {
 	}
 }
 
-// notice asks for a check if the CRD is one of the provider's.
+// notice triggers a check if the CRD belongs to the provider.
 func (m *Monitor) notice(crd any) {
 	if name, _ := toolscache.DeletionHandlingMetaNamespaceKeyFunc(crd); strings.HasSuffix(name, "."+m.o.GroupVersion.Group) {
 		signal(m.changed, struct{}{})

@@ -27,17 +27,17 @@ const (
 	usages     = "usageevents.runtime.steading.dev"
 )
 
-// served are the definitions on an API server.
+// served is a fake API server with CRDs.
 type served struct {
 	client.WithWatch
 	clock *clocktesting.FakeClock
-	// looks gets a value each time when all were read.
+	// looks receives a value each time all CRDs have been read.
 	looks chan struct{}
-	// fails is what reading a definition fails with, by name.
+	// fails holds the errors for reading CRDs, by name.
 	fails map[string]error
 }
 
-// serve the definitions that this build knows.
+// serve returns a fake API server with the CRDs of this build.
 func serve(t *testing.T) *served {
 	t.Helper()
 	s := runtime.NewScheme()
@@ -51,9 +51,9 @@ func serve(t *testing.T) *served {
 	return &served{WithWatch: b.Build(), clock: clocktesting.NewFakeClock(time.Unix(0, 0)), looks: make(chan struct{}, 16), fails: map[string]error{}}
 }
 
-// Get a definition, for [Monitor].
+// Get reads a CRD for [Monitor].
 func (w *served) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
-	if key.Name == usages { // The last.
+	if key.Name == usages { // The last CRD of a check.
 		defer func() { w.looks <- struct{}{} }()
 	}
 	if err := w.fails[key.Name]; err != nil {
@@ -62,7 +62,7 @@ func (w *served) Get(ctx context.Context, key client.ObjectKey, obj client.Objec
 	return w.WithWatch.Get(ctx, key, obj, opts...)
 }
 
-// defined is a definition as an API server has it.
+// defined returns a kind's CRD as an API server stores it.
 func defined(k definitions.Kind) *extv1.CustomResourceDefinition {
 	return &extv1.CustomResourceDefinition{
 		ObjectMeta: metav1.ObjectMeta{Name: k.Definition},
@@ -73,7 +73,7 @@ func defined(k definitions.Kind) *extv1.CustomResourceDefinition {
 	}
 }
 
-// age a definition by a field of its spec.
+// age makes a CRD outdated by removing a field of its spec.
 func (w *served) age(t *testing.T, name, field string) {
 	t.Helper()
 	c := &extv1.CustomResourceDefinition{}
@@ -86,7 +86,7 @@ func (w *served) age(t *testing.T, name, field string) {
 	}
 }
 
-// monitor of a provider whose Releases write usage events.
+// monitor returns the monitor of a provider whose Releases write usage events.
 func (w *served) monitor() *Monitor {
 	return NewMonitor(Options{
 		Provider: "provider-runtime", GroupVersion: v1alpha1.GroupVersion, Written: map[string][]string{"Release": {"UsageEvent"}},
@@ -143,7 +143,7 @@ func (w *served) remove(t *testing.T, name string) {
 	}
 }
 
-// TestDefinitionsGoByTheClockAndByChanges of what is watched.
+// TestDefinitionsGoByTheClockAndByChanges checks that CRDs are checked periodically, and on watch events.
 func TestDefinitionsGoByTheClockAndByChanges(t *testing.T) {
 	w := serve(t)
 	d := w.monitor()
@@ -167,7 +167,7 @@ func TestDefinitionsGoByTheClockAndByChanges(t *testing.T) {
 			t.Fatalf("%s It was not looked.", s.reason)
 		}
 		for !w.clock.HasWaiters() {
-			time.Sleep(time.Millisecond) // The look goes on for a moment.
+			time.Sleep(time.Millisecond) // The check takes a moment to finish.
 		}
 	}
 	d.notice(&metav1.ObjectMeta{Name: "crontabs.example.org"})
@@ -180,7 +180,7 @@ func TestDefinitionsGoByTheClockAndByChanges(t *testing.T) {
 	}
 }
 
-// TestVerdicts on controllers, by what each writes.
+// TestVerdicts checks the result for each controller, depending on the kinds that it writes.
 func TestVerdicts(t *testing.T) {
 	cases := map[string]struct {
 		reason string

@@ -61,8 +61,8 @@ func externalSecret(c Context, m *meta.RESTMapping) *esv1.ExternalSecret {
 	return es
 }
 
-// A stored ExternalSecret comes in the version that the cluster serves. A typed client knows one version for each Go type, and the
-// fields that are used here are the same in both.
+// A stored is an ExternalSecret in the version that the cluster serves. It is read unstructured, because a typed client supports only one
+// version per Go type. The fields used here are the same in both versions.
 type stored struct {
 	*unstructured.Unstructured
 	typed esv1.ExternalSecret
@@ -102,7 +102,7 @@ func (s Source) externalSecret(ctx context.Context, c Context, m *meta.RESTMappi
 	return es, errors.Wrapf(err, "cannot read ExternalSecret %s", key)
 }
 
-// ready returns the condition Ready, which is zero while the operator has not answered.
+// ready returns the Ready condition, which is zero until the External Secrets operator has set it.
 func (es *stored) ready() esv1.ExternalSecretStatusCondition {
 	for _, c := range es.typed.Status.Conditions {
 		if c.Type == esv1.ExternalSecretReady {
@@ -138,7 +138,7 @@ func (s Source) fetched(ctx context.Context, c Context) error {
 	}
 }
 
-// Unrequest deletes the ExternalSecret, if it is ours. The Secret goes with it.
+// Unrequest deletes the ExternalSecret, if it belongs to this Context. Its Secret is deleted with it.
 func (s Source) Unrequest(ctx context.Context, c Context) error {
 	tracked.forgetSync(c)
 	m, err := s.mapping()

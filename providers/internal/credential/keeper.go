@@ -20,15 +20,15 @@ import (
 const (
 	// keepFinalizer protects the Secret while the credential may still be needed to delete the Context's resources.
 	keepFinalizer = "runtime.steading.dev/context-credential"
-	// AnnotationSource says where the credential came from.
+	// AnnotationSource records where the credential came from.
 	AnnotationSource = "steading.dev/credential-source"
-	// annotationSince says when the credential's content was first kept.
+	// annotationSince records when the credential's current content was first stored.
 	annotationSince = "steading.dev/credential-since"
 )
 
-// A Keeper keeps the last good credential of each Context in a Secret of steading-system.
+// A Keeper stores the last working credential of each Context in a Secret in steading-system.
 type Keeper struct {
-	// Type of the Secrets. Each provider may write those of its own type only.
+	// Type is the type of the Secrets. Each provider may write only Secrets of its own type.
 	Type   corev1.SecretType
 	Client client.Client
 	// Reader does not cache.
@@ -36,13 +36,13 @@ type Keeper struct {
 	Claims *kit.ClaimReporter
 }
 
-// Kept is where the context's last good credential is.
+// Kept returns the key of the Secret with the context's last working credential.
 func (c Context) Kept() client.ObjectKey {
 	return client.ObjectKey{Namespace: names.SystemNamespace, Name: names.ContextCredential(c.Identity.Tenant, c.Claim.Name)}
 }
 
-// Read returns the kept Secret, or nil. The Secret of an earlier Context of the same name is an error unless an operator lets it be
-// adopted. A Context that is being deleted ignores it.
+// Read returns the stored Secret, or nil. The Secret of an earlier Context of the same name is an error, unless an operator allows its
+// adoption. A Context that is being deleted ignores such a Secret.
 func (k Keeper) Read(ctx context.Context, c Context) (*corev1.Secret, error) {
 	s := &corev1.Secret{}
 	if err := k.Reader.Get(ctx, c.Kept(), s); err != nil {
@@ -70,7 +70,7 @@ func (k Keeper) Keep(ctx context.Context, c Context, before *corev1.Secret, of O
 		Labels:      map[string]string{names.LabelContext: c.Claim.Name},
 	}}
 	kit.Stamp(s, c.Identity)
-	// The owner must not wait for the Secret: it needs it until its own deletion ends.
+	// The Secret must not block the owner's deletion, because the owner needs the Secret until that deletion is complete.
 	if err := controllerutil.SetControllerReference(c.Owner, s, k.Client.Scheme(), controllerutil.WithBlockOwnerDeletion(false)); err != nil {
 		return errors.Wrap(err, "cannot keep the credential")
 	}
@@ -93,7 +93,7 @@ func kept(c Context, s *corev1.Secret, err error) error {
 	return errors.Wrap(err, "cannot keep the credential")
 }
 
-// since stays while the content does, also if its source was written again.
+// since returns the time since which the credential's content has been unchanged, even if its source was rewritten.
 func since(before *corev1.Secret, of Offer) time.Time {
 	if before != nil && maps.EqualFunc(before.Data, of.Data, bytes.Equal) {
 		return keptSince(before)
@@ -101,7 +101,7 @@ func since(before *corev1.Secret, of Offer) time.Time {
 	return time.Now()
 }
 
-// keptSince takes the creation of a Secret that an earlier release wrote.
+// keptSince returns the time in a Secret's annotation. For a Secret that an earlier release wrote, it returns the creation time.
 func keptSince(s *corev1.Secret) time.Time {
 	if t, err := time.Parse(time.RFC3339, s.Annotations[annotationSince]); err == nil {
 		return t
@@ -109,7 +109,7 @@ func keptSince(s *corev1.Secret) time.Time {
 	return s.CreationTimestamp.Time
 }
 
-// Forget deletes the kept Secret and removes its finalizer.
+// Forget deletes the stored Secret and removes its finalizer.
 func (k Keeper) Forget(ctx context.Context, s *corev1.Secret) error {
 	defer tracked.forgetKept(s)
 	if s.DeletionTimestamp == nil {

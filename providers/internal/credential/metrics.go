@@ -21,7 +21,7 @@ var tracked = newTracker()
 
 func init() { metrics.Registry.MustRegister(tracked) }
 
-// A tracker remembers what reconciles have read, so that a scrape costs no request. Its keys are those of the kept Secrets.
+// A tracker caches what reconciles have read, so that a scrape needs no request. Its keys are the keys of the stored Secrets.
 type tracker struct {
 	mu    sync.Mutex
 	ages  map[client.ObjectKey]keptAt

@@ -1,5 +1,5 @@
-// Package credential reads the credential that a Context refers to, and keeps the last one that worked. It serves clusters and
-// machines alike, and leaves the meaning of the keys to its caller.
+// Package credential reads the credential that a Context refers to, and stores the last one that worked. It handles both clusters and
+// machines, and leaves the meaning of the keys to its caller.
 package credential
 
 import (
@@ -34,19 +34,19 @@ type Context struct {
 	Identity    v1alpha1.Identity
 	Claim       v1alpha1.ClaimReference
 	Credentials steading.ContextCredentials
-	// Binding is what a ciphertext must have been made for.
+	// Binding is the binding that a ciphertext must have been encrypted for.
 	Binding seal.Binding
 }
 
 // An Offer is a credential that has not been tried yet.
 type Offer struct {
-	// Data by the keys of a Secret.
+	// Data holds the credential by Secret key.
 	Data map[string][]byte
 	// From names the credential's origin for messages. Version adds the origin's version, for the status.
 	From, Version string
 }
 
-// A Source reads credentials. The provider needs the right to read Secrets in the claim's namespace, except for ciphertext.
+// A Source reads credentials. The provider needs permission to read Secrets in the claim's namespace, except for ciphertext.
 type Source struct {
 	// Provider is the provider's name.
 	Provider string
@@ -57,7 +57,7 @@ type Source struct {
 	Claims *kit.ClaimReporter
 }
 
-// Prepare creates the ExternalSecret that the claim asks for, if any. It returns the objects to watch for a new credential.
+// Prepare creates the ExternalSecret that the claim specifies, if any. It returns the objects to watch for a new credential.
 func (s Source) Prepare(ctx context.Context, c Context) ([]tenantrefs.Subject, error) {
 	if c.Credentials.Age != "" {
 		return nil, nil
@@ -73,7 +73,7 @@ func (s Source) Prepare(ctx context.Context, c Context) ([]tenantrefs.Subject, e
 	return []tenantrefs.Subject{secret, {Resource: m.Resource, Key: secret.Key}}, s.request(ctx, c, m)
 }
 
-// secret is where the credential is in the claim's namespace.
+// secret returns the key of the credential's Secret in the claim's namespace.
 func (c Context) secret() client.ObjectKey {
 	if ref := c.Credentials.SecretRef; ref != nil {
 		return client.ObjectKey{Namespace: c.Claim.Namespace, Name: ref.Name}
@@ -81,7 +81,8 @@ func (c Context) secret() client.ObjectKey {
 	return client.ObjectKey{Namespace: c.Claim.Namespace, Name: names.ExternalCredential(c.Claim.Name)}
 }
 
-// Read returns what the claim offers. An [UnreachedError] is for the claim's owner to correct; any other is worth a retry.
+// Read returns the credential that the claim provides. An [UnreachedError] must be corrected by the claim's owner; any other error can be
+// retried.
 func (s Source) Read(ctx context.Context, c Context) (Offer, error) {
 	switch {
 	case c.Credentials.SecretRef != nil:

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// prepareNode starts the machine's own daemon, which plays the kubelet. Its image finds all programs in the machine's /usr. On a
-// busy machine a daemon gives up on its containerd, so it is started again.
+// prepareNode starts the machine's own docker daemon, which acts as the kubelet. Its image uses the binaries in the machine's /usr. On a
+// busy machine a daemon times out waiting for its containerd, so it is restarted.
 const prepareNode = `modprobe overlay
 systemd-run --quiet --unit=node -p Delegate=yes -p Restart=always dockerd --iptables=false --bridge=none --exec-opt=native.cgroupdriver=cgroupfs
 mkdir -p /image/tmp /image/run /image/var && ln -s /run /image/var/run && cp -a /bin /sbin /lib /lib64 /image
@@ -28,10 +28,10 @@ busybox tar -c -C /image . | docker import - node`
 // asKubelet sets what the kubelet sets on each container's cgroup.
 const asKubelet = `echo 1 >"/sys/fs/cgroup$(sed -n 's/^0:://p' /proc/self/cgroup)/memory.oom.group" && exec "$@"`
 
-// hog takes more memory than the daemon's container has, and less than the machine.
+// hog allocates more memory than the daemon's container has, and less than the machine has.
 const hog = "dd if=/dev/zero of=/dev/null bs=400M count=1"
 
-// A machine has cgroup v2.
+// A machine is a test machine with cgroup v2.
 type machine struct {
 	*testing.T
 	root *ssh.Client
@@ -72,7 +72,8 @@ func (m machine) want(code int, script string) string {
 	return ""
 }
 
-// start replaces the daemon's container as a node does: privileged, in the node's cgroup namespace, probed by exec, and anew if it fails.
+// start replaces the daemon's container as a node does: privileged, in the node's cgroup namespace, probed by exec, and restarted if it
+// fails.
 func (m machine) start(d dockerd.Daemon) {
 	m.Helper()
 	c := d.Container()
@@ -85,7 +86,7 @@ func (m machine) start(d dockerd.Daemon) {
 		words = append(words, "'"+strings.ReplaceAll(word, "'", `'\''`)+"'")
 	}
 	probe := "docker exec sidecar " + strings.Join(dockerd.Answers().Exec.Command, " ")
-	// A probe during the start would take the one processor from containerd, which has 15 seconds.
+	// A probe during startup would take the only CPU from containerd, which has 15 seconds to start.
 	m.want(0, `for try in 1 2 3; do
 		docker rm --force sidecar 2>/dev/null || true
 		`+strings.Join(words, " ")+`
@@ -115,7 +116,7 @@ func TestContainersStayWithinTheDaemonsLimitsOnCgroupV2(t *testing.T) {
 	}
 	m.start(daemon)
 
-	// The earlier script shows that the limit is what kills the hog.
+	// The earlier, unconfined script shows that the limit is the cause of the kill.
 	daemon.Unconfined = true
 	m.start(daemon)
 	m.want(0, run+"dd "+hog)

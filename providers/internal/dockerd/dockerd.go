@@ -1,4 +1,4 @@
-// Package dockerd defines the docker daemon that runs beside an environment's runtime, or beside a CI job.
+// Package dockerd defines the docker daemon that runs as a sidecar of an environment's runtime or of a CI job.
 package dockerd
 
 import (
@@ -9,9 +9,9 @@ import (
 
 // confine keeps docker's containers within the daemon's own limits, and its state out of the socket's volume.
 //
-// On cgroup v2 a privileged container sees the node's cgroups, and dockerd would put its containers at their root. A cgroup whose
-// children have controllers may hold no process, so the daemon moves into a leaf. A probe may enter meanwhile, hence the retries.
-// The kubelet's memory.oom.group would have the kernel kill the daemon along with a container that takes too much.
+// On cgroup v2 a privileged container sees the node's cgroups, and dockerd would put its containers at their root. A cgroup whose children
+// have controllers may hold no process, so the daemon moves into a leaf. A probe may enter the cgroup during the move, hence the retries.
+// The kubelet's memory.oom.group would cause the kernel to kill the daemon along with a container that uses too much memory.
 //
 // The default exec-root is /run/docker. In a volume it outlives a killed daemon, whose containerd.pid can then block the next start.
 const confine = `shift
@@ -28,17 +28,17 @@ fi
 set -- dockerd --exec-root=/run/dockerd "$@"
 `
 
-// start gives docker's bridges the pod's MTU. Behind a bridge with a larger one, containers lose large packets.
+// start sets the MTU of docker's bridges to the pod's MTU. Behind a bridge with a larger MTU, containers lose large packets.
 const start = `mtu=$(cat /sys/class/net/eth0/mtu) || mtu=1500
 [ "$mtu" -ge 1500 ] || set -- "$@" --mtu="$mtu" --default-network-opt=bridge=com.docker.network.driver.mtu="$mtu"
 exec $(command -v dockerd-entrypoint.sh) "$@"
 `
 
-// A Daemon listens on a Unix socket alone, so only its own pod reaches it.
+// A Daemon is a docker daemon that listens only on a Unix socket, so only its own pod can reach it.
 type Daemon struct {
 	// Name of the container, and of the pod's volume for images and containers.
 	Name string
-	// Image has dockerd, docker and a shell.
+	// Image must contain dockerd, docker and a shell.
 	Image string
 	// Socket is the volume with the socket. Clients mount it at the same path.
 	Socket corev1.VolumeMount
@@ -68,7 +68,7 @@ func (d Daemon) Container() corev1.Container {
 	}
 }
 
-// Answers is the check that passes once the daemon serves its clients.
+// Answers returns a probe that passes once the daemon serves its clients.
 func Answers() corev1.ProbeHandler {
 	return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"docker", "info"}}}
 }

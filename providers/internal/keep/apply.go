@@ -12,9 +12,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Apply force-applies one of our objects, except for its status. It then removes what other field managers added outside the
-// metadata, such as an extra network policy rule or quota limit. The object's apiVersion and kind must be set. Its UID, if set,
-// is a precondition.
+// Apply force-applies an object that Steading owns, except for its status. It then removes what other field managers added outside the
+// metadata, such as an extra network policy rule or quota limit. The object's apiVersion and kind must be set. Its UID, if set, is a
+// precondition.
 func Apply(ctx context.Context, c client.Client, obj client.Object, owner string) error {
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(obj)
 	if err != nil {

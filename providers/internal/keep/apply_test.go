@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// TestApplyTakesOutWhatOthersAdded: a way out beside a policy that has none, and a limit that we do not know.
+// TestApplyTakesOutWhatOthersAdded covers an egress rule added to a policy without one, and an extra quota limit.
 func TestApplyTakesOutWhatOthersAdded(t *testing.T) {
 	at := metav1.ObjectMeta{Namespace: "acme-dev", Name: "rail", Labels: map[string]string{"a": "b"}}
 	policy := &networkingv1.NetworkPolicy{

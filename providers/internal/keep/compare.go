@@ -12,10 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Differs reports whether have needs an update to match want. It compares want's labels and annotations, and the spec. Of kinds
-// without a spec it compares the data, the rules, the subjects, or whether a ServiceAccount's token is mounted.
+// Differs reports whether have needs an update to match want. It compares want's labels and annotations, and the spec. For kinds without a
+// spec it compares the data, the rules, the subjects, or whether a ServiceAccount's token is mounted.
 //
-// A typed want must spell out the API server's defaults. For an unstructured want, the spec is compared with [Within].
+// A typed want must include the API server's defaults. For an unstructured want, the spec is compared with [Within].
 func Differs(want, have client.Object) bool {
 	if !contains(have.GetLabels(), want.GetLabels()) || !contains(have.GetAnnotations(), want.GetAnnotations()) {
 		return true
@@ -29,7 +29,7 @@ func Differs(want, have client.Object) bool {
 	})
 }
 
-// Merge returns a copy of have in which everything that [Differs] compares is as wanted.
+// Merge returns a copy of have in which everything that [Differs] compares is set as in want.
 func Merge(want, have client.Object) client.Object {
 	out, _ := have.DeepCopyObject().(client.Object)
 	out.SetLabels(labels.Merge(have.GetLabels(), want.GetLabels()))
@@ -45,7 +45,7 @@ func Merge(want, have client.Object) client.Object {
 	return out
 }
 
-// ownedFields names the mutable fields of a typed object that are kept as wanted.
+// ownedFields names the mutable fields of a typed object that are reconciled.
 func ownedFields(obj client.Object) []string {
 	switch obj.(type) {
 	case *corev1.Namespace:
@@ -69,7 +69,7 @@ func field(obj client.Object, name string) reflect.Value {
 	return reflect.ValueOf(obj).Elem().FieldByName(name)
 }
 
-// immutable reports whether have can become want only by being created again.
+// immutable reports whether have must be recreated to match want.
 func immutable(want, have client.Object) bool {
 	switch have.(type) {
 	case *rbacv1.RoleBinding, *rbacv1.ClusterRoleBinding:

@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 )
 
-// Drifted passes the events that may call for a repair: a deletion, or a change outside the status. It passes every update of a
-// terminating object, whose status says what blocks the deletion.
+// Drifted returns a predicate for the events that may need a repair: a deletion, or a change outside the status. It also passes every
+// update of a terminating object, whose status shows what blocks the deletion.
 func Drifted() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
@@ -20,7 +20,7 @@ func Drifted() predicate.Predicate {
 	}
 }
 
-// sameDesire reports whether two versions of an object differ in their status at most.
+// sameDesire reports whether two versions of an object are equal except for their status.
 func sameDesire(a, b client.Object) bool {
 	x, errX := desire(a)
 	y, errY := desire(b)

@@ -1,7 +1,8 @@
-// Package keep keeps Kubernetes objects as a controller wants them. [Diff] finds what differs, and each [Change] repairs one object.
+// Package keep reconciles Kubernetes objects to a controller's desired state. [Diff] finds the differences, and each [Change] repairs one
+// object.
 //
-// Labels and annotations that others add are left alone. In the fields that have power, such as the subjects of a binding or the
-// rules of a policy, an addition counts as a difference.
+// Labels and annotations that others add are left alone. In fields that grant access, such as the subjects of a binding or the rules of a
+// policy, an addition counts as a difference.
 package keep
 
 import (
@@ -53,7 +54,7 @@ func Find[T client.Object](ctx context.Context, r client.Reader, like T) (have T
 	return have, err == nil, errors.Wrapf(err, "cannot read %s", Describe(like))
 }
 
-// Force makes the changes in order with [Apply], whoever owns the objects. It is for namespaces that are ours.
+// Force applies the changes in order with [Apply], regardless of who owns the objects. It is for namespaces that Steading owns.
 func Force(ctx context.Context, c client.Client, owner string, changes ...Change) error {
 	for _, change := range changes {
 		if change.Want == nil || immutable(change.Want, change.Have) {
@@ -70,8 +71,8 @@ func Force(ctx context.Context, c client.Client, owner string, changes ...Change
 	return nil
 }
 
-// Write creates or patches the object, and fails if somebody has created or changed it since it was read. It is for namespaces
-// that others write to as well. The caller checks that Have is ours.
+// Write creates or patches the object, and fails if it was created or changed since it was read. It is for namespaces that others also
+// write to. The caller must check that it owns Have.
 func (c Change) Write(ctx context.Context, to client.Client) error {
 	switch {
 	case immutable(c.Want, c.Have):
@@ -85,7 +86,7 @@ func (c Change) Write(ctx context.Context, to client.Client) error {
 	return errors.Wrapf(to.Create(ctx, c.Want), "cannot make %s", Describe(c.Want))
 }
 
-// Delete deletes an object that was read, unless another has taken its name since. One that is gone is no error.
+// Delete deletes an object that was read, unless another object has taken its name since. It succeeds if the object is gone.
 func Delete(ctx context.Context, c client.Client, obj client.Object, opts ...client.DeleteOption) error {
 	err := c.Delete(ctx, obj, append(opts, client.Preconditions{UID: new(obj.GetUID())})...)
 	if apimeta.IsNoMatchError(err) {

@@ -5,9 +5,9 @@ import "time"
 // A Backoff schedules the retries of a blocked deletion. The delay starts at First and doubles up to Max. The times are computed
 // from the start of the deletion, so restarts and extra reconciles do not shift them.
 type Backoff struct {
-	// First wait. Zero: 5 minutes.
+	// First is the first delay. The default is 5 minutes.
 	First time.Duration
-	// Max is the longest wait. Zero: 2 hours.
+	// Max is the longest delay. The default is 2 hours.
 	Max time.Duration
 }
 

@@ -30,22 +30,22 @@ type Claim struct {
 	v1alpha1.ClaimReference
 }
 
-// EnvironmentClaim is the Environment that a managed resource serves.
+// EnvironmentClaim returns the Claim for a reference to an Environment.
 func EnvironmentClaim(r v1alpha1.ClaimReference) Claim {
 	return Claim{Kind: steading.EnvironmentKind, ClaimReference: r}
 }
 
-// TenantClaim is the Tenant that a managed resource serves.
+// TenantClaim returns the Claim for a reference to a Tenant.
 func TenantClaim(r v1alpha1.ClaimReference) Claim {
 	return Claim{Kind: steading.TenantKind, ClaimReference: r}
 }
 
-// ContextClaim is the Context that a managed resource serves.
+// ContextClaim returns the Claim for a reference to a Context.
 func ContextClaim(r v1alpha1.ClaimReference) Claim {
 	return Claim{Kind: steading.ContextKind, ClaimReference: r}
 }
 
-// RunnerPoolClaim is the RunnerPool that a managed resource serves.
+// RunnerPoolClaim returns the Claim for a reference to a RunnerPool.
 func RunnerPoolClaim(r v1alpha1.ClaimReference) Claim {
 	return Claim{Kind: steading.RunnerPoolKind, ClaimReference: r}
 }
@@ -82,8 +82,8 @@ func (r *ClaimReporter) Metadata(ctx context.Context, c Claim) (*metav1.PartialO
 	return m, nil
 }
 
-// AdoptFrom returns the UID of the composite whose resources an operator lets the claim adopt, or "". Call it only after finding
-// an object that is not ours.
+// AdoptFrom returns the UID of the composite whose resources an operator lets the claim adopt, or "". Call it only after finding an object
+// with another owner.
 func (r *ClaimReporter) AdoptFrom(ctx context.Context, c Claim) (string, error) {
 	m, err := r.Metadata(ctx, c)
 	if m == nil {
@@ -132,7 +132,7 @@ func (r *ClaimReporter) Blocked(ctx context.Context, c Claim, reason xpv2.Condit
 	return r.blocked(ctx, c, reason, message, func(*claimStatus) bool { return true })
 }
 
-// blocked is Blocked, but does nothing unless speaks returns true for the claim's current status.
+// blocked is like Blocked, but does nothing unless speaks returns true for the claim's current status.
 func (r *ClaimReporter) blocked(ctx context.Context, c Claim, reason xpv2.ConditionReason, message string, speaks func(*claimStatus) bool) error {
 	message = CleanMessage(message)
 	said := false
@@ -150,8 +150,8 @@ func (r *ClaimReporter) DeletionBlocked(ctx context.Context, mg resource.Managed
 	return r.Blocked(ctx, c, reason, message)
 }
 
-// HeldUp is DeletionBlocked for a cause that blocks several managed resources of one claim. The message is "what: why". The first
-// resource to report a reason owns the claim's message and keeps it current, so they do not overwrite each other.
+// HeldUp is like DeletionBlocked, for a cause that blocks several managed resources of one claim. The message is "what: why". The first
+// resource to report a reason owns the claim's message and keeps it current, so the resources do not overwrite each other.
 func (r *ClaimReporter) HeldUp(ctx context.Context, mg resource.Managed, c Claim, reason xpv2.ConditionReason, what, why string) error {
 	what += ": "
 	MarkDeletionBlocked(mg, reason, what+why)
@@ -176,14 +176,14 @@ func (r *ClaimReporter) Deleting(ctx context.Context, c Claim) error {
 	return r.WaitingFor(ctx, c, "")
 }
 
-// WaitingFor is Deleting with a message that names the dependents. They are being deleted too, and report any blocker on their
-// own claims.
+// WaitingFor is like Deleting, with a message that names the dependents. They are being deleted too, and report any blocker on their own
+// claims.
 func (r *ClaimReporter) WaitingFor(ctx context.Context, c Claim, message string) error {
 	_, err := r.update(ctx, c, func(s *claimStatus) { s.deleting(CleanMessage(message)) })
 	return err
 }
 
-// Saving is WaitingFor for an environment's last backup.
+// Saving is like WaitingFor, for an environment's last backup.
 func (r *ClaimReporter) Saving(ctx context.Context, c Claim, message string) error {
 	_, err := r.update(ctx, c, func(s *claimStatus) {
 		s.saving = true
@@ -192,7 +192,7 @@ func (r *ClaimReporter) Saving(ctx context.Context, c Claim, message string) err
 	return err
 }
 
-// SavingFailed is Blocked for an environment's last backup.
+// SavingFailed is like Blocked, for an environment's last backup.
 func (r *ClaimReporter) SavingFailed(ctx context.Context, c Claim, message string) error {
 	return r.blocked(ctx, c, steading.ReasonExportFailed, message, func(s *claimStatus) bool {
 		s.saving = true

@@ -26,7 +26,7 @@ import (
 
 var dev = EnvironmentClaim(v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"})
 
-// living is a claim that Crossplane has written status to.
+// living returns a claim whose status Crossplane has written.
 func living() *steading.Environment {
 	e := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev", UID: "claim"}}
 	e.Status.Phase = steading.EnvironmentRunning
@@ -98,7 +98,7 @@ func TestBlockedIsSaidOnAClaimThatIsBeingDeleted(t *testing.T) {
 	}
 }
 
-// TestWhatRanIsNotSaidOfWhatIsDeleted: nobody keeps it true then.
+// TestWhatRanIsNotSaidOfWhatIsDeleted checks that runtime status is removed from a deleted claim, since nothing updates it any more.
 func TestWhatRanIsNotSaidOfWhatIsDeleted(t *testing.T) {
 	blocked := func(r *ClaimReporter, c Claim) error {
 		return r.Blocked(t.Context(), c, steading.ReasonTargetUnreachable, "no answer")
@@ -188,7 +188,7 @@ func TestWhatRanIsNotSaidOfWhatIsDeleted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			maps.DeleteFunc(fields, func(_ string, v any) bool { return v == int64(0) }) // The fake keeps claims typed, where a number is never absent.
+			maps.DeleteFunc(fields, func(_ string, v any) bool { return v == int64(0) }) // The fake stores typed claims, in which a number is never absent.
 			have := want{fields: slices.Sorted(maps.Keys(fields))}
 			for _, c := range said.Conditions {
 				have.conditions = append(have.conditions, string(c.Type))
@@ -200,7 +200,7 @@ func TestWhatRanIsNotSaidOfWhatIsDeleted(t *testing.T) {
 	}
 }
 
-// TestWhatIsBlockedStaysSo when another of the claim's resources begins to go.
+// TestWhatIsBlockedStaysSo checks that a claim stays blocked when the deletion of another of its resources begins.
 func TestWhatIsBlockedStaysSo(t *testing.T) {
 	r, c, _ := reporter(t, interceptor.Funcs{}, leaving())
 	if err := r.Blocked(t.Context(), dev, steading.ReasonTargetUnreachable, "no answer"); err != nil {

@@ -22,7 +22,7 @@ type claimStatus struct {
 	// message is what kubectl get shows.
 	message string
 	changed bool
-	// saving is true while the last backup is made, which reads the components' versions from the status.
+	// saving is true during the last backup, which reads the components' versions from the status.
 	saving bool
 }
 
@@ -69,7 +69,7 @@ func (s *claimStatus) blocked(reason xpv2.ConditionReason, message string) bool 
 	return !have.Equal(want)
 }
 
-// judged applies a verdict on the CRDs. It returns true if it newly reported them as not current.
+// judged applies the result of the CRD check. It returns true if it newly reported the CRDs as not current.
 func (s *claimStatus) judged(v definitions.Verdict) bool {
 	said := s.GetCondition(steading.ConditionDefinitionsCurrent).Status == corev1.ConditionFalse
 	blocks := s.GetCondition(steading.ConditionDeletionBlocked)

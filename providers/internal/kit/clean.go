@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// longest is the length in bytes at which a condition's message is cut.
+// longest is the length in bytes at which a condition's message is truncated.
 const longest = 1024
 
 // varying lists the patterns that differ between two occurrences of one failure, and their replacements.

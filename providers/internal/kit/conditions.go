@@ -15,7 +15,7 @@ func IsReady(c resource.Conditioned) bool {
 	return c.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 }
 
-// Behind reports whether a status without an error is still about an earlier spec.
+// Behind reports whether a status without an error still describes an earlier generation.
 func Behind(mg resource.Managed) bool {
 	synced := mg.GetCondition(xpv2.TypeSynced)
 	return synced.Status == corev1.ConditionTrue && synced.ObservedGeneration != 0 && synced.ObservedGeneration < mg.GetGeneration()
@@ -43,7 +43,7 @@ func MarkDeletionGoesOn(mg resource.Managed) bool {
 	return true
 }
 
-// mark sets a condition for the present generation.
+// mark sets a condition for the current generation.
 func mark(mg resource.Managed, c xpv2.Condition) {
 	mg.SetConditions(c.WithObservedGeneration(mg.GetGeneration()))
 }
@@ -52,5 +52,5 @@ func condition(t xpv2.ConditionType, s corev1.ConditionStatus, reason xpv2.Condi
 	return xpv2.Condition{Type: t, Status: s, Reason: reason, Message: message, LastTransitionTime: metav1.Now()}
 }
 
-// Now is the clock's time in whole seconds, as the API server stores it in a status.
+// Now returns the clock's time in whole seconds, as the API server stores it in a status.
 func Now(c clock.PassiveClock) *metav1.Time { return new(metav1.NewTime(c.Now()).Rfc3339Copy()) }

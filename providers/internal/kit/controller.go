@@ -17,21 +17,21 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
-// Bounds of the backoff after a failed reconcile. Crossplane's starts at a second, which each write conflict would add to an
-// environment's start.
+// Bounds of the backoff after a failed reconcile. Crossplane's backoff starts at one second, which each write conflict would add to an
+// environment's startup time.
 const (
 	firstRetry = 100 * time.Millisecond
 	lastRetry  = time.Minute
 )
 
-// A Controller runs a reconciler for the objects of one kind: when their spec or metadata changes, when a provider config
-// changes, and when one of Watches says so. A change of their status alone does not run it.
+// A Controller runs a reconciler for the objects of one kind: when their spec or metadata changes, when a provider config changes, and when
+// one of Watches enqueues them. A change of only their status does not trigger it.
 type Controller[T client.Object] struct {
-	// Name in logs and metrics.
+	// Name is the controller's name in logs and metrics.
 	Name string
-	// Claim returns the claim that an object serves. Nil: the kind serves no claims.
+	// Claim returns the claim that an object serves. It is nil if the kind serves no claims.
 	Claim func(T) Claim
-	// ByTenant makes requests name the tenant in an object's label instead of the object.
+	// ByTenant causes requests to name the tenant in an object's label instead of the object.
 	ByTenant bool
 	// Watches enqueue further requests.
 	Watches []source.Source

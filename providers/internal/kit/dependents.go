@@ -36,9 +36,9 @@ func (d Dependents) Standing(ctx context.Context, label, value string) (Standing
 	return slices.Compact(s), err
 }
 
-// StandingBefore is like Standing, but skips dependents that were created after waiting was deleted, unless they are being
-// deleted too. When waiting is deleted on its own, the composite recreates each deleted dependent, and the new one depends on
-// waiting's replacement. Timestamps have whole seconds; the same second counts as after.
+// StandingBefore is like Standing, but skips dependents that were created after waiting was deleted, unless they are being deleted too.
+// When waiting is deleted on its own, the composite recreates each deleted dependent, and the new dependent depends on waiting's
+// replacement. Timestamps have whole seconds; the same second counts as after.
 func (d Dependents) StandingBefore(ctx context.Context, waiting metav1.Object, label, value string) (Standing, error) {
 	var s Standing
 	err := d.each(ctx, label, value, func(what string, o *metav1.PartialObjectMetadata) {
@@ -99,7 +99,7 @@ func (d Dependents) name(kind string, o metav1.Object) string {
 // Standing names the dependents that still exist.
 type Standing []string
 
-// String names at most three of them.
+// String lists at most three of the dependents.
 func (s Standing) String() string {
 	const most = 3
 	if len(s) <= most {

@@ -74,7 +74,7 @@ func TestStanding(t *testing.T) {
 	}
 }
 
-// TestStandingBefore: what is deleted alone does not wait for what its composite has made anew since.
+// TestStandingBefore checks that a resource that is deleted on its own does not wait for dependents that its composite has recreated since.
 func TestStandingBefore(t *testing.T) {
 	at := func(second int) metav1.Time { return metav1.Unix(int64(second), 0) }
 	made := func(name string, second int) client.Object {

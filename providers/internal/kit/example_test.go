@@ -28,8 +28,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/program"
 )
 
-// provider is what a binary's main runs. Its one controller keeps a ConfigMap "welcome" in the namespace of each Home, and deletes
-// it after the tenant's last Boundary.
+// provider is the value that a binary's main runs. Its only controller maintains a ConfigMap "welcome" in the namespace of each Home, and
+// deletes it after the tenant's last Boundary.
 var provider = program.Provider{
 	Name:         "provider-welcome",
 	GroupVersion: v1alpha1.GroupVersion,
@@ -61,7 +61,7 @@ func claimOf(h *v1alpha1.Home) kit.Claim { return kit.TenantClaim(h.Spec.ForProv
 type external struct {
 	kit.Requeue
 	client   client.Client
-	uncached client.Reader // The cache has only what is stamped, so it would hide somebody else's ConfigMap.
+	uncached client.Reader // The cache holds only stamped objects, so it would hide a foreign ConfigMap.
 	claims   *kit.ClaimReporter
 	image    string
 
@@ -76,14 +76,14 @@ func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, er
 
 	have, found, err := keep.Find(ctx, e.uncached, want)
 	if !found {
-		return kit.Missing, err // With an error, the state does not count.
+		return kit.Missing, err // With an error, the state is ignored.
 	}
 	e.change.Have = have
 	err = e.claims.Ours(ctx, have, p.Identity, claimOf(h))
 	foreign := errors.As(err, new(*kit.NotOursError))
 	switch {
 	case foreign && meta.WasDeleted(h):
-		return kit.Missing, nil // Nothing of ours is left.
+		return kit.Missing, nil // None of this resource's objects is left.
 	case foreign:
 		kit.MarkNotReady(h, steading.ReasonNotOurs, err.Error())
 		return kit.Current, nil
@@ -108,12 +108,12 @@ func (e *external) Delete(ctx context.Context, h *v1alpha1.Home) error {
 		return err
 	}
 	if len(standing) > 0 {
-		return e.claims.WaitingFor(ctx, claimOf(h), "waiting for "+standing.String()) // Waiting is no error.
+		return e.claims.WaitingFor(ctx, claimOf(h), "waiting for "+standing.String()) // Waiting is not an error.
 	}
 	return keep.Delete(ctx, e.client, e.change.Have)
 }
 
-// The controller runs through the life of one Home, as in a unit test.
+// This example runs the controller through the lifecycle of one Home, as a unit test would.
 func Example() {
 	ctx := context.Background()
 	h := &v1alpha1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme", UID: "home"}}

@@ -14,17 +14,17 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A State is how the outside world compares with a managed resource.
+// A State describes how the external resource compares with its managed resource.
 type State int
 
 const (
 	// Unknown means that the state cannot be determined yet. Observe also returns it with an error.
 	Unknown State = iota
-	// Missing means that nothing exists outside.
+	// Missing means that the external resource does not exist.
 	Missing
-	// Differs means that something exists, and Apply has work to do.
+	// Differs means that the external resource exists, and Apply has work to do.
 	Differs
-	// Current means that something exists, and Apply has nothing to do now.
+	// Current means that the external resource exists, and Apply has nothing to do now.
 	Current
 )
 
@@ -36,16 +36,16 @@ func CurrentIf(ok bool) State {
 	return Differs
 }
 
-// An External is the outside world of one managed resource during one reconcile, so Observe can leave its findings in fields
-// for Apply and Delete. An implementation embeds [Requeue].
+// An External manages the external resource of one managed resource. It lasts for one reconcile, so Observe can store its findings in
+// fields for Apply and Delete. An implementation embeds [Requeue].
 type External[T resource.ModernManaged] interface {
-	// Observe compares the outside world with mg, and notes what it sees in mg's status.
+	// Observe compares the external resource with mg, and records its observations in mg's status.
 	Observe(ctx context.Context, mg T) (State, error)
 	// Apply creates what is missing and changes what differs.
 	Apply(ctx context.Context, mg T) error
 	// Delete takes the next step of a deletion. It is called until Observe returns [Missing].
 	Delete(ctx context.Context, mg T) error
-	// Delay is the time until the next reconcile, or zero for the default.
+	// Delay returns the time until the next reconcile, or zero for the default.
 	Delay() time.Duration
 	// Silent reports whether the status stays as it was before this reconcile.
 	Silent() bool
@@ -57,17 +57,18 @@ type Requeue struct {
 	silent bool
 }
 
-// RequeueAfter asks for the next reconcile in d. The last call counts. A failed reconcile is retried with the usual backoff.
+// RequeueAfter requests the next reconcile after d. The last call wins. A failed reconcile is retried with the usual backoff.
 func (r *Requeue) RequeueAfter(d time.Duration) { r.delay = d }
 
-// RequeueNow asks for the next reconcile at once.
+// RequeueNow requests the next reconcile immediately.
 func (r *Requeue) RequeueNow() { r.delay = time.Millisecond }
 
-// Delay returns what was asked for last.
+// Delay returns the last requested delay.
 func (r *Requeue) Delay() time.Duration { return r.delay }
 
-// StaySilent drops what this reconcile does to the status, unless it fails or ends a failure. Each write of a status reconciles the
-// composite, and takes tokens from its circuit breaker. Readers tell by [Behind] that the spec is still being worked on.
+// StaySilent discards this reconcile's changes to the status, unless the reconcile fails or recovers from a failure. Each status write
+// reconciles the composite, and takes tokens from its circuit breaker. Readers can use [Behind] to detect that the spec is still being
+// applied.
 func (r *Requeue) StaySilent() { r.silent = true }
 
 // Silent reports whether StaySilent was called.
@@ -75,16 +76,17 @@ func (r *Requeue) Silent() bool { return r.silent }
 
 // Managed is the controller of a kind of managed resource.
 type Managed[T resource.ModernManaged] struct {
-	// Claim returns the claim that an object serves, without a name if it serves none. Nil: the kind serves no claims.
+	// Claim returns the claim that an object serves, with an empty name if it serves none. It is nil if the kind serves no claims.
 	Claim func(T) Claim
 	// Connect returns a new External for one reconcile.
 	Connect func(ctx context.Context, mg T) (External[T], error)
-	// Watches enqueue objects when something changes that they depend on.
+	// Watches enqueue objects when their dependencies change.
 	Watches []source.Source
-	// Share names a group of objects that can be slow together, such as those on one tenant's clusters. A group gets at most a
-	// third of the controller's workers. Nil, or an empty name: no limit.
+	// Share names a group of objects that can be slow together, such as those on one tenant's clusters. A group gets at most a third of the
+	// controller's workers. There is no limit if Share is nil or returns an empty name.
 	Share func(T) string
-	// Spared reports whether a deleted object has to go on working for now. The External then sees an object that lives. Nil: none has.
+	// Spared reports whether a deleted object must keep working for now. The External then sees the object as not deleted. If Spared is
+	// nil, no object is spared.
 	Spared func(context.Context, T) (bool, error)
 }
 

@@ -72,7 +72,8 @@ func (g gate[T]) objects(ctx context.Context, req reconcile.Request) ([]T, error
 	return []T{obj}, nil
 }
 
-// report writes the verdict into the condition DefinitionsCurrent. An object that was never stopped does not get the condition.
+// report writes the result of the CRD check into the condition DefinitionsCurrent. An object whose reconciles were never paused does not
+// get the condition.
 func (g gate[T]) report(ctx context.Context, obj T, v definitions.Verdict) (wrote bool, _ error) {
 	status, ok := any(obj).(resource.Conditioned)
 	if !ok {

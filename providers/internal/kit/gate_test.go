@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/crds"
 )
 
-// recorded events, as "Reason message".
+// recorded holds events as "Reason message".
 type recorded []string
 
 func (r *recorded) Event(_ runtime.Object, e event.Event) {
@@ -36,7 +36,7 @@ func (r *recorded) WithAnnotations(...string) event.Recorder { return r }
 
 const boundaries = "boundaries.runtime.steading.dev"
 
-// served reads the CRDs that this build knows. By a CRD's name it has the field of the spec that is left out.
+// served is a reader for the CRDs of this build. Its field without maps a CRD's name to the spec field that is omitted.
 type served struct {
 	client.Reader
 	without map[string]string
@@ -55,7 +55,7 @@ func (s served) Get(_ context.Context, key client.ObjectKey, obj client.Object, 
 	return nil
 }
 
-// age a CRD by a field of its spec, and return how to mend it.
+// age makes a CRD outdated by removing a field of its spec, and returns a function that undoes this.
 func (s served) age(name, field string) (mend func()) {
 	s.without[name] = field
 	return func() { clear(s.without) }
@@ -68,13 +68,14 @@ func serve() (served, Options) {
 	})}
 }
 
-// gated is a reconciler of Boundaries behind the gate.
+// gated wraps a reconciler of Boundaries in the gate.
 func gated(c client.Client, o Options, r reconcile.Reconciler) reconcile.Reconciler {
 	claim := func(b *v1alpha1.Boundary) Claim { return EnvironmentClaim(b.Spec.ForProvider.Claim) }
 	return gate[*v1alpha1.Boundary]{Controller[*v1alpha1.Boundary]{Claim: claim, Reconciler: r}, o, c, kindOf(c, &v1alpha1.Boundary{})}
 }
 
-// TestHeldIsNotReconciled while its definition is older, says so once, and goes on by itself.
+// TestHeldIsNotReconciled checks that an object is not reconciled while its CRD is outdated, that this is reported once, and that
+// reconciles resume automatically.
 func TestHeldIsNotReconciled(t *testing.T) {
 	w, o := serve()
 	events := &recorded{}
@@ -133,7 +134,7 @@ func TestHeldIsNotReconciled(t *testing.T) {
 	}
 }
 
-// TestNothingIsSaidWhereNothingWasWrong ever.
+// TestNothingIsSaidWhereNothingWasWrong checks that no condition is set if the CRDs have always been current.
 func TestNothingIsSaidWhereNothingWasWrong(t *testing.T) {
 	_, o := serve()
 	o.definitions.Check(t.Context())
@@ -150,7 +151,7 @@ func TestNothingIsSaidWhereNothingWasWrong(t *testing.T) {
 	}
 }
 
-// TestNobodyGoesBeforeTheFirstLook at the definitions.
+// TestNobodyGoesBeforeTheFirstLook checks that nothing is reconciled before the first check of the CRDs.
 func TestNobodyGoesBeforeTheFirstLook(t *testing.T) {
 	_, o := serve()
 	c := kube(t, interceptor.Funcs{})
@@ -165,7 +166,7 @@ func TestNobodyGoesBeforeTheFirstLook(t *testing.T) {
 	}
 }
 
-// TestClaimThatGoesSaysWhatHoldsIt: while a claim is deleted no function tells it that what would delete it is held.
+// TestClaimThatGoesSaysWhatHoldsIt checks that a deleted claim reports that its deletion is paused, since no function runs for it.
 func TestClaimThatGoesSaysWhatHoldsIt(t *testing.T) {
 	w, o := serve()
 	mend := w.age(boundaries, "forProvider")
@@ -216,7 +217,7 @@ func TestClaimThatGoesSaysWhatHoldsIt(t *testing.T) {
 	}
 }
 
-// TestWhatBlocksIsLeft to whoever says it, when definitions hold too.
+// TestWhatBlocksIsLeft checks that outdated CRDs do not overwrite another blocker.
 func TestWhatBlocksIsLeft(t *testing.T) {
 	r, c, _ := reporter(t, interceptor.Funcs{}, leaving())
 	if err := r.Blocked(t.Context(), dev, steading.ReasonNamespaceBlocked, "held"); err != nil {
@@ -236,7 +237,7 @@ func TestWhatBlocksIsLeft(t *testing.T) {
 	}
 }
 
-// TestConfigsAreHeld as everything else that their provider writes.
+// TestConfigsAreHeld checks that reconciles of provider configs are paused like all others of their provider.
 func TestConfigsAreHeld(t *testing.T) {
 	w, o := serve()
 	mend := w.age("clusterproviderconfigs.runtime.steading.dev", "allowedTargets")

@@ -19,7 +19,7 @@ func Stamp(obj client.Object, id v1alpha1.Identity) {
 	obj.SetAnnotations(labels.Merge(obj.GetAnnotations(), stampOf(id)))
 }
 
-// Labels are the labels of a [Stamp].
+// Labels returns the labels that [Stamp] sets.
 func Labels(id v1alpha1.Identity) map[string]string {
 	l := stampOf(id)
 	l[names.LabelManagedBy] = names.ManagedBy
@@ -36,7 +36,7 @@ func Stamped(obj client.Object, id v1alpha1.Identity) bool {
 	return obj.GetLabels()[names.LabelManagedBy] == names.ManagedBy
 }
 
-// IdentityOf is the identity that an object carries; false when it carries none.
+// IdentityOf returns the identity that an object carries, or false if it carries none.
 func IdentityOf(obj client.Object) (v1alpha1.Identity, bool) {
 	at := func(key string) string {
 		if v, ok := obj.GetAnnotations()[key]; ok {
@@ -72,15 +72,15 @@ func Ours(obj client.Object, id v1alpha1.Identity, adoptFrom string) error {
 
 // A NotOursError means that an object with the wanted name exists, but has another owner.
 type NotOursError struct {
-	// What was found, by kind and name.
+	// What names the existing object, by kind and name.
 	What string
-	// Found is the identity it carries; nil when it carries none.
+	// Found is the identity that the object carries, or nil if it carries none.
 	Found *v1alpha1.Identity
-	// Want is the identity it should carry.
+	// Want is the identity that the object should carry.
 	Want v1alpha1.Identity
 }
 
-// Error says what was found and how to go on.
+// Error describes the existing object and the remedy.
 func (e *NotOursError) Error() string {
 	switch {
 	case e.Found == nil:

@@ -15,12 +15,12 @@ import (
 	"github.com/steading-dev/steading/providers/internal/crds"
 )
 
-// Options are what a provider hands to the Setup of each controller.
+// Options are the settings that a provider passes to the Setup of each controller.
 type Options struct {
 	Log logging.Logger
-	// Poll says when to reconcile an object that nothing enqueued.
+	// Poll sets when to reconcile an object that nothing has enqueued.
 	Poll Poll
-	// Deletion says when to retry a deletion that is blocked.
+	// Deletion sets when to retry a blocked deletion.
 	Deletion Backoff
 	// MaxReconciles limits each controller's concurrent reconciles.
 	MaxReconciles int
@@ -35,7 +35,7 @@ type Options struct {
 	definitions *crds.Monitor
 }
 
-// A Group is the kinds of one provider. Package program describes the fields, and sets it up.
+// A Group is the API group of one provider. Package program documents the fields, and calls Setup.
 type Group struct {
 	Provider string
 	Version  schema.GroupVersion
@@ -43,7 +43,7 @@ type Group struct {
 	Rate     int // reconciles a second
 }
 
-// Setup adds what the group's controllers share to the manager, and completes their options.
+// Setup adds the components that the group's controllers share to the manager, and returns their completed options.
 func (g Group) Setup(mgr manager.Manager, o Options) (Options, error) {
 	//nolint:staticcheck // crossplane-runtime's recorder and client-go's correlator, which bounds events, need the old events API.
 	events := mgr.GetEventRecorderFor(g.Provider)
@@ -59,7 +59,7 @@ func (g Group) Setup(mgr manager.Manager, o Options) (Options, error) {
 // Poll has the poll intervals of objects that are ready, and of those that are not.
 type Poll struct{ Ready, NotReady time.Duration }
 
-// After returns the time until the next poll. That of ready objects is jittered by a tenth.
+// After returns the time until the next poll. The interval for ready objects is jittered by a tenth.
 func (p Poll) After(ready bool) time.Duration {
 	if !ready {
 		return p.NotReady

@@ -67,8 +67,8 @@ func ConfigRef(obj client.Object) (kind string, key client.ObjectKey) {
 	return clusterConfigKind, client.ObjectKey{Name: ref.Name}
 }
 
-// configs counts the users of one kind of provider config, and keeps a deleted config until they are gone. Crossplane's
-// reconciler goes by usages alone, which the garbage collector deletes before the managed resources that still need the config.
+// configs counts the users of one kind of provider config, and retains a deleted config until they are gone. Crossplane's reconciler relies
+// only on usages, which the garbage collector deletes before the managed resources that still need the config.
 type configs struct {
 	kind   schema.GroupVersionKind
 	client client.Client
@@ -96,7 +96,7 @@ func setupConfigs(mgr manager.Manager, o Options, kind schema.GroupVersionKind) 
 	}.setup(mgr, o, kind)
 }
 
-// Reconcile keeps the finalizer and the status of one config.
+// Reconcile maintains the finalizer and the status of one config.
 func (c configs) Reconcile(ctx context.Context, req reconcile.Request) (result reconcile.Result, err error) {
 	defer func() { result, err = errors.SilentlyRequeueOnConflict(result, client.IgnoreNotFound(err)) }()
 	config := create[resource.ProviderConfig](c.client, c.kind)
@@ -117,7 +117,8 @@ func (c configs) Reconcile(ctx context.Context, req reconcile.Request) (result r
 	return result, c.client.Status().Update(ctx, config)
 }
 
-// countUsages also deletes usages without an owner, as a restore leaves them. Those that are needed are created again.
+// countUsages counts a config's usages. It also deletes usages without an owner, which a restore leaves behind. Usages that are needed are
+// recreated.
 func (c configs) countUsages(ctx context.Context, config client.Object) (n int64, _ error) {
 	usages, err := list[client.Object](ctx, c.client, c.kind.GroupVersion().WithKind(usageKind), client.InNamespace(config.GetNamespace()),
 		client.MatchingLabels{xpv2.LabelKeyProviderName: config.GetName(), xpv2.LabelKeyProviderKind: c.kind.Kind})

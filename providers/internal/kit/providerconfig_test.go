@@ -18,12 +18,12 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// byDefault is the config that managed resources name unless they say otherwise.
+// byDefault returns the reference to the default config.
 func byDefault() *xpv2.ProviderConfigReference {
 	return &xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: names.DefaultProviderConfig}
 }
 
-// using a config.
+// using sets a managed resource's name and config reference.
 func using[T resource.ModernManaged](mg T, name string, ref *xpv2.ProviderConfigReference) T {
 	mg.SetNamespace(names.SystemNamespace)
 	mg.SetName(name)
@@ -32,8 +32,8 @@ func using[T resource.ModernManaged](mg T, name string, ref *xpv2.ProviderConfig
 	return mg
 }
 
-// TestAConfigStaysUntilItsUsersAreGone: they need what it allows, such as the address of a cluster, until they are, and the
-// garbage collector takes their usages first.
+// TestAConfigStaysUntilItsUsersAreGone checks that a deleted config outlives its users. They need its settings, such as an allowed cluster
+// address, until they are gone, and the garbage collector deletes their usages first.
 func TestAConfigStaysUntilItsUsersAreGone(t *testing.T) {
 	config := &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}}
 	other := &xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: "other"}
@@ -97,7 +97,8 @@ func TestAConfigStaysUntilItsUsersAreGone(t *testing.T) {
 	}
 }
 
-// TestAConfigOfANamespaceStaysForItsOwn users only, that of another namespace and the cluster's notwithstanding.
+// TestAConfigOfANamespaceStaysForItsOwn checks that a namespaced config is retained only for its own users, and not for those of another
+// namespace's config or of the cluster's.
 func TestAConfigOfANamespaceStaysForItsOwn(t *testing.T) {
 	own := using(&v1alpha1.Edge{}, "own", &xpv2.ProviderConfigReference{Name: names.DefaultProviderConfig})
 	c := kube(t, interceptor.Funcs{}, own, using(&v1alpha1.Edge{}, "cluster", byDefault()))
@@ -131,7 +132,7 @@ func TestConfigOf(t *testing.T) {
 	}
 }
 
-// counted are the updates of a status.
+// counted returns an interceptor that counts status updates.
 func counted(n *int) func(context.Context, client.Client, string, client.Object, ...client.SubResourceUpdateOption) error {
 	return func(ctx context.Context, c client.Client, sub string, obj client.Object, opts ...client.SubResourceUpdateOption) error {
 		*n++
@@ -139,7 +140,7 @@ func counted(n *int) func(context.Context, client.Client, string, client.Object,
 	}
 }
 
-// gone is an object that is being deleted, once nothing holds it.
+// gone lets a terminating object disappear by removing its finalizers.
 func gone(t *testing.T, c client.Client, o client.Object) {
 	t.Helper()
 	if err := c.Get(t.Context(), client.ObjectKeyFromObject(o), o); err != nil {

@@ -22,16 +22,16 @@ import (
 )
 
 const (
-	// externalTimeout bounds all calls of an [External] in one reconcile. Status is written even when it has run out.
+	// externalTimeout limits all calls of an [External] in one reconcile. The status is written even after it has expired.
 	externalTimeout = time.Minute
 	// cacheLag is the requeue delay while the cache is behind the previous reconcile's write.
 	cacheLag = 10 * time.Millisecond
 )
 
-// backOff retries without logging an error: the condition Synced has it.
+// backOff retries without logging an error, because the condition Synced already reports it.
 var backOff = reconcile.Result{Requeue: true} //nolint:staticcheck // RequeueAfter would reset the backoff.
 
-// failures are the reasons of warning events by step, as Crossplane's own providers have them.
+// failures holds the reasons of warning events by step. They match those of Crossplane's own providers.
 var failures = map[string]event.Reason{
 	"validate": "CannotUseInvalidManagementPolicy",
 	"finalize": "CannotUpdateManagedResource",
@@ -42,8 +42,8 @@ var failures = map[string]event.Reason{
 	"delete":   "CannotDeleteExternalResource",
 }
 
-// reconciler follows the contract of Crossplane's managed reconciler. That one writes status on every run, and lets an
-// external client choose neither the time of the next run nor to skip one.
+// reconciler follows the contract of Crossplane's managed reconciler. Crossplane's reconciler is not used because it writes the status on
+// every run, and lets an external client neither choose the time of the next run nor skip one.
 type reconciler[T resource.ModernManaged] struct {
 	Managed[T]
 	o       Options
@@ -51,7 +51,7 @@ type reconciler[T resource.ModernManaged] struct {
 	usages  resource.ModernTracker
 	timings *timings
 	share   share
-	// written has the resource version of each object's last write, until the cache has surely seen it.
+	// written holds the resource version of each object's last write, for long enough that the cache has seen it.
 	written *utilcache.Expiring
 }
 
@@ -86,7 +86,7 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 	if mg.GetCondition(xpv2.TypeSynced).Reason == "" {
 		r.timings.seen(mg)
-		mark(mg, xpv2.ReconcileSuccess()) // This alone is not worth a write, which would run the composite again.
+		mark(mg, xpv2.ReconcileSuccess()) // Do not write only this: a write would reconcile the composite again.
 	}
 	before := mg.DeepCopyObject()
 	result, write := r.run(ctx, mg)
@@ -101,7 +101,8 @@ func (r *reconciler[T]) Reconcile(ctx context.Context, req reconcile.Request) (r
 	return result, nil
 }
 
-// stale reports whether mg is older than what this reconciler wrote. A status that equals the stale one would not be written.
+// stale reports whether mg is older than this reconciler's last write. With a stale copy, a new status that equals the stale status would
+// not be written.
 func (r *reconciler[T]) stale(mg T) bool {
 	last, _ := r.written.Get(mg.GetUID())
 	version, _ := last.(string)
@@ -141,7 +142,7 @@ func (r *reconciler[T]) run(ctx context.Context, mg T) (_ reconcile.Result, writ
 	return r.converge(ctx, mg, e, policy)
 }
 
-// converge observes the outside world, and takes one step towards what mg asks for.
+// converge observes the external resource, and takes one step toward mg's desired state.
 func (r *reconciler[T]) converge(ctx context.Context, mg T, e External[T], policy managed.ManagementPoliciesChecker) (_ reconcile.Result, write bool) {
 	wasReady := IsReady(mg)
 	state, err := e.Observe(ctx, mg)
@@ -175,8 +176,8 @@ func (r *reconciler[T]) converge(ctx context.Context, mg T, e External[T], polic
 	return r.synced(mg, e, reconcile.Result{RequeueAfter: r.o.Poll.After(IsReady(mg))}), write
 }
 
-// connect adds the finalizer and the usage of the provider config first. A deleted object gets no new usage: the garbage
-// collector would wait for it, and a terminating namespace refuses it (crossplane-runtime#1150).
+// connect adds the finalizer and the usage of the provider config, and then calls Connect. A deleted object gets no new usage: the garbage
+// collector would wait for it, and a terminating namespace rejects it (crossplane-runtime#1150).
 func (r *reconciler[T]) connect(ctx context.Context, mg T) (External[T], error) {
 	if !meta.WasDeleted(mg) {
 		if err := r.usages.Track(ctx, mg); err != nil {
@@ -191,7 +192,7 @@ func (r *reconciler[T]) connect(ctx context.Context, mg T) (External[T], error) 
 
 func (r *reconciler[T]) delete(ctx context.Context, mg T, e External[T], state State) (_ reconcile.Result, write bool) {
 	if len(mg.GetFinalizers()) > 1 {
-		return backOff, false // The owners of other finalizers may still need what is outside.
+		return backOff, false // The owners of other finalizers may still need the external resource.
 	}
 	if state == Missing {
 		return r.removeFinalizer(ctx, mg)
@@ -216,7 +217,7 @@ func (r *reconciler[T]) removeFinalizer(ctx context.Context, mg T) (_ reconcile.
 	return reconcile.Result{}, false
 }
 
-// synced ends a reconcile that worked. The next one is due as usual, unless e asked for another time.
+// synced completes a successful reconcile. It returns usual, unless e requested another delay.
 func (r *reconciler[T]) synced(mg T, e External[T], usual reconcile.Result) reconcile.Result {
 	mark(mg, xpv2.ReconcileSuccess())
 	if d := e.Delay(); d > 0 {

@@ -24,12 +24,12 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// scripted is an External that answers as it is told, and notes its calls.
+// scripted is a fake External that returns preset results, and records its calls.
 type scripted struct {
 	Requeue
 	state  State
 	fails  string // the call that fails
-	during func() // Observe
+	during func() // called during Observe
 	calls  []string
 }
 
@@ -51,7 +51,7 @@ func (s *scripted) Observe(_ context.Context, b *v1alpha1.Boundary) (State, erro
 func (s *scripted) Apply(context.Context, *v1alpha1.Boundary) error  { return s.call("apply") }
 func (s *scripted) Delete(context.Context, *v1alpha1.Boundary) error { return s.call("delete") }
 
-// reconciler runs s, with three workers, of which a tenant gets one.
+// reconciler returns a reconciler for s with three workers, of which a tenant gets one.
 func (s *scripted) reconciler(c client.Client) reconcile.Reconciler {
 	return Managed[*v1alpha1.Boundary]{
 		Connect: func(context.Context, *v1alpha1.Boundary) (External[*v1alpha1.Boundary], error) { return s, nil },
@@ -136,7 +136,8 @@ func TestSilenceHidesNoFailureAndNoRecovery(t *testing.T) {
 	}
 }
 
-// TestFinalizerAndUsageComeFirst: nothing is made outside that a deletion could miss.
+// TestFinalizerAndUsageComeFirst checks that no external resource is created before the finalizer is set, so that a deletion cannot miss
+// it.
 func TestFinalizerAndUsageComeFirst(t *testing.T) {
 	b := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) { b.Finalizers = nil })
 	c, usages := kube(t, interceptor.Funcs{}, b), &v1alpha1.ProviderConfigUsageList{}
@@ -147,7 +148,7 @@ func TestFinalizerAndUsageComeFirst(t *testing.T) {
 	}
 }
 
-// TestDeletionNeedsNoUsage, which a terminating namespace would refuse.
+// TestDeletionNeedsNoUsage checks that a deletion creates no usage, which a terminating namespace would reject.
 func TestDeletionNeedsNoUsage(t *testing.T) {
 	b := managedBoundary("acme-dev", func(b *v1alpha1.Boundary) { b.DeletionTimestamp = new(metav1.Now()) })
 	c := kube(t, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {

@@ -17,7 +17,7 @@ func empty[T client.Object]() T {
 	return obj
 }
 
-// kindOf panics if the provider's scheme lacks the object's type, which is a programming error.
+// kindOf returns an object's kind. It panics if the type is missing from the provider's scheme, which is a programming error.
 func kindOf(c client.Client, obj client.Object) schema.GroupVersionKind {
 	return resource.MustGetKind(obj, c.Scheme())
 }

@@ -20,8 +20,8 @@ import (
 // Bounds of the time between two reconciles of a spared object. FinalExports cannot be watched, since provider-backup is optional.
 const firstLook, lastLook = 2 * time.Second, 30 * time.Second
 
-// AwaitsLastBackup reports whether a managed resource of an environment was deleted with its claim, and the last backup is not made yet.
-// Crossplane marks all of a claim's resources as deleted at once, and the FinalExport stays until that backup is complete.
+// AwaitsLastBackup reports whether a managed resource of an environment was deleted with its claim, and the last backup is not complete
+// yet. Crossplane marks all of a claim's resources as deleted at once, and the FinalExport stays until that backup is complete.
 func AwaitsLastBackup(ctx context.Context, uncached client.Reader, mg metav1.Object, id v1alpha1.Identity, of v1alpha1.ClaimReference) (bool, error) {
 	if mg.GetDeletionTimestamp() == nil {
 		return false, nil
@@ -41,13 +41,14 @@ func AwaitsLastBackup(ctx context.Context, uncached client.Reader, mg metav1.Obj
 	return export.Labels[names.LabelComposite] == string(id.UID) && DeletedWith(mg, claim), nil
 }
 
-// DeletedWith reports whether the deletion of a claim has deleted a managed resource. One that the composer has dropped before was not.
+// DeletedWith reports whether a managed resource was deleted by the deletion of its claim. It is false for a resource that the composition
+// had already dropped.
 func DeletedWith(mg, claim metav1.Object) bool {
 	its, claims := mg.GetDeletionTimestamp(), claim.GetDeletionTimestamp()
 	return its != nil && claims != nil && !its.Before(claims)
 }
 
-// spare reconciles a deleted object as if it lived.
+// spare reconciles a deleted object as if it had not been deleted.
 func (r *reconciler[T]) spare(ctx context.Context, mg T, policy managed.ManagementPoliciesChecker) (_ reconcile.Result, write bool) {
 	deletedAt := mg.GetDeletionTimestamp()
 	mg.SetDeletionTimestamp(nil)

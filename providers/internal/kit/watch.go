@@ -20,7 +20,7 @@ import (
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// Watch maps each event of a kind to requests, if it passes all predicates.
+// Watch returns a source that maps each event of a kind to requests, if the event passes all predicates.
 func Watch(mgr manager.Manager, kind client.Object, to handler.MapFunc, when ...predicate.Predicate) source.Source {
 	return source.Kind(mgr.GetCache(), kind, handler.EnqueueRequestsFromMapFunc(to), when...)
 }
@@ -56,7 +56,7 @@ func ToEnvironment(_ context.Context, o client.Object) []reconcile.Request {
 	return Requests(names.Environment(tenant, environment))
 }
 
-// Matching maps a changed object to each T that matches. It scans the cache, so matches must change nothing.
+// Matching maps a changed object to each T that matches. It scans the cache without copying, so matches must not modify its arguments.
 func Matching[T client.Object](c client.Client, matches func(obj T, changed client.Object) bool) handler.MapFunc {
 	return func(ctx context.Context, changed client.Object) (all []reconcile.Request) {
 		objects, _ := list[T](ctx, c, kindOf(c, empty[T]()), client.UnsafeDisableDeepCopy) // The cache fails only when the manager stops.
@@ -73,7 +73,7 @@ func itself(_ context.Context, o client.Object) []reconcile.Request {
 	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(o)}}
 }
 
-// Changed passes the updates of a T that matter, and no other events.
+// Changed returns a predicate that passes only the updates of a T for which matters returns true.
 func Changed[T client.Object](matters func(before, now T) bool) predicate.Funcs {
 	p := predicate.NewPredicateFuncs(func(client.Object) bool { return false })
 	p.UpdateFunc = func(e event.UpdateEvent) bool {
@@ -84,15 +84,15 @@ func Changed[T client.Object](matters func(before, now T) bool) predicate.Funcs 
 	return p
 }
 
-// Gone passes the events that may end the wait for an object: it was deleted, or lost a finalizer.
+// Gone returns a predicate that passes the events that may end the wait for an object: its deletion, or the removal of a finalizer.
 func Gone() predicate.Predicate {
 	p := Changed(func(before, now client.Object) bool { return len(now.GetFinalizers()) < len(before.GetFinalizers()) })
 	p.DeleteFunc = func(event.DeleteEvent) bool { return true }
 	return p
 }
 
-// A Trigger enqueues objects from any goroutine. Put it among the watches of one controller. Unlike a channel it never blocks:
-// it drops what comes before the controller starts, which then reconciles everything anyway.
+// A Trigger enqueues objects from any goroutine. Add it to the watches of one controller. Unlike a channel it never blocks: it drops
+// requests that arrive before the controller starts, since the controller then reconciles everything anyway.
 type Trigger struct{ queue atomic.Pointer[queue] }
 
 // Enqueue enqueues an object in steading-system.

@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// kube is an API server with our kinds.
+// kube returns a fake API server with Steading's kinds.
 func kube(t *testing.T, f interceptor.Funcs, objs ...client.Object) client.WithWatch {
 	t.Helper()
 	s := runtime.NewScheme()

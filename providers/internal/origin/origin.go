@@ -1,4 +1,4 @@
-// Package origin finds and checks the session or Account that a user's request depends on. Package gate/validity has the rules.
+// Package origin finds and checks the session or Account that a user's request depends on. Package gate/validity defines the rules.
 package origin
 
 import (

@@ -1,4 +1,4 @@
-// Package outbound gives containers the operator's CA and proxy, by the variables that common programs read.
+// Package outbound configures containers with the operator's CA and proxy, through the environment variables that common tools read.
 package outbound
 
 import (
@@ -25,11 +25,11 @@ const (
 // trusting are the variables that name a file of certificates: for OpenSSL and Go, curl, git, Python's requests and pip, Node, and AWS's tools.
 var trusting = []string{"SSL_CERT_FILE", "CURL_CA_BUNDLE", "GIT_SSL_CAINFO", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "AWS_CA_BUNDLE"}
 
-// alwaysDirect has the API server's address as the kubelet expands it.
+// alwaysDirect lists the hosts that always bypass the proxy. The kubelet expands the variable to the API server's IP address.
 var alwaysDirect = []string{"localhost", "127.0.0.1", "::1", ".svc", ".cluster.local", "$(KUBERNETES_SERVICE_HOST)"}
 
-// Bundle returns the given certificates with Mozilla's roots, since most variables replace the roots of an image. It leaves out what is no
-// certificate, for which OpenSSL would refuse the whole file.
+// Bundle returns the given certificates together with Mozilla's roots, since most of the variables replace an image's roots. It omits
+// blocks that are not valid certificates, because OpenSSL would reject the whole file.
 func Bundle(own ...string) []byte {
 	all := &bytes.Buffer{}
 	add := func(der []byte) { all.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})) }
@@ -46,17 +46,17 @@ func Bundle(own ...string) []byte {
 	return all.Bytes()
 }
 
-// Settings are what the containers of one pod get.
+// Settings are the CA and proxy settings for the containers of one pod.
 type Settings struct {
 	steading.Outbound
 	// Source holds the [Bundle] under [Key].
 	Source corev1.VolumeSource
-	// Direct are the names of the pod's neighbours.
+	// Direct lists the hostnames of the pod's neighbors, which bypass the proxy.
 	Direct []string
 }
 
-// AddTo gives the settings to a container of the pod. A variable stays if the container has it, or if own names it. Programs disagree on
-// whether capitals matter, so they do not matter here.
+// AddTo applies the settings to a container of the pod. It does not set a variable that the container already has, or that own names. Names
+// are compared case-insensitively, because tools disagree on whether case matters.
 func (s Settings) AddTo(pod *corev1.PodSpec, c *corev1.Container, own ...string) {
 	for _, v := range c.Env {
 		own = append(slices.Clip(own), v.Name)

@@ -24,13 +24,13 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// Addresses of this machine that no program treats as its own.
+// Local IP addresses that no tool treats as localhost.
 const outside, proxyAddress, neighbour = "127.0.0.2", "127.0.0.3", "127.0.0.4"
 
-// refs is what a git server without the smart protocol answers. The other programs take any text.
+// refs is the response of a git server without the smart protocol. The other tools accept any text.
 var refs = strings.Repeat("1", 40) + "\trefs/heads/main\n"
 
-// serve answers only through the proxy, or only without it.
+// serve starts a server that responds either only through the proxy, or only without it.
 func serve(t *testing.T, address string, proxied bool, certificate tls.Certificate) string {
 	t.Helper()
 	l, err := new(net.ListenConfig).Listen(t.Context(), "tcp", address+":0")
@@ -70,7 +70,7 @@ func startProxy(t *testing.T) string {
 	return "http://127.0.0.1:" + port
 }
 
-// environ is what the kubelet makes of the settings, with the volume in a folder of the test.
+// environ returns the environment that the kubelet would build from the settings, with the volume in a temporary folder.
 func environ(t *testing.T, s outbound.Settings) []string {
 	t.Helper()
 	dir, c := t.TempDir(), &corev1.Container{}

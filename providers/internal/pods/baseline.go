@@ -6,7 +6,7 @@ import (
 	"k8s.io/pod-security-admission/policy"
 )
 
-// BeyondBaseline says what the Pod Security Standard baseline forbids in a pod. Empty: nothing.
+// BeyondBaseline describes the parts of a pod that the Pod Security Standard baseline forbids, or returns "".
 func BeyondBaseline(pod corev1.PodTemplateSpec) string {
 	var results []policy.CheckResult
 	for _, check := range policy.DefaultChecks() {

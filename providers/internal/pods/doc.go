@@ -1,7 +1,8 @@
-// Package pods checks pods against the Pod Security Standards, and has the settings that the providers' pods share.
+// Package pods checks pods against the Pod Security Standards, and provides the settings that the providers' pods share.
 package pods
 
 import "time"
 
-// NodePatience is how long a pod may wait for a node, unless the operator sets it. The cluster autoscaler gives a new node 15 minutes.
+// NodePatience is how long a pod may wait for a node, unless the operator sets another timeout. The cluster autoscaler gives a new node 15
+// minutes.
 const NodePatience = 20 * time.Minute

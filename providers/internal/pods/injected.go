@@ -6,7 +6,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Injected returns the names of the containers that a pod has and its template lacks. The cluster has added them, as a service mesh does.
+// Injected returns the names of the containers that are in a pod but not in its template. The cluster has added them, as a service mesh
+// does.
 func Injected(pod, template corev1.PodSpec) []string {
 	own := slices.Concat(template.InitContainers, template.Containers)
 	var added []string
@@ -18,8 +19,8 @@ func Injected(pod, template corev1.PodSpec) []string {
 	return added
 }
 
-// Outlived reports whether a pod's own containers have ended for good, and only an injected one keeps the pod from ending. The kubelet
-// itself stops a native sidecar, which is an init container.
+// Outlived reports whether a pod's own containers have terminated permanently, and only an injected container keeps the pod running. Native
+// sidecars are init containers and do not count, because the kubelet stops them itself.
 func Outlived(pod corev1.Pod, template corev1.PodSpec) bool {
 	injected := Injected(pod.Spec, template)
 	own, lingers := 0, false
@@ -50,7 +51,7 @@ func HeldUpBy(pod corev1.Pod, template corev1.PodSpec) string {
 		if c.Ready || c.State.Terminated != nil && c.State.Terminated.ExitCode == 0 {
 			continue
 		}
-		// Containers start in order, and one that is only waiting for its turn or its volumes has no message.
+		// Containers start in order, and a container that is only waiting for its turn or its volumes has no message.
 		if begun := c.State.Waiting == nil || c.State.Waiting.Message != ""; begun && slices.Contains(injected, c.Name) {
 			return c.Name
 		}

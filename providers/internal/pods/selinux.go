@@ -9,11 +9,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// categories is how many SELinux has for containers.
+// categories is the number of SELinux categories for containers.
 const categories = 1024
 
-// Level returns the SELinux level that all pods of an environment share. A pod without one gets its own, and its start relabels its volumes
-// so that other pods are locked out (bottlerocket-os/bottlerocket#2417). The level is empty on OpenShift, which gives each namespace one.
+// Level returns the SELinux level that all pods of an environment share. A pod without a level gets its own, and relabels its volumes at
+// startup, which locks other pods out (bottlerocket-os/bottlerocket#2417). The level is empty on OpenShift, which assigns one to each
+// namespace.
 func Level(ns *corev1.Namespace, environment types.UID) string {
 	if ns.Annotations["openshift.io/sa.scc.mcs"] != "" {
 		return ""

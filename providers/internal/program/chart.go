@@ -24,7 +24,8 @@ func (p Provider) checkChart(ctx context.Context, cfg *rest.Config, env func(str
 	if err != nil {
 		return err
 	}
-	// An operator's own DeploymentRuntimeConfig is fine, if its account has the chart's roles. Crossplane's roles lack this right.
+	// An operator's own DeploymentRuntimeConfig is fine if its ServiceAccount has the chart's roles. Crossplane's roles do not include this
+	// permission.
 	review, err := c.AuthorizationV1().SelfSubjectAccessReviews().Create(ctx, &authorizationv1.SelfSubjectAccessReview{
 		Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &authorizationv1.ResourceAttributes{
 			Group: extv1.GroupName, Resource: "customresourcedefinitions", Verb: "watch",

@@ -42,7 +42,7 @@ func (f Flags) Validate() error {
 
 const leastLease = 5 * time.Second
 
-// Logger makes the binary's logger and has controller-runtime and client-go log to it too.
+// Logger creates the binary's logger, and configures controller-runtime and client-go to use it too.
 func (f Flags) Logger(w io.Writer, name string) logging.Logger {
 	zl := zap.New(zap.UseDevMode(f.Debug), zap.WriteTo(w)).WithName(name)
 	theirs := zl

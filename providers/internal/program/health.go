@@ -47,8 +47,8 @@ func ServeHealth(ctx context.Context, address string, l logging.Logger) (*Health
 	return h, nil
 }
 
-// Ready makes /readyz succeed.
+// Ready causes /readyz to succeed.
 func (h *Health) Ready() { h.ready.Store(true) }
 
-// Close the server.
+// Close stops the server.
 func (h *Health) Close() { _ = h.server.Close() }

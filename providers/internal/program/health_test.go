@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestHealthyWhileTheAPIServerIsAway: who waits for the API server is neither killed for it nor given work.
+// TestHealthyWhileTheAPIServerIsAway checks that a provider that waits for the API server is live but not ready.
 func TestHealthyWhileTheAPIServerIsAway(t *testing.T) {
 	away, health := freeAddress(t), freeAddress(t)
 	config := filepath.Join(t.TempDir(), "kubeconfig")
@@ -52,7 +52,7 @@ func TestHealthyWhileTheAPIServerIsAway(t *testing.T) {
 	}
 }
 
-// TestReadiness is told once there is any.
+// TestReadiness checks that /readyz succeeds once the provider is ready.
 func TestReadiness(t *testing.T) {
 	address := freeAddress(t)
 	h, err := ServeHealth(t.Context(), address, logging.NewNopLogger())
@@ -70,7 +70,7 @@ func TestReadiness(t *testing.T) {
 	}
 }
 
-// freeAddress that nobody listens on.
+// freeAddress returns a host and port that nothing listens on.
 func freeAddress(t *testing.T) string {
 	t.Helper()
 	l, err := (&net.ListenConfig{}).Listen(t.Context(), "tcp", "127.0.0.1:0")
@@ -81,7 +81,7 @@ func freeAddress(t *testing.T) string {
 	return l.Addr().String()
 }
 
-// answerOf a URL, by its status, once somebody answers there.
+// answerOf waits until a URL responds, and returns the status code.
 func answerOf(t *testing.T, url string) int {
 	t.Helper()
 	for end := time.Now().Add(10 * time.Second); ; time.Sleep(10 * time.Millisecond) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// TestHeapGrowsAsOperatorsSay, and by half otherwise.
+// TestHeapGrowsAsOperatorsSay checks that GOGC is respected if set, and is 50 otherwise.
 func TestHeapGrowsAsOperatorsSay(t *testing.T) {
 	for env, want := range map[string]int{"": heapGrowth, "300": 100} {
 		t.Setenv("GOGC", env)

@@ -30,17 +30,19 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A Provider is what one binary runs: the controllers of one group and version.
+// A Provider describes the controllers that one binary runs, for one API group and version.
 type Provider struct {
-	// Name of the provider, its lease and its events: provider-runtime.
+	// Name is the name of the provider, its lease and its events, such as provider-runtime.
 	Name string
 	// GroupVersion of its kinds, among them ProviderConfig, ClusterProviderConfig and ProviderConfigUsage.
 	GroupVersion schema.GroupVersion
-	// Kinds adds the provider's own kinds, and what else it uses, to a scheme that has Kubernetes' and the claims'.
+	// Kinds adds the provider's own kinds, and the other kinds that it uses, to a scheme that already has those of Kubernetes and the
+	// claims.
 	Kinds []func(*runtime.Scheme) error
-	// Outside are kinds that it creates on the platform's cluster. Only objects with Steading's managed-by label are cached.
+	// Outside lists the kinds that the provider creates on the platform's cluster. Only objects with Steading's managed-by label are
+	// cached.
 	Outside []client.Object
-	// OfTenants are like Outside, without the objects of environments: those are cached with the cluster that they run on.
+	// OfTenants is like Outside, but excludes the objects of environments, which are cached with the cluster that they run on.
 	OfTenants []client.Object
 	// Written lists, by a controller's kind, the provider's other kinds that it writes.
 	Written map[string][]string
@@ -123,7 +125,7 @@ func (p Provider) Manager(cfg *rest.Config, f Flags, l logging.Logger) (manager.
 	return mgr, p.Setup(mgr, o)
 }
 
-// cacheOptions keep managed fields and other people's objects out of memory.
+// cacheOptions returns cache options that exclude managed fields, and objects that Steading does not manage.
 func (p Provider) cacheOptions() cache.Options {
 	ours := labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy})
 	noEnvironment, _ := labels.NewRequirement(names.LabelEnvironment, selection.DoesNotExist, nil) // The label is valid.
@@ -137,7 +139,7 @@ func (p Provider) cacheOptions() cache.Options {
 	return cache.Options{DefaultTransform: cache.TransformStripManagedFields(), ByObject: by}
 }
 
-// Scheme of all kinds that the provider uses.
+// Scheme returns a scheme with all kinds that the provider uses.
 func (p Provider) Scheme() (*runtime.Scheme, error) {
 	s := runtime.NewScheme()
 	all := append(runtime.SchemeBuilder{clientgoscheme.AddToScheme, extv1.AddToScheme, steading.AddToScheme}, p.Kinds...)

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// TestWhatIsCached: what is not ours is not in memory, nor what is of an environment where only tenants' is asked for.
+// TestWhatIsCached checks that foreign objects are not cached, and that for OfTenants the objects of environments are not cached either.
 func TestWhatIsCached(t *testing.T) {
 	bindings, namespaces := client.Object(&rbacv1.RoleBinding{}), client.Object(&corev1.Namespace{})
 	o := Provider{Outside: []client.Object{bindings}, OfTenants: []client.Object{namespaces}}.cacheOptions()

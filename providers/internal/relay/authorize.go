@@ -19,17 +19,17 @@ import (
 )
 
 const (
-	// reviewEvery is how long a stream outlives its user's access.
+	// reviewEvery is the interval between access checks of an open stream, and so how long a stream can outlive its user's access.
 	reviewEvery  = 30 * time.Second
 	environments = "environments"
-	// logSubresource is the only subresource that the permission Logs opens.
+	// logSubresource is the only subresource that the Logs permission grants access to.
 	logSubresource = "log"
 )
 
 type attributes = authorizationv1.ResourceAttributes
 
-// authorize returns Forbidden unless the user may open a stream. The verb create opens every claim, so an owner costs one review.
-// Members have only get, which brings them past the API server.
+// authorize returns Forbidden unless the user may open a stream. The verb create grants access to every claim, so an owner needs only one
+// access review. Members have only get, which lets their requests pass the API server's own check.
 func (g *guard) authorize(ctx context.Context, who user.Info, asked attributes) error {
 	asOwner := asked
 	asOwner.Verb = "create"
@@ -49,7 +49,7 @@ func (g *guard) authorize(ctx context.Context, who user.Info, asked attributes) 
 	return lacksVerb(who, asked)
 }
 
-// authorizeMember reads the claim itself, so that sharing and its end hold at once.
+// authorizeMember authorizes a member. It reads the claim itself, so that granting and revoking shared access take effect immediately.
 func (g *guard) authorizeMember(ctx context.Context, who user.Info, asked attributes) error {
 	member, err := g.may(ctx, who, attributes{Verb: "patch", Group: steading.Group, Resource: environments, Namespace: asked.Namespace, Name: asked.Name})
 	if err != nil {
@@ -93,7 +93,8 @@ func forbidden(asked attributes, why error) error {
 	return kerrors.NewForbidden(schema.GroupResource{Group: asked.Group, Resource: asked.Resource}, asked.Name, why)
 }
 
-// originOf returns the session or Account that a stream depends on, or Forbidden. RBAC cannot tell a replaced Account from the new one.
+// originOf returns the session or Account that a stream depends on, or Forbidden. RBAC cannot distinguish a replaced Account from its
+// replacement.
 func (g *guard) originOf(ctx context.Context, who user.Info, asked attributes, claimed string) (string, error) {
 	from, err := origin.Of(ctx, g.reader, who.GetName(), claimed, time.Now())
 	if errors.Is(err, origin.ErrRevoked) {
@@ -102,7 +103,7 @@ func (g *guard) originOf(ctx context.Context, who user.Info, asked attributes, c
 	return from, err
 }
 
-// awaitRefusal returns once the user could no longer open the stream, or ctx is done. An API server that does not answer ends nobody's work.
+// awaitRefusal returns once the user could no longer open the stream, or ctx is done. An unreachable API server does not close any stream.
 func (g *guard) awaitRefusal(ctx context.Context, who user.Info, asked attributes, from string) {
 	_ = wait.PollUntilContextCancel(ctx, reviewEvery, false, func(ctx context.Context) (bool, error) { // Its only error is that of ctx.
 		_, err := g.originOf(ctx, who, asked, from)

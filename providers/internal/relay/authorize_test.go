@@ -24,16 +24,16 @@ import (
 	"github.com/steading-dev/steading/gate/signin"
 )
 
-// A standing is what the API server says about Ada, and about the environment that she asks for.
+// A standing is the API server's state for Ada's permissions, and for the environment that she requests.
 type standing struct {
 	verbs, person string
 	down          bool
 	account       *v1alpha1.Account
-	// may is what the environment shares with her.
+	// may is the permission with which the environment is shared with her.
 	may steading.Permission
 }
 
-// A reviewer is an API server that answers with a standing.
+// A reviewer is a fake API server that responds according to a standing.
 type reviewer struct {
 	client.Client
 	now     atomic.Pointer[standing]
@@ -69,7 +69,7 @@ func (s *reviewer) Get(_ context.Context, _ client.ObjectKey, obj client.Object,
 	return nil
 }
 
-// stream asks for a subresource that needs the verb, and returns the status.
+// stream requests a subresource that needs the verb, and returns the status.
 func (s *reviewer) stream(t *testing.T, verb string, during func(context.Context)) int {
 	t.Helper()
 	ada := authenticator.RequestFunc(func(*http.Request) (*authenticator.Response, bool, error) {

@@ -23,7 +23,7 @@ import (
 // trustAge is how long the API server's settings are cached.
 const trustAge = time.Minute
 
-// A guard admits a request only if the API server proxied it and the user may have it.
+// A guard admits a request only if the API server proxied it and the user is authorized.
 type guard struct {
 	client client.Client
 	reader client.Reader // uncached

@@ -51,7 +51,7 @@ func (a API) handler(g *guard) http.Handler {
 	return mux
 }
 
-// discover lists only subresources, so that kubectl and the garbage collector find nothing to list here. It tells no secret, and
+// discover lists only subresources, so that kubectl and the garbage collector find nothing to list here. It reveals nothing secret, and
 // depends on nothing that could make the APIService unavailable.
 func (h *handler) discover(w http.ResponseWriter, _ *http.Request) {
 	list := metav1.APIResourceList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "APIResourceList"}, GroupVersion: h.Group + "/" + names.RelayVersion}

@@ -25,14 +25,15 @@ const (
 	RequestLife = 5 * time.Minute
 	// recheck is the time between two checks of the APIService while it is needed.
 	recheck = 5 * time.Second
-	// An APIService that is unavailable for as long as timeout is withdrawn for a pause, in which namespaces can be deleted.
+	// An APIService that is unavailable for the duration of timeout is deleted for the duration of pause, during which namespaces can be
+	// deleted.
 	timeout = time.Minute
 	pause   = 5 * time.Minute
 	// stopTimeout fits into the 30 seconds that a pod has to stop.
 	stopTimeout = 15 * time.Second
 )
 
-// A registration keeps the APIService of a group for as long as it is needed and works.
+// A registration maintains the APIService of a group for as long as it is needed and works.
 type registration struct {
 	group  string
 	wanted *unstructured.Unstructured
@@ -65,7 +66,8 @@ func apiService(group string, at service, f Flags) *unstructured.Unstructured {
 	return u
 }
 
-// run follows the requests until ctx is done. It then withdraws the APIService, since no other replica may be left.
+// run reconciles the APIService with the AccessRequests until ctx is done. It then deletes the APIService, since there may be no other
+// replica left.
 func (r *registration) run(ctx context.Context, mgr manager.Manager) {
 	changed := r.watch(ctx, mgr)
 	for ctx.Err() == nil {
@@ -87,7 +89,7 @@ func (r *registration) report(err error) {
 	}
 }
 
-// watch reports answered requests. It waits for their kind, which may come with another package.
+// watch returns a channel that signals updates of AccessRequests. It waits for their kind, which another package may install.
 func (r *registration) watch(ctx context.Context, mgr manager.Manager) <-chan struct{} {
 	changed := make(chan struct{}, 1)
 	notify := toolscache.ResourceEventHandlerFuncs{UpdateFunc: func(_, _ any) {
@@ -106,7 +108,7 @@ func (r *registration) watch(ctx context.Context, mgr manager.Manager) <-chan st
 	return changed
 }
 
-// reconcile reads only the cache while nobody needs the relay.
+// reconcile applies or deletes the APIService. While the relay is not needed, it reads only the cache.
 func (r *registration) reconcile(ctx context.Context, now time.Time) error {
 	requests := &v1alpha1.AccessRequestList{}
 	if err := r.client.List(ctx, requests, client.UnsafeDisableDeepCopy); err != nil {

@@ -1,7 +1,7 @@
 // Package relay serves an aggregated API whose subresources are streams: logs, commands and TCP connections.
 //
-// Every replica of a provider serves it, with the certificate and behind the Service that Crossplane gives each package. The leader
-// registers the APIService, and only while an AccessRequest asks for it: an unavailable one blocks the deletion of all namespaces.
+// Every replica of a provider serves it, with the certificate and the Service that Crossplane creates for each package. The leader
+// registers the APIService only while an AccessRequest needs it, because an unavailable APIService blocks the deletion of all namespaces.
 package relay
 
 import (
@@ -40,13 +40,14 @@ type API struct {
 	Subresources map[string]Subresource
 }
 
-// A Subresource answers GET requests.
+// A Subresource handles GET requests.
 type Subresource struct {
-	// Verb that the caller needs. The API server checks only get, which roles that read everything have too.
+	// Verb is the verb that the caller needs. The API server checks only get, which read-everything roles also have.
 	Verb string
-	// OfOperators serves it in steading-system, and not in the namespaces of tenants.
+	// OfOperators serves the subresource in steading-system, instead of in the namespaces of tenants.
 	OfOperators bool
-	// Serve answers for a tenant's claim, or without a tenant for an operator's object. It returns an error only if it has written nothing.
+	// Serve handles a request for a tenant's claim, or for an operator's object if tenant is empty. It returns an error only if it has
+	// written nothing.
 	Serve func(w http.ResponseWriter, r *http.Request, tenant, name string) error
 }
 
@@ -76,14 +77,14 @@ func (a API) Setup(mgr manager.Manager, f Flags, log logging.Logger) error {
 	)
 }
 
-// A service is where the API server finds the relay.
+// A service is the Service through which the API server reaches the relay.
 type service struct {
 	namespace, name string
 	port            int64
 	ca              []byte
 }
 
-// load reads the certificate. It names the Service, whose name depends on how the package was installed.
+// load reads the certificate, and derives the Service from it, since the Service's name depends on how the package was installed.
 func (f Flags) load() (cert tls.Certificate, at service, err error) {
 	_, port, _ := net.SplitHostPort(f.RelayAddress)
 	if at.port, err = strconv.ParseInt(port, 10, 32); err != nil {
@@ -111,10 +112,10 @@ type server struct {
 	handler http.Handler
 }
 
-// NeedLeaderElection is false, because the Service leads to every replica.
+// NeedLeaderElection returns false, because the Service routes to every replica.
 func (s *server) NeedLeaderElection() bool { return false }
 
-// Start serves until ctx is done, which also ends all streams.
+// Start serves until ctx is done, which also closes all streams.
 func (s *server) Start(ctx context.Context) error {
 	h := &http.Server{
 		Addr: s.address, Handler: s.handler, ReadHeaderTimeout: 30 * time.Second, IdleTimeout: 2 * time.Minute,

@@ -128,7 +128,7 @@ func (w *world) registered(t *testing.T) bool {
 	return !kerrors.IsNotFound(err)
 }
 
-// after reconciles some time after the request.
+// after reconciles at time d after the request.
 func (w *world) after(t *testing.T, r *registration, d time.Duration, want bool) {
 	t.Helper()
 	must(t, r.reconcile(t.Context(), w.askedAt.Add(d)))
@@ -194,7 +194,7 @@ func TestRelay(t *testing.T) {
 		w.after(t, r, -pause+timeout, false)
 		w.after(t, r, timeout-time.Second, false)
 		w.after(t, r, timeout, true)
-		// The end of a request does not start the count again.
+		// The expiry of a request does not reset the count.
 		w.after(t, r, 2*timeout-time.Second, true)
 		must(t, r.withdraw(t.Context()))
 		w.after(t, r, 3*timeout, true)

@@ -15,14 +15,14 @@ import (
 	"k8s.io/apimachinery/pkg/util/remotecommand"
 )
 
-// keepAlive is the time between empty messages. They reveal a caller that left while its input was not being read.
+// keepAlive is the time between empty messages. They detect a caller that disconnected while its input was not being read.
 const keepAlive = 30 * time.Second
 
-// Streams lead to the caller.
+// Streams are the streams to and from the caller.
 type Streams struct {
 	Stdin          io.Reader
 	Stdout, Stderr io.Writer
-	// Resize has the latest size of the caller's terminal.
+	// Resize delivers the latest size of the caller's terminal.
 	Resize <-chan Size
 }
 
@@ -43,10 +43,11 @@ func Exited(code int) error {
 	}}
 }
 
-// Stream upgrades a request to the WebSocket protocol of kubectl exec, calls run, and sends the caller its error. Run's context ends
-// when the caller leaves. A TCP connection uses Stdin and Stdout.
+// Stream upgrades a request to the WebSocket protocol of kubectl exec, calls run, and sends run's error to the caller. run's context is
+// canceled when the caller disconnects. A TCP connection uses Stdin and Stdout.
 //
-// Apimachinery's server of this protocol holds messages of up to 32 MiB in memory, which all tenants share. This one holds none.
+// The apimachinery server for this protocol buffers messages of up to 32 MiB in memory, which all tenants share. This implementation
+// buffers none.
 func Stream(w http.ResponseWriter, r *http.Request, run func(context.Context, Streams) error) {
 	conn, err := websocket.Accept(w, r, &websocket.AcceptOptions{Subprotocols: []string{remotecommand.StreamProtocolV5Name}})
 	if err != nil {
@@ -78,7 +79,7 @@ func Stream(w http.ResponseWriter, r *http.Request, run func(context.Context, St
 		_ = conn.CloseNow() // A normal closure without a status would read as success.
 		return
 	}
-	// The pong shows that the caller has read all. Close waits for only a few seconds, and would cut off a slow reader.
+	// The pong shows that the caller has read everything. Close waits only a few seconds, and would cut off a slow reader.
 	_ = conn.Ping(ctx)
 	_ = conn.Close(websocket.StatusNormalClosure, "")
 }
@@ -114,7 +115,7 @@ func (in input) read(ctx context.Context, conn *websocket.Conn) error {
 	}
 }
 
-// deliver passes a message on by its first byte. It ignores what is malformed, or no longer wanted.
+// deliver dispatches a message by its first byte. It ignores messages that are malformed or no longer needed.
 func (in input) deliver(message io.Reader) {
 	var channel [1]byte
 	if _, err := io.ReadFull(message, channel[:]); err != nil {

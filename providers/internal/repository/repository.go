@@ -1,4 +1,4 @@
-// Package repository names the repository of an image as allowedImages spells it.
+// Package repository returns the repository of an image in the form that allowedImages uses.
 package repository
 
 import (
@@ -12,7 +12,7 @@ import (
 func Of(image string) (repository string, valid bool) {
 	parse := reference.ParseAnyReference
 	if strings.HasPrefix(image, "index.docker.io/") {
-		parse = reference.Parse // allowedImages tells this old name of Docker Hub from docker.io.
+		parse = reference.Parse // allowedImages distinguishes this old name of Docker Hub from docker.io.
 	}
 	ref, _ := parse(image)
 	if named, ok := ref.(reference.Named); ok {

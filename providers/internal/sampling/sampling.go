@@ -1,5 +1,5 @@
-// Package sampling writes down what environments really use, at each quarter of an hour. Where there are no figures it writes nothing,
-// and the sums show a gap.
+// Package sampling records the actual resource usage of environments every quarter of an hour. It writes nothing where measurements are
+// missing, so the totals show a gap.
 package sampling
 
 import (
@@ -17,26 +17,27 @@ import (
 )
 
 const (
-	// timeout is how long all clusters or machines together have to answer.
+	// timeout limits the measurement of all clusters or machines together.
 	timeout = 5 * time.Minute
-	// implausible bounds a figure, since a tenant's own cluster may report anything. A day's sum stays exact in JSON.
+	// implausible is the upper bound for a measurement, since a tenant's own cluster may report anything. It keeps a day's sum exact in
+	// JSON.
 	implausible = 1 << 46
 )
 
-// A Figure is what one environment uses.
+// A Figure is the measured resource usage of one environment.
 type Figure struct {
 	Identity v1alpha1.Identity
-	// Cluster or machine that it runs on.
+	// Cluster is the cluster or machine that the environment runs on.
 	Cluster string
 	Use     v1alpha1.Use
 }
 
-// A Sampler runs in the leader of a provider.
+// A Sampler writes usage samples. It runs in the leader of a provider.
 type Sampler struct {
 	Client client.Writer
 	Clock  clock.Clock
 	Log    logging.Logger
-	// Measure returns the figures that it got. Its error says why others are missing.
+	// Measure returns the available measurements. Its error explains why others are missing.
 	Measure func(ctx context.Context) ([]Figure, error)
 }
 

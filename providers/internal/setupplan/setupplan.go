@@ -1,4 +1,4 @@
-// Package setupplan tells the agent about a claim's set-up steps. It keeps the API's types out of the agent.
+// Package setupplan encodes a claim's setup steps for the agent, so that the agent does not depend on the API types.
 package setupplan
 
 import (
@@ -10,8 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Encode returns the agent's argument for a claim's steps. An empty home is the default one. The image says what else the results
-// of a step depend on.
+// Encode returns the agent's argument for a claim's steps. An empty home means the default home. image identifies the image, which the
+// results of a step also depend on.
 func Encode(home, image string, steps []steading.SetupStep) string {
 	p := setup.Plan{Home: cmp.Or(home, volumes.DefaultHome)}
 	for _, s := range steps {

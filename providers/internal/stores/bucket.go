@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// defaultBucketSize is the room for the dump of an external bucket. Up to this size, the parts of its upload fit into memory.
+// defaultBucketSize is the default size limit for the dump of an external bucket. Up to this size, the parts of its upload fit into memory.
 const defaultBucketSize = "50Gi"
 
 var bucketSize = regexp.MustCompile(`^([1-9][0-9]{0,3})([GT])i$`)
@@ -60,7 +60,7 @@ func (s Store) In(tenant, environment string) Store {
 	return s
 }
 
-// Prefix is the folder of an external bucket that the store has, with a final slash, or "" for the whole bucket.
+// Prefix returns the store's folder in an external bucket, with a trailing slash, or "" for the whole bucket.
 func (s Store) Prefix() string {
 	if prefix := strings.Trim(s.Options["prefix"], "/"); prefix != "" {
 		return prefix + "/"
@@ -68,7 +68,7 @@ func (s Store) Prefix() string {
 	return ""
 }
 
-// Room is how many bytes an external bucket may have, or 0 if its size cannot be read.
+// Room returns the size limit of an external bucket in bytes, or 0 if the size option is invalid.
 func (s Store) Room() int64 {
 	parts := bucketSize.FindStringSubmatch(cmp.Or(s.Options["size"], defaultBucketSize))
 	if parts == nil {
@@ -88,7 +88,7 @@ func (s Store) Location() string {
 		return ""
 	}
 	host := strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(u.Host), ":443"), ":80")
-	if strings.HasSuffix(host, ".amazonaws.com") { // A bucket there has many endpoints.
+	if strings.HasSuffix(host, ".amazonaws.com") { // An AWS bucket has many endpoints.
 		host = "s3.amazonaws.com"
 	}
 	return host + "/" + s.Options["bucket"] + "/" + s.Prefix()

@@ -20,7 +20,7 @@ const (
 	S3       = "s3"
 )
 
-// TraitsOf returns the catalogue's entry for a kind of store. It is zero for an unknown kind.
+// TraitsOf returns the catalog entry for a kind of store. It is zero for an unknown kind.
 func TraitsOf(kind string) databases.Entry { return databases.ByRecipe(kind) }
 
 // recipes returns the names that a store's recipe may have.

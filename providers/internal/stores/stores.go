@@ -1,4 +1,4 @@
-// Package stores reads what a chart declares about its data: where it is, and how it is dumped and restored.
+// Package stores parses a chart's declaration of its data: where the data is, and how it is dumped and restored.
 package stores
 
 import (
@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Annotation in Chart.yaml that lists a chart's stores.
+// Annotation is the annotation in Chart.yaml that lists a chart's stores.
 const Annotation = "steading.dev/stores"
 
 // Command is the kind of a store that brings its own commands.
@@ -27,7 +27,7 @@ const Check = "check"
 // FurtherReplica is the reason why a dump leaves out the volume of a replica other than the first.
 const FurtherReplica = "FurtherReplica"
 
-// Unfinished begins the record on a home's volume claim while a new environment is being filled.
+// Unfinished is the prefix of the record on a home's volume claim while a restore into a new environment is in progress.
 const Unfinished = "unfinished:"
 
 const (
@@ -37,10 +37,10 @@ const (
 
 var label = regexp.MustCompile(`^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
-// A Store is one body of data of a component. A chart declares it as a claim does.
+// A Store is one set of a component's data. A chart declares it in the same format as a claim.
 type Store steading.Store
 
-// Parse the text of the annotation, a list in YAML.
+// Parse parses the text of the annotation, which is a YAML list.
 func Parse(text string) ([]Store, error) {
 	if len(text) > maxText {
 		return nil, fmt.Errorf("%s has %d bytes, the limit is %d", Annotation, len(text), maxText)
@@ -63,7 +63,7 @@ func Parse(text string) ([]Store, error) {
 	return all, nil
 }
 
-// Validate says what is wrong with a store.
+// Validate returns an error if a store is invalid.
 func (s Store) Validate() error {
 	if err := s.validate(); err != nil {
 		return fmt.Errorf("store %q: %w", s.Name, err)
@@ -106,7 +106,7 @@ func (s Store) validate() error {
 	return s.validateBucket()
 }
 
-// Kind is the recipe, or [Command].
+// Kind returns the recipe, or [Command].
 func (s Store) Kind() string {
 	if s.Recipe == "" {
 		return Command

@@ -1,5 +1,5 @@
 package tenantrefs
 
-// KustomizeHint ends the message about a missing Secret or ConfigMap. Kustomize appends a hash to the names that it generates, and does
-// not know the fields of claims.
+// KustomizeHint is appended to the message about a missing Secret or ConfigMap. Kustomize appends a hash to the names that it generates,
+// and does not update references in claims.
 const KustomizeHint = ". If kustomize generates it, set generatorOptions.disableNameSuffixHash or see docs/use/manifests.md"

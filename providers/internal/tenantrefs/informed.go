@@ -80,7 +80,7 @@ func (w *Watches) Of(ctx context.Context, name string, subjects ...Subject) {
 	}
 }
 
-// start a watch, which outlives the reconcile that asks for it.
+// start starts a watch, which outlives the reconcile that requests it.
 func (w *Watches) start(ctx context.Context, name string, s Subject) context.CancelFunc {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	only := func(o *metav1.ListOptions) {
@@ -98,7 +98,7 @@ func (w *Watches) start(ctx context.Context, name string, s Subject) context.Can
 	return cancel
 }
 
-// Start ends the watches when ctx is done.
+// Start blocks until ctx is done, and then stops the watches.
 func (w *Watches) Start(ctx context.Context) error {
 	<-ctx.Done()
 	w.mu.Lock()

@@ -42,7 +42,7 @@ type Rights struct {
 	// Provider is the provider's name.
 	Provider string
 	Client   client.Client
-	// Reader of RoleBindings. It may be a cache.
+	// Reader reads RoleBindings. It may be a cache.
 	Reader client.Reader
 	// Uncached probes whether a new binding has taken effect.
 	Uncached client.Reader
@@ -69,14 +69,14 @@ func (r Rights) Give(ctx context.Context, want *rbacv1.RoleBinding, id v1alpha1.
 	return nil
 }
 
-// AwaitRight waits a moment for a new right to read an object, which need not exist. It reports whether the right works.
+// AwaitRight waits briefly for a new permission to read an object, which need not exist. It reports whether the permission works.
 func AwaitRight(ctx context.Context, r client.Reader, key client.ObjectKey, obj client.Object) bool {
 	return wait.ExponentialBackoffWithContext(ctx, wait.Backoff{Steps: tries, Duration: between}, func(ctx context.Context) (bool, error) {
 		return !kerrors.IsForbidden(r.Get(ctx, key, obj)), nil
 	}) == nil
 }
 
-// Take deletes the binding. It ignores NotFound, and Forbidden from a namespace where the provider has already lost its rights.
+// Take deletes the binding. It ignores NotFound, and Forbidden from a namespace where the provider has already lost its permissions.
 func (r Rights) Take(ctx context.Context, right *rbacv1.RoleBinding) error {
 	err := r.Client.Delete(ctx, right)
 	if client.IgnoreNotFound(err) != nil && !kerrors.IsForbidden(err) {

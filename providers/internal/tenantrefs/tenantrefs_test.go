@@ -40,15 +40,15 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// TestWatches: who refers to an object is woken when it is there, changes and goes, and nobody else is.
+// TestWatches checks that a resource that refers to an object is enqueued when the object is created, changed or deleted, and that no other
+// resource is.
 func TestWatches(t *testing.T) {
 	s := metadatafake.NewTestScheme()
 	must(t, metav1.AddMetaToScheme(s))
 	c := metadatafake.NewSimpleMetadataClient(s)
 	woken := make(chan string, 16)
 	w := NewWatches(c, func(name string) { woken <- name })
-	// The fake tells a watch nothing of what happened between its list and its beginning: what is done is done again until it is
-	// heard of.
+	// The fake drops events between its list and the start of its watch, so each action is repeated until its event arrives.
 	wake := func(what string, do func(version int)) {
 		t.Helper()
 		for version := 1; ; version++ {
@@ -94,7 +94,8 @@ func TestWatches(t *testing.T) {
 	}
 }
 
-// TestAnObjectIsWatchedOnce, however many of its keys a claim refers to: of two watches one would never end.
+// TestAnObjectIsWatchedOnce checks that an object gets one watch, however many of its keys a claim refers to. A second watch would never be
+// stopped.
 func TestAnObjectIsWatchedOnce(t *testing.T) {
 	s := metadatafake.NewTestScheme()
 	must(t, metav1.AddMetaToScheme(s))

@@ -12,12 +12,12 @@ import (
 	"github.com/robfig/cron/v3"
 )
 
-// epoch is where the checks of an expression begin, so that they do not depend on the day.
+// epoch is the fixed start time for checks of an expression, so that they do not depend on the current date.
 var epoch = time.Date(2024, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // A Cron is a cron expression in a time zone.
 type Cron struct {
-	// wall works on the zone's wall clock, written as UTC.
+	// wall operates on the zone's wall-clock time, represented as UTC.
 	wall cron.SpecSchedule
 	zone *time.Location
 }
@@ -41,7 +41,7 @@ func ParseCron(text string, zone *time.Location) (Cron, error) {
 	return Cron{wall: *wall, zone: zone}, nil
 }
 
-// Location is the expression's time zone.
+// Location returns the expression's time zone.
 func (c Cron) Location() *time.Location { return c.zone }
 
 // Never reports whether the expression names a day that does not exist.
@@ -61,7 +61,7 @@ func (c Cron) Next(after time.Time) time.Time {
 	return time.Time{}
 }
 
-// ShortestGap is the least time between two starts by the wall clock, among 1500 in a row.
+// ShortestGap returns the shortest wall-clock time between two starts, among 1500 consecutive starts.
 func (c Cron) ShortestGap() time.Duration {
 	t := c.wall.Next(epoch)
 	shortest := c.wall.Next(t).Sub(t)
@@ -75,7 +75,7 @@ func (c Cron) ShortestGap() time.Duration {
 	return shortest
 }
 
-// nextShown returns when the zone's clocks next show a start. They show one that daylight saving repeats twice.
+// nextShown returns the next time at which the zone's clocks show a start time. A start that daylight saving repeats is shown twice.
 func (c Cron) nextShown(after time.Time) time.Time {
 	c.wall.Location = c.zone
 	return c.wall.Next(after.In(c.zone))
@@ -99,7 +99,7 @@ func parseFields(text string) (*cron.SpecSchedule, error) {
 	if err != nil {
 		return nil, fmt.Errorf("write minute, hour, day, month and weekday, such as '0 8 * * 1-5', or @daily: %w", err)
 	}
-	// The library takes "," for a field that matches nothing, and then searches five years minute by minute.
+	// The library treats "," as a field that matches nothing, and then searches five years minute by minute.
 	spec, ok := s.(*cron.SpecSchedule)
 	if !ok || spec.Minute == 0 || spec.Hour == 0 {
 		return nil, errors.New("it names a time that never comes")
@@ -133,7 +133,7 @@ func acrossSunday(item string) string {
 	return strings.Join(days, ",")
 }
 
-// weekday is a day's number from 0 to 7. It is negative for anything else.
+// weekday returns a day's number from 0 to 7, or a negative number for any other text.
 func weekday(text string) int {
 	if n, err := strconv.Atoi(text); err == nil && n <= 7 {
 		return n

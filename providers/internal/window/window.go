@@ -14,7 +14,7 @@ type Window struct {
 	length time.Duration
 }
 
-// Parse a window as a claim has it.
+// Parse parses a window from a claim.
 func Parse(w steading.Window) (Window, error) {
 	zone, err := ParseZone(w.TimeZone)
 	if err != nil {
@@ -27,9 +27,9 @@ func Parse(w steading.Window) (Window, error) {
 	return Window{start: start, length: time.Duration(w.DurationSeconds) * time.Second}, nil
 }
 
-// Next is the first start after t, in the window's time zone. It is zero if there is none within five years.
+// Next returns the first start after t, in the window's time zone. It is zero if there is none within five years.
 //
-// A start that daylight saving repeats opens the window both times. Otherwise windows that adjoin would leave an hour's gap.
+// A start that daylight saving repeats opens the window both times. Otherwise adjoining windows would leave a gap of an hour.
 func (w Window) Next(t time.Time) time.Time {
 	next := w.start.Next(t)
 	if shown := w.start.nextShown(t); !shown.IsZero() && shown.Before(next) {

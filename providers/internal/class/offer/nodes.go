@@ -19,10 +19,10 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// Nodes are read in pages, until one suits. Kubernetes supports 5000 nodes.
+// Nodes are read in pages until a suitable node is found. Kubernetes supports 5000 nodes.
 const pageSize, maxPages = 50, 100
 
-// findNode returns an error unless a node could run a pod of the class. It does not ask whether the node has room now.
+// findNode returns an error unless a node could run a pod of the class. It does not check whether the node currently has room.
 func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettings, runtime *nodev1.RuntimeClass) error {
 	scheduling := cmp.Or(runtime.Scheduling, &nodev1.Scheduling{})
 	if labels.Conflicts(class.NodeSelector(s), scheduling.NodeSelector) {
@@ -87,7 +87,8 @@ func lacksResources(node *corev1.Node, s v1alpha1.ClassSettings) string {
 	return ""
 }
 
-// lacksRuntime describes what a node's container runtime lacks, or returns "". Older runtimes report no handlers, and pass.
+// lacksRuntime describes a feature that is missing from a node's container runtime, or returns "". Older runtimes report no handlers, and
+// pass.
 func lacksRuntime(node *corev1.Node, handler string, userNamespace bool) string {
 	handlers := node.Status.RuntimeHandlers
 	i := slices.IndexFunc(handlers, func(h corev1.NodeRuntimeHandler) bool { return h.Name == handler })

@@ -1,4 +1,4 @@
-// Package offer finds out whether a cluster has what a class names.
+// Package offer checks whether a cluster provides the RuntimeClass, StorageClass and nodes that a class needs.
 package offer
 
 import (
@@ -16,7 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/class"
 )
 
-// Find returns what a cluster adds to the pods of a class. The error says what the cluster lacks, or what could not be read.
+// Find returns the overhead and tolerations that a cluster adds to the pods of a class. The error describes what the cluster is missing, or
+// what could not be read.
 func Find(ctx context.Context, cluster client.Reader, c v1alpha1.Class) (v1alpha1.RuntimeClassEffects, error) {
 	runtime := &nodev1.RuntimeClass{}
 	if err := get(ctx, cluster, "RuntimeClass", c.RuntimeClassName, runtime); err != nil {
