@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// completer is the program that kubectl looks for on the PATH to complete the plugin's arguments.
+// completer is the name of the executable that kubectl looks up on the PATH to complete the plugin's arguments.
 const (
 	completer       = "kubectl_complete-steading"
 	completerScript = "#!/bin/sh\nexec kubectl-steading __complete \"$@\"\n"

@@ -15,11 +15,11 @@ import (
 var (
 	// policyPreamble is what the API server puts before an admission policy's message.
 	policyPreamble = regexp.MustCompile(`ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request: `)
-	// missingRight is how the API server ends a refusal by RBAC.
+	// missingRight matches the end of the API server's message when RBAC denies a request.
 	missingRight = regexp.MustCompile(`cannot \w+ resource "[^"]*" in API group "[^"]*" in the namespace "([^"]*)"$`)
 )
 
-// describe words an error as kubectl does.
+// describe formats an error in the same way as kubectl.
 func describe(err error) string {
 	if reason := kerrors.ReasonForError(err); reason != "" {
 		message := policyPreamble.ReplaceAllString(err.Error(), "")
@@ -34,7 +34,8 @@ func describe(err error) string {
 	return "error: " + err.Error()
 }
 
-// roleAdvice is a further line for a refusal by RBAC within a tenant. Unlike a policy's refusal, that one names no remedy.
+// roleAdvice returns an additional line of advice if RBAC denied a request in a tenant's namespace. Unlike the message of an admission
+// policy, the RBAC message suggests no remedy.
 func roleAdvice(message string) string {
 	match := missingRight.FindStringSubmatch(message)
 	if match == nil {

@@ -1,16 +1,16 @@
-// Package kubectl is the plugin kubectl steading. It puts the commands of the packages below it together, and turns their errors into
-// messages and exit codes. Every command acts with the caller's own kubeconfig and rights.
+// Package kubectl implements the kubectl steading plugin. It assembles the commands of its subpackages, and converts their errors to
+// messages and exit codes. Every command uses the caller's own kubeconfig and permissions.
 //
-// Each family of commands is a package, such as up, lifecycle, plan or status. An operation is a struct of options with a method Run and
-// its own streams, so one operation can call another. Only flags.go and the files named *command.go import cobra, which test/imports
-// enforces with a short list of exceptions.
+// Each group of commands is a package, such as up, lifecycle, plan or status. An operation is a struct of options with a Run method and its
+// own streams, so one operation can call another. Only flags.go and the files named *command.go import cobra, which test/imports enforces
+// with a short list of exceptions.
 //
 // The commands, the web UI (ui) and the MCP server (mcp) share a client library, which imports neither cobra nor terminal:
 //
-//   - client loads the kubeconfig, finds claims by name, and implements power changes, deletion, backups and logs. It waits with Await
-//     for objects that can be watched, and with Poll otherwise.
+//   - client loads the kubeconfig, finds claims by name, and implements power changes, deletion, backups and logs. It waits with Await for
+//     objects that can be watched, and with Poll otherwise.
 //   - chain reads a claim's status with its managed resources, and finds the cause of a failure.
-//   - power has the rules for stopping and starting, and argocd detects claims that Argo CD manages.
+//   - power implements the rules for stopping and starting, and argocd detects claims that Argo CD manages.
 //   - credential supplies the tokens of a kubeconfig context that login has created.
 //
 // The gate's binary hosts the web UI, so ui and the packages that it imports must not import a command package. For that reason the
@@ -18,14 +18,14 @@
 //
 // The commands also share these packages:
 //
-//   - terminal has streams, tables, JSON output, exit codes and the progress meter. It escapes control characters.
-//   - cmdline has common flags and shell completion, and settings has the flags that describe an environment.
+//   - terminal provides streams, tables, JSON output, exit codes and the progress meter. It escapes control characters.
+//   - cmdline provides common flags and shell completion, and settings provides the flags that describe an environment.
 //   - project finds a directory's compose file or dev container, and decides which environment a command refers to.
-//   - habits answers the commands and flags of docker compose that the plugin does not have, from the table in
+//   - habits handles the commands and flags of docker compose that the plugin does not implement, using the table in
 //     docs/reference/compose.md.
 //   - change implements dry runs, the report and the wait for commands that write a claim.
 //   - show prints the status that chain has read.
 //
-// The plugin makes decisions from fields, and only displays messages. The exception is chain/earlier.go, which parses the messages of
-// older platforms that do not have those fields.
+// The plugin bases its decisions on fields, and uses messages only for display. The exception is chain/earlier.go, which parses the
+// messages of older platforms that do not have those fields.
 package kubectl

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// shortenHelp moves kubectl's many flags from each command's help to the command options, as kubectl does.
+// shortenHelp moves kubectl's global flags from the help of each command to the options command, as kubectl does.
 func shortenHelp(root *cobra.Command) {
 	root.SetUsageTemplate(strings.NewReplacer(
 		"{{if .HasAvailableLocalFlags}}", "{{if and .HasParent .HasAvailableLocalFlags}}",

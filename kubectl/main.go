@@ -13,7 +13,7 @@ import (
 	"k8s.io/klog/v2"
 )
 
-// Main runs the plugin as a process, and exits. Without a version it reports the one that Go recorded in the program.
+// Main runs the plugin and exits the process. If version is empty, it uses the version that Go recorded in the binary.
 func Main(version string) {
 	if info, ok := debug.ReadBuildInfo(); ok && version == "" {
 		version = info.Main.Version
@@ -22,7 +22,8 @@ func Main(version string) {
 	rest.SetDefaultWarningHandler(rest.NewWarningWriter(os.Stderr, rest.WarningWriterOptions{Deduplicate: true}))
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	// A later interrupt ends the program at once. The program timeout sends its signal twice, which must not cut the clean-up short.
+	// A second interrupt terminates the process immediately. The delay is for the timeout command, which sends its signal twice and must
+	// not cut the cleanup short.
 	context.AfterFunc(ctx, func() { time.AfterFunc(500*time.Millisecond, stop) })
 	os.Exit(Run(ctx, Command(version)))
 }

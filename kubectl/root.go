@@ -93,7 +93,7 @@ func Run(ctx context.Context, root *cobra.Command) int {
 	case errors.As(err, &exit):
 		return exit.ExitStatus()
 	case ctx.Err() != nil && (errors.Is(err, context.Canceled) || errors.Is(err, context.Cause(ctx))):
-		return 130 // As shells report an interrupt.
+		return 130 // The shell convention for SIGINT.
 	}
 	for line := range strings.SplitSeq(strings.TrimSpace(describe(err)), "\n") {
 		terminal.Say(root.ErrOrStderr(), line)

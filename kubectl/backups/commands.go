@@ -1,4 +1,4 @@
-// Package backups has the commands backup, backups, restore, download and purge, and the flags for the keys of backups.
+// Package backups implements the commands backup, backups, restore, download and purge, and the flags for backup encryption keys.
 //
 // Package client creates the TenantExports, TenantRestores and BundleRequests. provider-backup does the work, so a backup or a restore
 // continues when the command is interrupted.
@@ -20,7 +20,7 @@ func Commands(c *client.Client) []*cobra.Command {
 	return []*cobra.Command{backupCommand(c), listCommand(c), restoreCommand(c), downloadCommand(c), purgeCommand(c)}
 }
 
-// FromFlag adds --from, which completes the backups of the command's first argument.
+// FromFlag adds the flag --from, whose shell completion lists the backups of the environment in the command's first argument.
 func FromFlag(cmd *cobra.Command, c *client.Client, export *string, otherwise string) {
 	cmd.Flags().StringVar(export, "from", "", "The backup to use, as kubectl steading backups names it (default: "+otherwise+")")
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc("from", func(cmd *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
@@ -44,7 +44,8 @@ func (s *selection) flags(cmd *cobra.Command, component, path string) {
 	cmd.Flags().StringVar(&s.Volume, "volume", "", "The volume that has the path, if the component has several")
 }
 
-// check refuses an empty value: a script with an unset variable must not restore everything.
+// check rejects empty flag values, so that a script with an unset variable does not restore everything. It also rejects the flags in
+// needPath unless --path is set.
 func (*selection) check(cmd *cobra.Command, needPath ...string) error {
 	flags := cmd.Flags()
 	for _, name := range []string{"path", "component", "service", "from"} {

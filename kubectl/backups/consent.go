@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Consent is what a restore or a clone does only on request.
+// Consent holds the options of a restore or a clone that the user must enable explicitly.
 type Consent struct {
 	SkipVersionCheck bool
 	ExternalBuckets  bool
@@ -22,7 +22,7 @@ func (c *Consent) Flags(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&c.SkipSafetyCopy, "skip-safety-copy", false, "Replace data without saving it first, as when the bucket is full; this cannot be undone")
 }
 
-// Apply returns a source with the consent.
+// Apply returns a copy of from with the options of c set.
 func (c *Consent) Apply(from steading.BackupSource) steading.BackupSource {
 	from.SkipVersionCheck = c.SkipVersionCheck
 	from.RestoreExternalBuckets = c.ExternalBuckets

@@ -102,7 +102,7 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// fetch tries each URL, and goes on where a broken connection has left off for as long as more arrives.
+// fetch downloads the file, trying each URL in turn. It resumes an interrupted download as long as each attempt receives more data.
 func fetch(ctx context.Context, d answer.Download, file io.Writer, out io.Writer) error {
 	bucket := &http.Client{Transport: transportFor(d)}
 	defer bucket.CloseIdleConnections()

@@ -25,12 +25,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// maxKeyFile bounds what is read of a key or a passphrase.
+// maxKeyFile is the maximum number of bytes read from a key or passphrase file.
 const maxKeyFile = 64 << 10
 
-// A lock has the flags that say who can open a new bundle.
+// A lock holds the flags that select who can decrypt a new bundle.
 //
-// A passphrase never leaves this process. It encrypts a new private key, which is kept with the bundle as age reads it with -i.
+// A passphrase never leaves this process. It encrypts a new private key, which is stored with the bundle in the format that age -i reads.
 type lock struct {
 	recipients     []string
 	ask            bool
@@ -43,10 +43,10 @@ func (l *lock) flags(cmd *cobra.Command, fileFlag string) {
 	cmd.Flags().StringVar(&l.passphraseFile, fileFlag, "", "Like --passphrase, from the first line of this file; - is standard input")
 }
 
-// encryption returns nil if no flag asks for one.
+// encryption returns the encryption that the flags request, or nil if they request none.
 func (l *lock) encryption(cmd *cobra.Command) (*backupv1.Encryption, error) {
 	for i, text := range l.recipients {
-		// The error quotes nothing, since people paste private keys by mistake.
+		// The error omits the value, because users paste private keys by mistake.
 		if parsed, err := age.ParseRecipients(strings.NewReader(text)); err != nil || len(parsed) != 1 {
 			return nil, fmt.Errorf("--recipient %d is no public key of age: age-keygen -y prints one, which begins with age1", i+1)
 		}
@@ -104,7 +104,7 @@ func unlock(locked, passphrase string) ([]byte, error) {
 	return io.ReadAll(plain)
 }
 
-// passphrase reads the first line of a file, or else asks on the terminal once for each prompt.
+// passphrase reads the first line of file. Without a file, it reads from the terminal once for each prompt.
 func passphrase(streams terminal.Streams, file string, prompts ...string) (secret string, _ error) {
 	if file != "" {
 		text, err := readKeyFile(streams, file)
@@ -146,10 +146,10 @@ func readKeyFile(streams terminal.Streams, name string) ([]byte, error) {
 	return io.ReadAll(io.LimitReader(file, maxKeyFile))
 }
 
-// A Key has the flags that open a backup which the platform cannot open.
+// A Key holds the flags for decrypting a backup that the platform cannot decrypt itself.
 type Key struct{ identityFile, passphraseFile string }
 
-// Flags adds them.
+// Flags adds --identity and --passphrase-file.
 func (k *Key) Flags(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&k.identityFile, "identity", "i", "", "File with the age private key of a backup that needs one")
 	cmd.Flags().StringVar(&k.passphraseFile, "passphrase-file", "", "File with the passphrase of a backup that needs one (default: ask)")
@@ -177,9 +177,9 @@ func (k *Key) identity(streams terminal.Streams, b client.Backup) ([]byte, error
 	return unlock(b.Status.Encryption.LockedIdentity, secret)
 }
 
-// A Loan is a private key that the platform has for one piece of work.
+// A Loan is a private key that is stored in a Secret for the duration of one operation.
 type Loan struct {
-	// Secret has the key. It is nil if the backup needs none.
+	// Secret contains the key. It is nil if the backup needs no key.
 	Secret *steading.LocalSecretReference
 	caller *client.Client
 	ref    client.Ref
@@ -195,7 +195,7 @@ func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Clie
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
 	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
 	err = c.AsMember(ctx, namespace, func(who *steading.Requester) error {
-		if who != nil { // The API server would cut a long prefix short.
+		if who != nil { // The API server would truncate a long generateName.
 			secret.Name = names.PersonalPrefix(who.User) + secret.GenerateName + rand.String(5)
 		}
 		return c.Create(ctx, ref, secret)
@@ -210,7 +210,7 @@ func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Clie
 // TakeBack deletes the Secret.
 func (l Loan) TakeBack(ctx context.Context) { l.TakeBackIf(ctx, true) }
 
-// TakeBackIf deletes the Secret if the work has ended. Otherwise it says how to delete it later.
+// TakeBackIf deletes the Secret if the operation has finished. Otherwise it prints the command to delete the Secret later.
 func (l Loan) TakeBackIf(ctx context.Context, ended bool) {
 	if l.Secret != nil && (!ended || l.caller.Discard(ctx, l.ref) != nil) {
 		terminal.Sayf(l.notes, "The platform still has your key. When the work has ended: kubectl delete secret %s -n %s", l.ref.Name, l.ref.Namespace)

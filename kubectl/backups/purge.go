@@ -55,7 +55,7 @@ func purgeCommand(c *client.Client) *cobra.Command {
 	})
 }
 
-// keptVolumes returns those that the words name. Each word has to name some.
+// keptVolumes returns the retained volumes that match the given volume or component names. Each name must match at least one volume.
 func keptVolumes(e *steading.Environment, words []string) (found []steading.KeptVolume, _ error) {
 	var all []string
 	unused := slices.Clone(words)

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// ask sends a BundleRequest, and gives the platform the key of the backup for its duration.
+// ask sends a BundleRequest, and provides the backup's key to the platform until the request is done.
 func ask(cmd *cobra.Command, c *client.Client, e *steading.Environment, b client.Backup, key *Key, spec backupv1.BundleRequestSpec, use func(answer.Answer) error) error {
 	ctx := cmd.Context()
 	loan, err := key.Lend(cmd.Context(), cmdline.Streams(cmd), c, e.Namespace, b)
@@ -25,7 +25,8 @@ func ask(cmd *cobra.Command, c *client.Client, e *steading.Environment, b client
 	return c.RequestBundle(ctx, e, spec, cmd.ErrOrStderr(), use)
 }
 
-// chooseOrLeave leaves the choice to the platform, which sees the bucket, unless the backup is named or needs a key.
+// chooseOrLeave returns the backup to use if it is named or needs a key. Otherwise it returns a Backup without an export, so that the
+// platform, which can read the bucket, chooses one.
 func chooseOrLeave(ctx context.Context, c *client.Client, e *steading.Environment, export string) (client.Backup, error) {
 	b, err := c.ChooseBackup(ctx, e, export, io.Discard)
 	if export == "" && !b.NeedsKey {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// reasonNoPath fails a restore whose path is not in the backup.
+// reasonNoPath is the failure reason of a restore whose path is not in the backup.
 const reasonNoPath = "NoPath"
 
 type restore struct {
@@ -71,7 +71,7 @@ func (o *restore) args(cmd *cobra.Command, args []string) error {
 	if o.all && len(args) != 1 {
 		return usageError(cmd, "with --all, name one tenant")
 	}
-	if len(args) == 0 { // It is the project's.
+	if len(args) == 0 { // Defaults to the project's environment.
 		return nil
 	}
 	return oneName(cmd, args)
@@ -118,7 +118,7 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 	return o.report(cmd, e, *status)
 }
 
-// carryOut returns no status while the restore may still run.
+// carryOut runs the restore and returns its status. The status is nil if the restore may still be running.
 func (o *restore) carryOut(cmd *cobra.Command, e *steading.Environment, from steading.BackupSource) (*backupv1.TenantRestoreStatus, error) {
 	spec := backupv1.TenantRestoreSpec{Selection: o.Selection, Environment: e.Name, EnvironmentUID: e.UID, From: from, Service: o.service, Overwrite: o.overwrite}
 	lines := client.NewSteps(cmd.ErrOrStderr())

@@ -67,7 +67,8 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	return o.reportAll(cmd.OutOrStdout(), cmd.ErrOrStderr(), tenant, r.Status)
 }
 
-// newestCreation returns when the tenant's newest environment was created. Unlike the present, that is by the platform's clock.
+// newestCreation returns the creation time of the tenant's newest environment. Unlike the local time, this timestamp comes from the
+// platform's clock.
 func newestCreation(ctx context.Context, c *client.Client, namespace string) (newest metav1.Time, _ error) {
 	all, err := client.List[steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	if err == nil && len(all) == 0 {

@@ -30,8 +30,8 @@ type Base struct {
 	Reference string
 }
 
-// AddBases finds the other services' images that a recipe is built on, and those of these in turn. The recipe is that of the build key of
-// the named service. Complete is called with each new recipe, to set its repository.
+// AddBases recursively adds the images of other services that the recipe is built on. The recipe must come from the build key of the named
+// service. The function complete is called with each new recipe, to set its repository.
 func (r *Recipe) AddBases(p *compose.Project, service string, complete func(*Recipe) error) error {
 	if p == nil || r.Context == "" {
 		return nil
@@ -39,7 +39,7 @@ func (r *Recipe) AddBases(p *compose.Project, service string, complete func(*Rec
 	return r.addBases(p, []string{service}, complete)
 }
 
-// addBases takes the chain of services that has led to the recipe, which ends with the recipe's own.
+// addBases implements AddBases. chain lists the services that led to the recipe, and ends with the recipe's own service.
 func (r *Recipe) addBases(p *compose.Project, chain []string, complete func(*Recipe) error) error {
 	for _, base := range r.findBases(p, chain[len(chain)-1]) {
 		next := append(slices.Clone(chain), base.Name)
@@ -47,7 +47,7 @@ func (r *Recipe) addBases(p *compose.Project, chain []string, complete func(*Rec
 			return fmt.Errorf("these services are built on each other's images: %s. Change a FROM, an image or an additional context of one of them",
 				strings.Join(next, ", "))
 		}
-		// The translation checks only the services that run, and a base may be behind a profile.
+		// The compose translation checks only enabled services, and a base may be disabled by a profile.
 		if variables := names.AddressesIn(strings.Join(base.Settings, " ")); len(variables) > 0 {
 			return fmt.Errorf("%s is the base of %s, and its build arguments cannot use %s: move that argument to the build of %[2]s", base.Name, r.Name, variables[0])
 		}
@@ -67,7 +67,7 @@ func (r *Recipe) findBases(p *compose.Project, service string) (bases []Base) {
 	recipeOf := func(s types.ServiceConfig) Recipe {
 		return RecipeOf(compose.Build{Service: s.Name, Config: s.Build}, p)
 	}
-	// As under docker, a build that pulls or that names its own image gets the image from the registry.
+	// As with docker, a build that sets pull or refers to its own image gets the image from the registry.
 	builderOf := func(image string) (types.ServiceConfig, bool) {
 		all := p.BuildersOf(image)
 		if len(all) == 0 || slices.Contains(r.Aids, "--pull") || slices.ContainsFunc(all, func(s types.ServiceConfig) bool { return s.Name == service }) {
@@ -76,7 +76,7 @@ func (r *Recipe) findBases(p *compose.Project, service string) (bases []Base) {
 		return all[0], true
 	}
 	for _, name := range slices.Sorted(maps.Keys(r.Contexts)) {
-		if other, ok := strings.CutPrefix(r.Contexts[name], types.ServicePrefix); ok { // The library has checked that it has a build.
+		if other, ok := strings.CutPrefix(r.Contexts[name], types.ServicePrefix); ok { // The compose library has checked that the service has a build.
 			bases = append(bases, Base{Recipe: recipeOf(p.AllServices()[other]), Context: name})
 		} else if image, ok := strings.CutPrefix(r.Contexts[name], imageContextPrefix); ok {
 			if other, found := builderOf(image); found {
@@ -117,7 +117,7 @@ func (r Recipe) arguments() map[string]string {
 // onBases builds the recipe's bases, and returns a recipe that names their images in the registry.
 func (b *Builder) onBases(ctx context.Context, r Recipe, log io.Writer) (Recipe, error) {
 	images := make([]string, len(r.Bases))
-	// The group has no context of its own, since another build may be waiting for the same base.
+	// The group does not cancel on failure, because another build may be waiting for the same base.
 	var all errgroup.Group
 	for i, base := range r.Bases {
 		all.Go(func() (err error) {
@@ -134,8 +134,8 @@ func (b *Builder) onBases(ctx context.Context, r Recipe, log io.Writer) (Recipe,
 	return r.withImages(images), nil
 }
 
-// withImages takes the image of each base. A name in the Dockerfile is replaced in its text, since docker's classic builder has no named
-// contexts, and BuildKit would also apply such a context to a stage of the same name.
+// withImages returns a recipe that uses the given image for each base. It replaces references in the Dockerfile's text, because docker's
+// classic builder does not support named contexts, and BuildKit would also apply such a context to a stage of the same name.
 func (r Recipe) withImages(images []string) Recipe {
 	r.Contexts = maps.Clone(r.Contexts)
 	byReference := map[string]string{}

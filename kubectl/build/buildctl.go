@@ -13,10 +13,10 @@ import (
 	"github.com/steading-dev/steading/agent/builder"
 )
 
-// Folders in the builder, below that of the image.
+// Subdirectories of the image's directory in the builder.
 const contextFolder, namedFolder, copiesFolder = "context", "named", "copies"
 
-// job says what docker build would do, in the words of buildctl.
+// job translates the docker build flags and contexts into a buildctl job.
 func (j remoteJob) job() (builder.Job, sshAgents, error) {
 	t := &translation{remoteJob: j, lists: map[string][]string{}, agents: sshAgents{}}
 	t.Secrets = map[string][]byte{}
@@ -39,13 +39,13 @@ func (j remoteJob) job() (builder.Job, sshAgents, error) {
 	return t.Job, t.agents, nil
 }
 
-// layerJob lays the copies over the image of the first job.
+// layerJob returns a job that adds the recipe's Copies as layers on top of the first job's image.
 func (j remoteJob) layerJob(base builder.Result) builder.Job {
 	t := &translation{remoteJob: j}
 	t.Dockerfile = copyingDockerfile(builder.Base, base.User, "--from="+copiesFolder+" ", j.Copies)
 	t.option("platform", strings.Join(j.platforms, ","))
 	t.option("context:"+builder.Base, "oci-layout://"+builder.Base+"@"+base.Digest)
-	// BuildKit keeps one copy of the main context, which these files should not replace.
+	// BuildKit caches one copy of the main context, which these files should not replace.
 	t.local(copiesFolder, copiesFolder)
 	t.option("context:"+copiesFolder, "local:"+copiesFolder)
 	t.local("context", contextFolder)
@@ -63,7 +63,7 @@ type translation struct {
 
 func (t *translation) option(name, value string) { t.Args = append(t.Args, "--opt="+name+"="+value) }
 
-// local gives a name to a folder that was sent.
+// local registers a transferred directory as a named local source.
 func (t *translation) local(name, folder string) { t.Args = append(t.Args, "--local="+name+"="+folder) }
 
 func (t *translation) contexts() (err error) {
@@ -97,7 +97,7 @@ func (t *translation) contexts() (err error) {
 	return err
 }
 
-// flag takes one of those that [RecipeOf] writes.
+// flag translates one of the docker build flags that [RecipeOf] generates.
 func (t *translation) flag(name, value string) error {
 	switch name {
 	case "--target", "--shm-size":
@@ -122,7 +122,7 @@ func (t *translation) flag(name, value string) error {
 	case "--cache-to":
 		t.leaveOut("cache_to, since the builder keeps its own cache")
 	case "--network":
-		if value == "none" { // Any other network is the builder's.
+		if value == "none" { // Any other value uses the builder's network.
 			t.option("force-network-mode", value)
 		}
 	case "--secret":
@@ -137,7 +137,7 @@ func (t *translation) flag(name, value string) error {
 
 func (t *translation) leaveOut(what string) { _, _ = fmt.Fprintln(t.remoteJob.log, "left out:", what) }
 
-// secret takes id=ID,src=FILE or id=ID,env=VARIABLE.
+// secret translates a --secret value: id=ID,src=FILE or id=ID,env=VARIABLE.
 func (t *translation) secret(text string) (err error) {
 	id, file, inFile := strings.Cut(strings.TrimPrefix(text, "id="), ",src=")
 	id, variable, _ := strings.Cut(id, ",env=")
@@ -159,7 +159,7 @@ func (t *translation) secret(text string) (err error) {
 	return err
 }
 
-// ssh takes ID or ID=PATH.
+// ssh translates an --ssh value: ID or ID=PATH.
 func (t *translation) ssh(text string) (err error) {
 	id, paths, _ := strings.Cut(text, "=")
 	if t.remoteJob.cluster.Untrusted {

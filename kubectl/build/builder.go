@@ -16,31 +16,31 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// atOnce is how many images are built at the same time.
+// atOnce is the maximum number of concurrent image builds.
 const atOnce = 4
 
-// A Builder makes images for the nodes of one context.
+// A Builder builds images for the nodes of one context.
 type Builder struct {
 	// Platforms of the nodes, such as linux/amd64.
 	Platforms []string
-	// Afresh builds also what the registry has, from the newest base images.
+	// Afresh rebuilds images that are already in the registry, and pulls the newest base images.
 	Afresh bool
-	// Watched is true if the caller goes on to follow the files.
+	// Watched is true if the caller keeps watching the files after the build.
 	Watched bool
-	// Cluster builds in place of the local docker, if it is set.
+	// Cluster, if set, runs the builds instead of the local docker.
 	Cluster *Cluster
-	// Log gets the output of the builds, each line after its recipe's name.
+	// Log receives the build output, with each line prefixed by its recipe's name.
 	Log io.Writer
 
 	mu   sync.Mutex
 	sums sums
-	// started has a function that returns the result of each build, by repository and tag. Several services may need the same base.
+	// started maps repository:tag to a function that returns the build's result. Several services may need the same base.
 	started sync.Map
-	// slots limits the builds that run. A build takes one only after its bases are built.
+	// slots limits the number of concurrent builds. A build acquires a slot only after its bases are built.
 	slots chan struct{}
 }
 
-// Build returns the image of each recipe, by its name. Bases are built first. The first failure ends the other builds.
+// Build returns the image of each recipe, keyed by recipe name. Bases are built first. The first failure cancels the other builds.
 func (b *Builder) Build(ctx context.Context, recipes []Recipe) (map[string]string, error) {
 	images := make([]string, len(recipes))
 	all, ctx := errgroup.WithContext(ctx)
@@ -62,7 +62,7 @@ func (b *Builder) Build(ctx context.Context, recipes []Recipe) (map[string]strin
 	return named, nil
 }
 
-// Tags returns what the image of each recipe is called once it is built. It asks neither docker nor the registry.
+// Tags returns the reference that each recipe's image will have once it is built. It contacts neither docker nor the registry.
 func (b *Builder) Tags(ctx context.Context, recipes []Recipe) (map[string]string, error) {
 	named := map[string]string{}
 	for _, r := range recipes {
@@ -136,7 +136,7 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 	return r.Repository + "@" + digest, nil
 }
 
-// digestOf returns "" unless the registry has the image.
+// digestOf returns the image's digest, or "" if the image is not in the registry.
 func (b *Builder) digestOf(ctx context.Context, r Recipe, tag string) (string, error) {
 	if b.inCluster(r) {
 		return b.Cluster.digestOf(ctx, r, tag)
@@ -144,7 +144,8 @@ func (b *Builder) digestOf(ctx context.Context, r Recipe, tag string) (string, e
 	return digestOf(ctx, r.Repository+":"+tag), nil
 }
 
-// push returns the digest, or "" if neither docker nor the registry tells it. It calls onSent once a builder in the cluster has all files.
+// push builds and pushes the image. It returns the digest, or "" if neither docker nor the registry reports one. It calls onSent once a
+// builder in the cluster has received all files.
 func (b *Builder) push(ctx context.Context, r Recipe, tag string, log io.Writer, onSent func()) (string, error) {
 	if b.inCluster(r) {
 		return remoteJob{Recipe: r, cluster: b.Cluster, platforms: b.Platforms, afresh: b.Afresh, log: log}.run(ctx, tag, onSent)
@@ -178,7 +179,7 @@ func (b *Builder) pushByDocker(ctx context.Context, r Recipe, tagged string, log
 	}
 }
 
-// lines passes whole lines on, so that those of several builds do not mix.
+// lines is a writer that forwards only complete lines, so that the output of concurrent builds is not mixed within a line.
 type lines struct {
 	builder *Builder
 	name    string
@@ -205,5 +206,5 @@ func (l *lines) flush() { _, _ = l.Write([]byte("\n")) }
 
 var colors = regexp.MustCompile("\x1b\\[[0-9;]*m")
 
-// needless is in a warning that buildctl prints at each build, on most file systems.
+// needless identifies a warning to suppress, which buildctl prints for every build on most file systems.
 const needless = `msg="failed check for fsverity support"`

@@ -19,20 +19,20 @@ import (
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
-// keepUnused is how long a builder's cache outlives its last start.
+// keepUnused is how long a builder's cache is retained after the builder's last start.
 const keepUnused = 30 * 24 * time.Hour
 
-// A Cluster is one person's builder on the platform. It is created and started when an image needs it.
+// A Cluster is one user's builder on the platform. It is created and started on demand.
 type Cluster struct {
 	Caller *client.Client
-	// Namespace is the tenant's.
+	// Namespace is the tenant's namespace.
 	Namespace string
-	// Person is the caller's name, and Scope tells that person's builders apart.
+	// Person is the caller's user name. Scope distinguishes that user's builders.
 	Person, Scope string
 	// Network and Context are those of the environment that the images are for. Either may be nil.
 	Network *steading.Network
 	Context *steading.ContextReference
-	// Registry is the tenant's prefix. An isolated builder may connect to it, for base images.
+	// Registry is the tenant's registry prefix. An isolated builder may connect to it to pull base images.
 	Registry string
 	// Untrusted builds get no secrets and no SSH agents.
 	Untrusted bool
@@ -42,17 +42,17 @@ type Cluster struct {
 	WithoutDocker bool
 	// Timeout bounds the wait for the builder. Zero is no limit.
 	Timeout time.Duration
-	// Log gets what the builder waits for.
+	// Log receives progress messages while waiting for the builder.
 	Log io.Writer
 
-	// mu lets the builds of several images share the rest.
+	// mu guards the fields below, which concurrent builds share.
 	mu    sync.Mutex
 	claim *steading.Environment
 	stack *enter.Stack
 	pod   *enter.BuilderPod
 }
 
-// Repository returns where the platform pushes an image, in a tenant with this registry.
+// Repository returns the repository to which the platform pushes an image, given the tenant's registry prefix.
 func (c *Cluster) Repository(prefix, image string) string {
 	tenant, _ := names.TenantOf(c.Namespace)
 	return names.BuilderRepository(prefix, tenant, c.Person, c.Scope, image)
@@ -62,7 +62,7 @@ func (c *Cluster) ref() client.Ref {
 	return client.Ref{Resource: client.Environments, Namespace: c.Namespace, Name: names.Builder(c.Person, c.Scope)}
 }
 
-// ownClaim returns the builder's claim as it was last read. It creates one that is missing, and replaces one that has expired.
+// ownClaim returns the builder's claim as it was last read. It creates the claim if it is missing, and replaces it if it has expired.
 func (c *Cluster) ownClaim(ctx context.Context) (*steading.Environment, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -116,8 +116,8 @@ func (c *Cluster) create(ctx context.Context) (*steading.Environment, error) {
 
 func nextExpiry() *metav1.Time { return &metav1.Time{Time: time.Now().Add(keepUnused)} }
 
-// ScopeFor returns the scope of the builder for an environment. One with a context or an isolated network gets a builder that has the
-// same, so that a step reaches no more than the environment's own code.
+// ScopeFor returns the scope of the builder for an environment. An environment with a context or an isolated network gets a builder with
+// the same settings, so that a build step has no more network access than the environment's own code.
 func ScopeFor(scope string, on *steading.ContextReference, network *steading.Network) string {
 	isolation := ""
 	if network != nil && network.Isolated {

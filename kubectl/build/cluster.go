@@ -16,10 +16,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// inCluster reports whether the builder in the cluster makes a recipe's image. Features need the reference CLI, and so docker.
+// inCluster reports whether the builder in the cluster builds a recipe's image. Dev container features require the devcontainer CLI, and
+// therefore docker.
 func (b *Builder) inCluster(r Recipe) bool { return b.Cluster != nil && r.DevContainer == "" }
 
-// digestOf returns "" unless the registry has the image. It starts no builder that has stopped.
+// digestOf returns the image's digest, or "" if the image is not in the registry. It does not start a stopped builder.
 func (c *Cluster) digestOf(ctx context.Context, r Recipe, tag string) (string, error) {
 	claim, err := c.ownClaim(ctx)
 	if err != nil {
@@ -29,7 +30,7 @@ func (c *Cluster) digestOf(ctx context.Context, r Recipe, tag string) (string, e
 	return found.Digest, err
 }
 
-// A remoteJob makes one image in the builder, for all platforms.
+// A remoteJob builds one image in the builder, for all platforms.
 type remoteJob struct {
 	Recipe
 
@@ -49,7 +50,7 @@ func (c *Cluster) stepFailed() error {
 	return fmt.Errorf("%w. The builder's network is isolated: if a connection to a private IP address timed out, permit it with --allow", errStepFailed)
 }
 
-// orDocker returns the end of a remedy, which suggests docker if the command can use it.
+// orDocker returns an error message suffix that suggests --builder docker, or "" if the command does not have that flag.
 func (c *Cluster) orDocker() string {
 	if c.WithoutDocker {
 		return ""
@@ -57,7 +58,7 @@ func (c *Cluster) orDocker() string {
 	return ", or build with --builder docker"
 }
 
-// run sends the contexts, builds, and has the platform push. It returns the digest.
+// run transfers the build contexts, builds the image, and requests the push from the platform. It returns the digest.
 func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest string, err error) {
 	job, agents, err := j.job()
 	if err != nil {
@@ -69,7 +70,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	// Both connections open side by side.
+	// The two connections are opened concurrently.
 	files, runner := filesync.NewClient(j.open(ctx, builder.Receive)), j.open(ctx, builder.Run)
 	defer files.Close()  //nolint:errcheck // It holds only the lock by then.
 	defer runner.Close() //nolint:errcheck // The same.
@@ -82,7 +83,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	if err == nil && len(job.Modes) > 0 && !result.ModesSet {
 		_, _ = fmt.Fprintln(j.log, "warning: this builder is older than v0.6.0, and gives every directory the mode 755. "+
 			"Ask an operator to upgrade the platform"+j.cluster.orDocker())
-		tag += "-default-modes" // A later build must not take this image for the correct one.
+		tag += "-default-modes" // A later build must not reuse this image as the correct one.
 	}
 	if err == nil && len(j.Copies) > 0 {
 		layer := j.open(ctx, builder.Run)
@@ -99,10 +100,11 @@ func (j remoteJob) open(ctx context.Context, step builder.Step) io.ReadWriteClos
 	return j.pod.Run(ctx, step.CommandFor(j.Image))
 }
 
-// send leaves a round open, whose lock keeps another build of the image from replacing the files. It returns the job's modes.
+// send transfers the files and returns the file modes for the job. It leaves a file sync round open, whose lock prevents another build of
+// the image from replacing the files.
 func (j remoteJob) send(ctx context.Context, files *filesync.Client) (map[string]fs.FileMode, error) {
 	begun := make(chan error, 1)
-	go func() { begun <- files.Begin() }() // The builder's list of files arrives while ours is made.
+	go func() { begun <- files.Begin() }() // Fetch the builder's file list while listing the local files.
 	wanted, modes, err := j.wanted(ctx)
 	if err != nil {
 		return nil, err

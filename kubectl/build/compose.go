@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// RecipeOf returns the recipe of a compose file's build, without a repository. The project has its secrets, and may be nil.
+// RecipeOf returns the recipe of a compose file's build, without a repository. The project provides the build's secrets, and may be nil.
 func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 	r := Recipe{Name: b.Service}
 	for _, service := range slices.Sorted(maps.Keys(b.Views)) {
@@ -59,7 +59,7 @@ func RecipeOf(b compose.Build, p *compose.Project) Recipe {
 		}
 		// The value may be from .env, which docker does not read.
 		value, set := p.Environment[secret.Environment]
-		if !set { // The Dockerfile says whether it is required.
+		if !set { // The Dockerfile determines whether the secret is required.
 			continue
 		}
 		variable := fmt.Sprintf("STEADING_SECRET_%d", len(r.Env))

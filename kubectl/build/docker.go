@@ -18,11 +18,11 @@ import (
 	"time"
 )
 
-// A job makes one image for one platform.
+// A job builds one image for one platform with the local docker.
 type job struct {
 	Recipe
 	platform, image string
-	// afresh asks for the newest base images.
+	// afresh pulls the newest base images.
 	afresh bool
 	log    io.Writer
 }
@@ -33,7 +33,7 @@ var pushedDigest = regexp.MustCompile(`digest: (sha256:[0-9a-f]{64})`)
 func (j job) run(ctx context.Context) (string, error) {
 	first := j.image
 	if len(j.Copies) > 0 {
-		first = j.Repository + ":base-" + strings.ReplaceAll(j.platform, "/", "-") // One name, so that old bases can be pruned.
+		first = j.Repository + ":base-" + strings.ReplaceAll(j.platform, "/", "-") // A fixed tag, so that old bases can be pruned.
 	}
 	if err := j.build(ctx, first); err != nil {
 		return "", err
@@ -104,7 +104,7 @@ func (j job) explain(err error) error {
 	}
 }
 
-// inspect returns an image's user. It refuses another architecture, which docker's older builder may take from its cache.
+// inspect returns an image's user. It rejects an image for the wrong architecture, which docker's classic builder may take from its cache.
 func (j job) inspect(ctx context.Context, image string) (user string, _ error) {
 	cmd := j.command(ctx, "docker", "image", "inspect", `--format={{.Os}}/{{.Architecture}} {{json .Config}}`, image)
 	cmd.Stdout = nil
@@ -144,7 +144,7 @@ func (j job) layOver(ctx context.Context, base, user string) error {
 
 func (j job) command(ctx context.Context, program string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, args...) //nolint:gosec // The caller's docker, on the caller's project.
-	// An attestation has the time of the build, and would give the same image a new digest.
+	// An attestation contains the build time, and would give the same image a new digest.
 	cmd.Env = slices.Concat(os.Environ(), j.Env, []string{"BUILDX_NO_DEFAULT_ATTESTATIONS=1", "DOCKER_CLI_HINTS=false"})
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = j.log, j.log, 5*time.Second
 	return cmd

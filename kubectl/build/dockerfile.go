@@ -26,17 +26,17 @@ func (in instruction) flag(name string) (values []string) {
 	return values
 }
 
-// A stage is what follows a FROM, after the instructions of the stage that it starts from.
+// A stage holds the instructions that follow a FROM, preceded by those of its parent stage.
 type stage struct {
 	name  string
 	steps []instruction
 }
 
-// unread matches what would need BuildKit's own parser, which is too large a library for this one question: another escape character,
-// here-documents, triggers, and a stage that a variable names.
+// unread matches unsupported Dockerfile syntax: a custom escape character, here-documents, ONBUILD triggers, and a stage named by a
+// variable. These would need BuildKit's parser, which is too large a dependency for this one use.
 var unread = regexp.MustCompile(`(?im)^\s*(#\s*escape\s*=|ONBUILD\s)|<<|from=\S*[$"']`)
 
-// stagesOf reads a Dockerfile. It returns none if it does not understand all of it.
+// stagesOf parses a Dockerfile into stages. It returns nil if the Dockerfile uses unsupported syntax.
 func stagesOf(text string) (all []stage) {
 	if unread.MatchString(text) {
 		return nil
@@ -59,7 +59,7 @@ func stagesOf(text string) (all []stage) {
 	return all
 }
 
-// findStage takes a name or a number. For any other image it returns a stage without steps.
+// findStage returns the stage with the given name or index. For an external image it returns a stage without steps.
 func findStage(all []stage, name string) *stage {
 	for i, s := range all {
 		if strings.EqualFold(s.name, name) || strconv.Itoa(i) == name {
@@ -97,7 +97,7 @@ func instructionOf(words []string) instruction {
 	return in
 }
 
-// resolve returns the absolute form of a path in the image, or "" if the Dockerfile's text does not tell it.
+// resolve returns the absolute form of a path in the image, or "" if that cannot be determined from the Dockerfile.
 func resolve(folder, name string) string {
 	switch {
 	case strings.ContainsAny(name, `$"'\`):

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// buildFeatures has the reference CLI build a dev container's image.
+// buildFeatures builds a dev container's image with the devcontainer CLI.
 func (j job) buildFeatures(ctx context.Context, image string) error {
 	if _, err := exec.LookPath("devcontainer"); err != nil {
 		return errors.New("its features need the devcontainer CLI: run npm install -g @devcontainers/cli, or pass --image " + j.Name + "=IMAGE")
@@ -20,7 +20,7 @@ func (j job) buildFeatures(ctx context.Context, image string) error {
 		args = append(args, noLock)
 	}
 	cmd := j.command(ctx, "devcontainer", args...)
-	// The CLI refuses its own flag --platform beside a compose file. Docker and compose both read this variable.
+	// The CLI rejects its --platform flag when a compose file is used. Docker and compose both read this variable.
 	cmd.Env = append(cmd.Env, "DOCKER_DEFAULT_PLATFORM="+j.platform)
 	if err := cmd.Run(); err != nil {
 		return fmt.Errorf("devcontainer build failed (%w): see its output above", err)
@@ -31,8 +31,8 @@ func (j job) buildFeatures(ctx context.Context, image string) error {
 // noLock keeps the CLI from writing a lock file, and from reading one.
 const noLock = "--no-lockfile"
 
-// wouldAddLock reports whether the CLI would put a lock file into the project, which changes the tag during the build. An earlier CLI
-// writes none, and refuses [noLock].
+// wouldAddLock reports whether the CLI would write a lock file into the project, which changes the tag during the build. Older versions of
+// the CLI write no lock file, and reject [noLock].
 func (j job) wouldAddLock(ctx context.Context) bool {
 	folder, name := filepath.Split(j.DevContainer)
 	lock := "devcontainer-lock.json"
@@ -42,6 +42,6 @@ func (j job) wouldAddLock(ctx context.Context) bool {
 	if _, err := os.Stat(filepath.Join(folder, lock)); err == nil {
 		return false
 	}
-	help, _ := exec.CommandContext(ctx, "devcontainer", "build", "--help").Output() // The build reports a CLI that does not run.
+	help, _ := exec.CommandContext(ctx, "devcontainer", "build", "--help").Output() // If the CLI does not run, the build reports the error.
 	return strings.Contains(string(help), noLock)
 }

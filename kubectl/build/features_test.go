@@ -9,8 +9,8 @@ import (
 	"testing"
 )
 
-// standInCLI refuses what the devcontainer CLI refuses beside a compose file, and says what it would build. With OLD it is a version
-// that knows no flag for the lock file.
+// standInCLI is a fake devcontainer CLI. It rejects the flags that the real CLI rejects with a compose file, and prints what it would
+// build. With OLD set, it acts as a version that has no lock file flag.
 const standInCLI = `#!/bin/sh
 case "$OLD $*" in
 " build --help") echo "  --no-lockfile  Disable lockfile generation and verification." ;;

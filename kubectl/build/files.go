@@ -18,13 +18,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/folder"
 )
 
-// A file is a regular one, a folder or a link.
+// A file is a regular file, a directory or a symbolic link.
 type file struct {
-	// path is on this computer. name is below the folder that was listed, with slashes.
+	// path is the local path. name is relative to the listed directory, with forward slashes.
 	path, name string
 	info       fs.FileInfo
 	link       string
-	// executable is set where the file system cannot tell.
+	// executable marks an executable file on file systems that do not record this.
 	executable bool
 }
 
@@ -36,7 +36,7 @@ func (f file) mode() fs.FileMode {
 	return f.info.Mode().Type() | 0o755
 }
 
-// walk lists what is at or below root, in order. Leave says whether to leave a file out, and may return [fs.SkipDir].
+// walk lists root and the files below it, in order. The function leave reports whether to omit a file, and may return [fs.SkipDir].
 func walk(root string, leave func(name string, folder bool) (bool, error)) ([]file, error) {
 	root, err := filepath.EvalSymlinks(root)
 	if err != nil {
@@ -64,7 +64,7 @@ func walk(root string, leave func(name string, folder bool) (bool, error)) ([]fi
 	return files, err
 }
 
-// contextFiles lists what docker would send. A Dockerfile's own ignore file goes before the folder's.
+// contextFiles lists the files that docker would send. A Dockerfile's own ignore file takes precedence over the directory's.
 func contextFiles(folder, ownIgnores string) ([]file, error) {
 	text, err := os.ReadFile(ownIgnores) //nolint:gosec // A file of the caller's project.
 	if err != nil {
@@ -90,7 +90,7 @@ func contextFiles(folder, ownIgnores string) ([]file, error) {
 	})
 }
 
-// bringsBack reports whether a pattern could make an exception below a folder.
+// bringsBack reports whether an exception pattern could re-include a file below an ignored directory.
 func bringsBack(p *patternmatcher.Pattern, folder string) bool {
 	pattern := filepath.ToSlash(p.String())
 	if i := strings.IndexAny(pattern, `*?[\`); i >= 0 && strings.HasPrefix(folder+"/", pattern[:i]) {
@@ -99,7 +99,7 @@ func bringsBack(p *patternmatcher.Pattern, folder string) bool {
 	return p.Exclusion() && strings.HasPrefix(pattern, folder+"/")
 }
 
-// selection has no .env that is not in git, since a registry is no place for it.
+// selection returns the files to copy. It excludes .env files that are not in git, because they must not be pushed to a registry.
 func (c Copy) selection() folder.Selection {
 	return folder.Selection{Local: c.From, Without: c.Without, WithoutEnv: true}
 }
@@ -121,7 +121,7 @@ func (c Copy) files(ctx context.Context) ([]file, error) {
 	return files, nil
 }
 
-// sayKeys names the keys that stay out of the layer.
+// sayKeys logs the key files that are excluded from the layer.
 func (r Recipe) sayKeys(ctx context.Context, log io.Writer) {
 	for _, c := range r.Copies {
 		_, keys, _ := c.selection().List(ctx) // The build reports a failure.

@@ -10,19 +10,19 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// A usage says what a Dockerfile does with the files of its context.
+// A usage describes how a Dockerfile uses the files of its context.
 type usage struct {
-	// last are the folders that are copied after the last command, which so cannot have read them.
+	// last lists the directories that are copied after the last command, so that no command can have read them.
 	last []placement
-	// read are the patterns of all else that the build takes.
+	// read lists the patterns of all other files that the build uses.
 	read []string
 }
 
 // A placement is a folder of the context, and its path in the image.
 type placement struct{ from, to string }
 
-// hidden returns a test for the files of the context that make no difference to any service: the Dockerfile only copies them, and only
-// to where the project's folder is mounted. An edit of such a file needs no build. In doubt, a file counts.
+// hidden returns a predicate for the context files that affect no service: the Dockerfile only copies them, and only to paths where the
+// project directory is mounted. Editing such a file needs no rebuild. If in doubt, the predicate returns false.
 func (r Recipe) hidden() func(name string) bool {
 	u := usageOf(stagesOf(r.dockerfileText()), r.target())
 	unseen := func(name string) bool {
@@ -51,7 +51,7 @@ func usageOf(stages []stage, target string) (u usage) {
 	if target != "" {
 		final = *findStage(stages, target)
 	}
-	folder := "" // The base image's is not known.
+	folder := "" // The base image's working directory is unknown.
 	for i, in := range final.steps {
 		if in.name == "WORKDIR" {
 			folder = resolve(folder, strings.Join(in.args, " "))
@@ -68,7 +68,8 @@ func usageOf(stages []stage, target string) (u usage) {
 // plainFlag matches the flags of a copy that change neither which files it takes nor where they go.
 var plainFlag = regexp.MustCompile(`^--(chown=|chmod=|link)`)
 
-// placementsOf returns nothing unless the instruction plainly copies paths of the context to a known place.
+// placementsOf returns the source and destination paths of an instruction that copies literal context paths to a known destination. For any
+// other instruction it returns nil.
 func placementsOf(in instruction, folder string) (all []placement) {
 	if !copies(in) || slices.ContainsFunc(in.flags, func(f string) bool { return !plainFlag.MatchString(f) }) {
 		return nil
@@ -85,14 +86,15 @@ func placementsOf(in instruction, folder string) (all []placement) {
 
 func copies(in instruction) bool { return (in.name == "COPY" || in.name == "ADD") && len(in.args) > 1 }
 
-// blind matches commands that look into no file, such as those that end many Dockerfiles.
+// blind matches commands that read no file content, such as those at the end of many Dockerfiles.
 var blind = regexp.MustCompile(`^((chmod|chown|mkdir)( [\w./:+=-]+)+( && |$))+$`)
 
 func mayRead(in instruction) bool {
 	return in.name == "RUN" && !blind.MatchString(strings.Join(in.args, " "))
 }
 
-// take notes what an instruction reads of the context, also by way of other stages. It empties those, so that it visits each once.
+// take records the context files that an instruction reads, directly or through other stages. It clears the steps of those stages, so that
+// each is visited once.
 func (u *usage) take(in instruction, stages []stage) {
 	froms := in.flag("from")
 	if copies(in) && len(froms) == 0 {
@@ -135,7 +137,8 @@ func (u *usage) placesOf(name string) (all []string) {
 	return all
 }
 
-// reads also counts a file that a last copy names, since that may rename or unpack it.
+// reads reports whether the build reads a file. This includes a file that a final COPY or ADD names directly, because the instruction may
+// rename or unpack it.
 func (u *usage) reads(name string) bool {
 	return slices.ContainsFunc(u.last, func(p placement) bool { return p.from == "/"+name }) ||
 		slices.ContainsFunc(u.read, func(pattern string) bool { return takes(pattern, "/"+name) })

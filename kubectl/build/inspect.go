@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// Digest returns what an image's tag means now. It asks with the logins of docker login.
+// Digest returns the digest to which an image's tag currently points. It authenticates with the credentials of docker login.
 func Digest(ctx context.Context, image string) (string, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -31,7 +31,8 @@ func Digest(ctx context.Context, image string) (string, error) {
 	return found.Digest.String(), nil
 }
 
-// Inspect reads an image's configuration from its registry. Of several platforms it takes the first, since they agree on what is asked.
+// Inspect reads an image's configuration from its registry. For a multi-platform image it uses the first platform, because the fields that
+// it returns are the same for all.
 func Inspect(ctx context.Context, image string) (compose.Image, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -51,7 +52,7 @@ func Inspect(ctx context.Context, image string) (compose.Image, error) {
 	return compose.Image{HealthCheck: healthCheckOf(c.Healthcheck), Labels: c.Labels, Entrypoint: c.Entrypoint, Cmd: c.Cmd, Env: c.Env}, nil
 }
 
-// forLinux returns an image, or the first for Linux of an index. An index also lists Windows' images, and attestations.
+// forLinux returns the image, or the first Linux image if ref is an index. An index also lists Windows images and attestations.
 func forLinux(ctx context.Context, ref name.Reference) (v1.Image, error) {
 	found, err := remote.Get(ref, asDocker(ctx)...)
 	if err != nil {

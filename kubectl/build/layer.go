@@ -12,10 +12,11 @@ import (
 	"strings"
 )
 
-// plainUser is a user that can stand in a Dockerfile as it is.
+// plainUser matches a user that needs no quoting in a Dockerfile.
 var plainUser = regexp.MustCompile(`^[\w.-]+(:[\w.-]+)?$`)
 
-// copyingDockerfile lays the copies over an image. They belong to its user, who may want to change them.
+// copyingDockerfile returns a Dockerfile that adds the copies on top of an image. The files are owned by the image's user, who may need to
+// modify them.
 func copyingDockerfile(image, user, copyFlags string, copies []Copy) []byte {
 	dockerfile := []byte("FROM " + image + "\n")
 	if plainUser.MatchString(user) {
@@ -28,10 +29,10 @@ func copyingDockerfile(image, user, copyFlags string, copies []Copy) []byte {
 	return dockerfile
 }
 
-// writeCopies writes the context of such a build for docker.
+// writeCopies writes a docker build context that contains the copies and the Dockerfile from [copyingDockerfile].
 func writeCopies(ctx context.Context, to io.Writer, image, user string, copies []Copy) error {
 	archive, dockerfile := tar.NewWriter(to), copyingDockerfile(image, user, "", copies)
-	// Docker takes its input for an archive only if that begins with a plain header.
+	// Docker recognizes its input as an archive only if it begins with a plain tar header.
 	if err := archive.WriteHeader(&tar.Header{Name: "Dockerfile", Mode: 0o644, Size: int64(len(dockerfile))}); err != nil {
 		return err
 	}
@@ -52,11 +53,11 @@ func writeCopies(ctx context.Context, to io.Writer, image, user string, copies [
 	return archive.Close()
 }
 
-// literal keeps a Dockerfile from reading variables and quotes in a path.
+// literal escapes a path, so that variables and quotes in it are not interpreted in a Dockerfile.
 var literal = strings.NewReplacer(`\`, `\\`, `$`, `\$`, `"`, `\"`, `'`, `\'`)
 
 func writeFile(archive *tar.Writer, name string, f file) error {
-	// BuildKit takes a file with the same size and time for unchanged.
+	// BuildKit treats a file with the same size and modification time as unchanged.
 	h := &tar.Header{Name: name, Mode: int64(f.mode().Perm()), ModTime: f.info.ModTime(), Format: tar.FormatPAX}
 	switch {
 	case f.info.IsDir():

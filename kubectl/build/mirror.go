@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A wanted file is one that the builder should have.
+// wanted is the desired state of a file in the builder.
 type wanted struct {
 	filesync.Entry
 
@@ -24,7 +24,8 @@ type wanted struct {
 	from string
 }
 
-// wanted returns all that a build reads, and the modes that the transfer does not carry. Both are by their paths in the builder.
+// wanted returns all files that a build reads, and the modes that the transfer does not preserve. Both maps are keyed by the path in the
+// builder.
 func (r Recipe) wanted(ctx context.Context) (map[string]wanted, map[string]fs.FileMode, error) {
 	modes := map[string]fs.FileMode{}
 	all := map[string]wanted{contextFolder: {Entry: filesync.Entry{Kind: filesync.Folder}}}
@@ -63,7 +64,7 @@ func (r Recipe) wanted(ctx context.Context) (map[string]wanted, map[string]fs.Fi
 	return all, modes, nil
 }
 
-// contextMode is the one that docker sends. Windows has no modes, so every file can be run.
+// contextMode returns the mode that docker sends for a file. Windows has no modes, so every file is executable there.
 func contextMode(f file) fs.FileMode {
 	if runtime.GOOS == "windows" {
 		return 0o755
@@ -71,7 +72,7 @@ func contextMode(f file) fs.FileMode {
 	return f.info.Mode() | 0o400
 }
 
-// want adds files below a folder, and the folders on their way.
+// want adds files and their parent directories to all, under folder.
 func (s *sums) want(all map[string]wanted, folder string, files []file, mode func(file) fs.FileMode) error {
 	for _, f := range files {
 		w := wanted{Entry: filesync.Entry{Kind: filesync.KindOf(f.info.Mode())}}
@@ -96,13 +97,14 @@ func (s *sums) want(all map[string]wanted, folder string, files []file, mode fun
 	return nil
 }
 
-// sent counts the regular files that have travelled, of all.
+// sent counts the regular files that were transferred, the total number of regular files, and the bytes transferred.
 type sent struct {
 	files, of int
 	bytes     int64
 }
 
-// mirror makes the builder's files those that are wanted. It is called within a round, and returns within one in which they are.
+// mirror updates the builder's files to match all. It must be called within a file sync round. It returns within a round in which the files
+// match.
 func mirror(c *filesync.Client, all map[string]wanted) (total sent, _ error) {
 	for _, w := range all {
 		if w.Kind == filesync.File {
@@ -114,7 +116,7 @@ func mirror(c *filesync.Client, all map[string]wanted) (total sent, _ error) {
 		if err := putChanges(c, all, &total); err != nil {
 			return total, err
 		}
-		// Only a commit says that the changes have arrived.
+		// Only a commit confirms that the changes have arrived.
 		if _, err := c.Commit(nil); err != nil {
 			return total, err
 		}

@@ -17,13 +17,13 @@ func TestModesChangeTheTagAndReachTheBuilder(t *testing.T) {
 		inJob bool
 	}{
 		"settings": {0o600, false}, "src/run": {0o755 | fs.ModeSetuid, true}, "src": {0o777 | fs.ModeDir | fs.ModeSticky, true},
-		"logs": {0o700 | fs.ModeDir, true}, // It is ignored, but has a file that is not.
+		"logs": {0o700 | fs.ModeDir, true}, // Ignored, but contains a file that is not.
 	} {
 		folder := write(t, t.TempDir(), "Dockerfile", "FROM a", ".dockerignore", "logs\n!logs/kept", "settings", "", "src/run", "", "logs/kept", "")
 		must(0, os.Chmod(filepath.Join(folder, "src/run"), 0o755))
 		r := Recipe{Context: folder}
 		before := must(r.Tag(t.Context(), amd64))
-		_, want, err := r.wanted(t.Context()) // It is not empty with an unusual umask.
+		_, want, err := r.wanted(t.Context()) // The modes are not empty under an unusual umask.
 		must(0, err)
 		must(0, os.Chmod(filepath.Join(folder, name), c.mode))
 		if c.inJob {

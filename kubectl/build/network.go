@@ -17,7 +17,7 @@ import (
 // maxAllowed is the limit of spec.network.allow.
 const maxAllowed = 16
 
-// sharedAddresses (RFC 6598) are closed to isolated pods, as private addresses are.
+// sharedAddresses is the RFC 6598 range. Like private IP addresses, it is blocked for isolated pods.
 var sharedAddresses = netip.MustParsePrefix("100.64.0.0/10")
 
 // A resolver looks up host names, as [net.Resolver] does.

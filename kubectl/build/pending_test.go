@@ -20,7 +20,7 @@ import (
 func TestTheFirstBuildWaitsForBuildKit(t *testing.T) {
 	const compiling, linking = `{"progress": "compiling"}`, `{"progress": "linking"}`
 	for name, tc := range map[string]struct {
-		// annotations are those of the Tenant at each request. After the last one it has none.
+		// annotations are the Tenant's annotations for each successive request. Later requests get no annotations.
 		annotations   []string
 		stopped       bool
 		withoutDocker bool

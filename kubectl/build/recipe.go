@@ -19,39 +19,41 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// A Recipe says how an image is made. Its paths are absolute.
+// A Recipe describes how to build an image. Its paths are absolute.
 type Recipe struct { //nolint:recvcheck // Only the methods that add bases modify it.
-	// Name is for people, and Repository is where the image goes.
+	// Name is the display name. Repository is where the image is pushed.
 	Name, Repository string
-	// Image names it among those of a builder in the cluster.
+	// Image identifies the image among those of a builder in the cluster.
 	Image string
 
 	// From is the image to start with, if there is no Context.
 	From string
-	// Context is a folder or a URL. Dockerfile defaults to the one in the context, and Inline stands in its place.
+	// Context is a directory or a URL. Dockerfile defaults to the one in the context. Inline, if set, is used instead of the file.
 	Context, Dockerfile, Inline string
-	// Contexts are further ones, by name.
+	// Contexts are the additional build contexts, by name.
 	Contexts map[string]string
-	// Settings are flags of docker build that decide what the image holds. Aids are those that do not, or differ between computers.
+	// Settings are the docker build flags that determine the image's content. Aids are the flags that do not, or that differ between
+	// computers.
 	Settings, Aids []string
-	// Env are further variables of docker, for secrets.
+	// Env holds additional environment variables for docker, which carry secrets.
 	Env []string
-	// Always builds also what the registry has.
+	// Always builds the image even if it is already in the registry.
 	Always bool
 
-	// DevContainer is a devcontainer.json with features. The reference CLI then builds in docker's place, for the folder Workspace.
+	// DevContainer is the path of a devcontainer.json with features. If it is set, the devcontainer CLI builds the image for the directory
+	// Workspace, instead of docker.
 	DevContainer, Workspace string
 
-	// Copies are laid over the image.
+	// Copies are added as layers on top of the image.
 	Copies []Copy
-	// Views are those of the services that run the image. Without any, every file of the context counts for the tag.
+	// Views describe the mounts of the services that run the image. If there are none, every file of the context affects the tag.
 	Views []compose.View
 
 	// Bases are built first. [Recipe.AddBases] sets them.
 	Bases []Base
 
 	sums *sums
-	// rewritten replaces the Dockerfile, if that names a base.
+	// rewritten replaces the Dockerfile, if the Dockerfile refers to a base.
 	rewritten string
 }
 
@@ -62,7 +64,8 @@ type Copy struct {
 	Without []string
 }
 
-// Tag is the same for the same content, on any computer and at any time. It does not know what a base image's tag stands for.
+// Tag returns a hash of the build's inputs, which is the same on any computer and at any time. It does not resolve a base image's tag to a
+// digest.
 func (r Recipe) Tag(ctx context.Context, platforms []string) (string, error) {
 	sum := sha256.New()
 	describe(sum, platforms, r.From, r.Inline, r.Settings)
@@ -95,7 +98,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 		if err := describeFile(to, r.DevContainer); err != nil {
 			return err
 		}
-		// Local features lie beside the file.
+		// Local features are in the file's directory.
 		if folder := filepath.Dir(r.DevContainer); folder != r.Workspace {
 			if err := r.sums.describeContext(to, folder, ""); err != nil {
 				return err
@@ -119,7 +122,7 @@ func (r Recipe) describeContexts(to io.Writer) error {
 	return nil
 }
 
-// describeOwnContext leaves out the files that a mount hides.
+// describeOwnContext describes the main build context, except for the files that a mount hides.
 func (r Recipe) describeOwnContext(to io.Writer) error {
 	if !filepath.IsAbs(r.Context) {
 		return r.sums.describeContext(to, r.Context, "")
@@ -148,14 +151,14 @@ func (r Recipe) reusable() bool {
 	return !r.Always && !r.remote() && !slices.ContainsFunc(r.Bases, func(b Base) bool { return !b.reusable() })
 }
 
-// remote reports whether the recipe has a context whose content cannot be known here.
+// remote reports whether the recipe has a context whose content cannot be read locally.
 func (r Recipe) remote() bool {
 	return slices.ContainsFunc(append(slices.Collect(maps.Values(r.Contexts)), r.Context), func(c string) bool {
 		return c != "" && !filepath.IsAbs(c) && !strings.HasPrefix(c, imageContextPrefix) && !strings.HasPrefix(c, types.ServicePrefix)
 	})
 }
 
-// describe writes values so that no two lists look alike.
+// describe writes values in an unambiguous encoding, so that different lists produce different output.
 func describe(to io.Writer, values ...any) { _, _ = fmt.Fprintf(to, "%q\n", values) }
 
 func (s *sums) describeContext(to io.Writer, folder, ownIgnores string) error {
@@ -212,9 +215,9 @@ func copyFile(to io.Writer, path string) error {
 	defer f.Close()                           //nolint:errcheck // It was only read.
 	buffer := buffers.Get().(*[32 << 10]byte) //nolint:forcetypeassert // The pool has nothing else.
 	defer buffers.Put(buffer)
-	_, err = io.CopyBuffer(to, struct{ io.Reader }{f}, buffer[:]) // A file's own WriteTo would take a new buffer.
+	_, err = io.CopyBuffer(to, struct{ io.Reader }{f}, buffer[:]) // Hide the file's WriteTo, which would allocate a buffer.
 	return err
 }
 
-// buffers spare a context of many small files most of its garbage.
+// buffers avoids most allocations for a context with many small files.
 var buffers = sync.Pool{New: func() any { return new([32 << 10]byte) }}

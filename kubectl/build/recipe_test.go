@@ -28,7 +28,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// write takes names and contents in turn.
+// write creates files from alternating names and contents.
 func write(t *testing.T, folder string, files ...string) string {
 	t.Helper()
 	for i := 0; i < len(files); i += 2 {

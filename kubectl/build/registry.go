@@ -15,15 +15,16 @@ import (
 	"github.com/google/go-containerregistry/pkg/v1/remote"
 )
 
-// timeout is how long the registry may take to say whether it has an image.
+// timeout is the time limit for looking up an image in the registry.
 const timeout = 10 * time.Second
 
-// asDocker uses the logins of docker login.
+// asDocker returns options that authenticate with the credentials of docker login.
 func asDocker(ctx context.Context) []remote.Option {
 	return []remote.Option{remote.WithContext(ctx), remote.WithAuthFromKeychain(authn.DefaultKeychain)}
 }
 
-// digestOf returns "" unless the registry has the image. Docker may reach a registry that this program cannot, and explains it if not.
+// digestOf returns the image's digest, or "" if the lookup fails. It ignores errors: docker may reach a registry that this process cannot,
+// and reports the error otherwise.
 func digestOf(ctx context.Context, image string) string {
 	digest, _ := Digest(ctx, image)
 	return digest

@@ -19,13 +19,13 @@ import (
 // Messages of the SSH agent protocol.
 const agentFailure, agentList, agentSign = 5, 11, 13
 
-// An sshAgent answers one request. Both have their length in front.
+// An sshAgent handles one SSH agent request. The request and the response are length-prefixed.
 type sshAgent func(request []byte) ([]byte, error)
 
-// sshAgents are those of one build, by their IDs. They sign here, so no key reaches the builder.
+// sshAgents are the SSH agents of one build, by ID. They sign locally, so no key reaches the builder.
 type sshAgents map[string]sshAgent
 
-// answer lets a step list the keys and sign with them, and change nothing.
+// answer handles a build step's SSH agent request. It allows only listing keys and signing.
 func (all sshAgents) answer(id string, packet []byte) []byte {
 	if all[id] == nil || len(packet) == 0 || packet[0] != agentList && packet[0] != agentSign {
 		return []byte{agentFailure}
@@ -37,7 +37,8 @@ func (all sshAgents) answer(id string, packet []byte) []byte {
 	return answer[4:]
 }
 
-// sshAgentOf takes what docker does: an agent's socket, key files separated by commas, or nothing for the agent that runs.
+// sshAgentOf returns an agent for the values that docker accepts: an agent's socket, comma-separated key files, or "" for the running
+// agent.
 func sshAgentOf(paths string) (sshAgent, error) {
 	paths = cmp.Or(paths, os.Getenv("SSH_AUTH_SOCK"))
 	if paths == "" {
@@ -62,7 +63,7 @@ func sshAgentOf(paths string) (sshAgent, error) {
 	}
 	return func(request []byte) ([]byte, error) {
 		answer := &bytes.Buffer{}
-		_ = agent.ServeAgent(keys, struct { // It ends with the input.
+		_ = agent.ServeAgent(keys, struct { // It returns at the end of the input.
 			io.Reader
 			io.Writer
 		}{bytes.NewReader(request), answer})

@@ -21,13 +21,13 @@ import (
 )
 
 const (
-	// awake lets an idle builder start. From then on the build keeps it running.
+	// awake is how long an idle builder is kept awake so that it can start. After that, the build keeps it running.
 	awake = time.Minute
-	// learnEnd is how long the kubelet may take to tell why a container has ended.
+	// learnEnd is how long to wait for the kubelet to report why a container terminated.
 	learnEnd = 15 * time.Second
 )
 
-// passing are the refusals that end by themselves, such as when another builder stops.
+// passing lists the reasons for rejection that are temporary, such as those that clear when another builder stops.
 var passing = []xpv2.ConditionReason{
 	steading.ReasonPendingDecision, steading.ReasonWaitingForPlacement, steading.ReasonNotAdmitted, steading.ReasonOverTenantTotal,
 }
@@ -57,11 +57,11 @@ func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
 	return *c.pod, nil
 }
 
-// A start is one wait for a builder.
+// A start holds the state of one wait for a builder.
 type start struct {
 	*Cluster
 
-	// woken and restarted say what was asked of the builder already.
+	// woken and restarted record whether a start or a restart has already been requested.
 	woken, restarted bool
 	said             string
 }
@@ -101,7 +101,7 @@ func (s *start) step(ctx context.Context) (bool, error) {
 	}
 }
 
-// say tells once that the builder starts, and then only what it lacks room for.
+// say prints once that the builder is starting. After that, it prints only messages about waiting for capacity.
 func (s *start) say(message string) {
 	if s.said == "" {
 		s.said = "Starting builder " + client.NameOf(s.claim)
@@ -116,7 +116,7 @@ func (s *start) say(message string) {
 	}
 }
 
-// wake also puts the expiry off.
+// wake requests a start of the builder, and extends its expiry.
 func (s *start) wake(ctx context.Context) error {
 	if s.woken {
 		return nil
@@ -129,7 +129,7 @@ func (s *start) wake(ctx context.Context) error {
 	})
 }
 
-// restart asks for a new pod, since the kubelet waits ever longer after each end of a container. The second time it returns the cause.
+// restart requests a new pod, to avoid the kubelet's growing back-off after each container exit. The second call returns cause instead.
 func (s *start) restart(ctx context.Context, cause error) error {
 	if s.restarted {
 		return cause
@@ -140,7 +140,8 @@ func (s *start) restart(ctx context.Context, cause error) error {
 	return s.Caller.Patch(ctx, s.ref(), change.Edit(s.claim.DeepCopy()))
 }
 
-// refusal returns why a builder that was never placed will not be. One that is placed runs on as it was granted.
+// refusal returns the reason why a builder that was never placed cannot be placed, or nil. A placed builder keeps running with its earlier
+// grant.
 func refusal(e *steading.Environment) error {
 	for _, kind := range []xpv2.ConditionType{steading.ConditionAdmitted, steading.ConditionPlaced} {
 		if c := e.Status.GetCondition(kind); e.Status.Context == nil && c.Status == corev1.ConditionFalse && !slices.Contains(passing, c.Reason) {
@@ -160,7 +161,7 @@ func (c *Cluster) findPod(ctx context.Context) (_ enter.BuilderPod, err error) {
 	return c.stack.BuilderPod(ctx)
 }
 
-// endOf returns how BuildKit's container has last ended, or the zero value.
+// endOf returns the last termination state of BuildKit's container, or the zero value.
 func endOf(pod enter.BuilderPod) corev1.ContainerStateTerminated {
 	return *cmp.Or(pod.Container.State.Terminated, pod.Container.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
 }
@@ -170,10 +171,10 @@ func lastLine(text string) string {
 	return text[strings.LastIndex(text, "\n")+1:]
 }
 
-// lost explains a connection that has ended in the middle of a build.
+// lost returns an error that explains why the connection closed during a build.
 func (c *Cluster) lost(ctx context.Context, was enter.BuilderPod, cause error) error {
 	var end corev1.ContainerStateTerminated
-	_ = client.Poll(ctx, learnEnd, func() (bool, error) { // Without an answer, the cause has to do.
+	_ = client.Poll(ctx, learnEnd, func() (bool, error) { // If polling fails, report cause.
 		now, err := c.stack.BuilderPod(ctx)
 		if err != nil || now.UID != was.UID || now.DeletionTimestamp != nil {
 			return true, err
@@ -186,7 +187,7 @@ func (c *Cluster) lost(ctx context.Context, was enter.BuilderPod, cause error) e
 	switch {
 	case ctx.Err() != nil:
 		return ctx.Err()
-	case end.ExitCode == builder.ExitFull: // A container is also OOMKilled if only a step of an earlier build was.
+	case end.ExitCode == builder.ExitFull: // Checked first: OOMKilled may come from a step of an earlier build.
 		return c.overLimit(builder.Storage)
 	case end.Reason == "OOMKilled":
 		return c.overLimit(builder.Memory)

@@ -6,7 +6,8 @@ import (
 	"time"
 )
 
-// sums spare one command reading a file again for the tag, for the builder, and for the check after the build. Nil keeps none.
+// sums caches file checksums, so that one command does not reread a file for the tag, for the builder, and for the check after the build. A
+// nil *sums caches nothing.
 type sums struct{ known sync.Map }
 
 type stamp struct {

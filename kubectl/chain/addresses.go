@@ -16,7 +16,7 @@ func Addresses(e *steading.Environment) []steading.Address {
 	if len(e.Status.Addresses) > 0 || !ok {
 		return e.Status.Addresses
 	}
-	// Platforms up to v0.3.0 show only the first, from which the others differ in their first label.
+	// Platforms up to v0.3.0 report only the first hostname. The others differ from it only in the first DNS label.
 	hosts := e.Spec.Expose.Hosts()
 	if !slices.Contains(hosts, first) {
 		hosts = []string{first}
@@ -38,7 +38,7 @@ func AddressOf(e *steading.Environment, service string) string {
 	return ""
 }
 
-// routesOf describes the paths of a host that name their service.
+// routesOf describes the routes of a host that specify a service.
 func routesOf(x steading.Expose, host string) (routes []string) {
 	for _, r := range x.Routes {
 		if r.Host == host && r.Service != "" {
@@ -48,7 +48,7 @@ func routesOf(x steading.Expose, host string) (routes []string) {
 	return routes
 }
 
-// Audience says in a few words who may open an address.
+// Audience returns a short description of who may open a URL.
 func Audience(people steading.People, a steading.Address) string {
 	who := "public"
 	switch a.Access {
@@ -66,9 +66,9 @@ func Audience(people steading.People, a steading.Address) string {
 	return who
 }
 
-// invited names those who pass a login for owners.
+// invited describes the users who may sign in to a URL with access Owners.
 func invited(people steading.People) string {
-	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // It follows the word login.
+	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // Drop the prefix, since the text follows the word "login".
 	switch shared := len(steading.People{SharedWith: people.SharedWith}.Invited()) > 0; {
 	case person != "" && shared:
 		return person + ", those it is shared with, and owners"
@@ -81,7 +81,7 @@ func invited(people steading.People) string {
 	}
 }
 
-// PublicNote names the addresses and paths that need no login. It is empty if there are none.
+// PublicNote returns a note about the URLs and paths that do not require sign-in, or "" if there are none.
 func PublicNote(e *steading.Environment) string {
 	var public []string
 	for _, a := range Addresses(e) {
@@ -102,7 +102,7 @@ func PublicNote(e *steading.Environment) string {
 	}
 }
 
-// AwaitsCertificate reports whether an environment has addresses whose certificate is on its way.
+// AwaitsCertificate reports whether an environment has URLs whose certificate is still being issued.
 func AwaitsCertificate(e *steading.Environment) bool {
 	return len(Addresses(e)) > 0 && e.Status.GetCondition(steading.ConditionCertificateReady).Reason == steading.ReasonIssuing
 }

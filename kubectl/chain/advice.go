@@ -21,10 +21,11 @@ var manual = sync.OnceValue(func() (entries map[string]help) {
 	return entries
 })
 
-// emptied finds a field that was changed to {}. Crossplane passes a claim on by server-side apply, which makes null of such an object.
+// emptied matches the error for a field that was changed to {}. Crossplane propagates a claim with server-side apply, which turns such an
+// object into null.
 var emptied = regexp.MustCompile(`(spec[.\w]+): Invalid value: "null"`)
 
-// adviceForSync says what to do about Crossplane's error in passing a claim on, if that is known.
+// adviceForSync returns advice for an error that Crossplane reported while propagating a claim, or "" if there is none.
 func adviceForSync(message string) string {
 	if found := emptied.FindStringSubmatch(message); found != nil {
 		return "Kubernetes cannot change " + found[1] + " to {}. Keep one of its fields, if only with its default."
@@ -32,5 +33,5 @@ func adviceForSync(message string) string {
 	return ""
 }
 
-// adviceFor says in plain text what to do about a reason. It is empty for reasons that are not Steading's.
+// adviceFor returns the plain-text advice for a reason, or "" if the reason is not one of Steading's.
 func adviceFor(reason string) string { return strings.ReplaceAll(manual()[reason].Do, "`", "") }

@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// data adds an environment's last backup and its kept volumes. A platform without backups, or a caller who may not see them, gets no note.
+// data adds an environment's last backup and its retained volumes. It adds no note if the platform does not support backups or the caller
+// may not list them.
 func (r *reading) data(ctx context.Context, e *steading.Environment) {
 	ref := client.Ref{Resource: client.TenantExports, Namespace: e.Namespace}
 	if exports, err := client.List[backupv1.TenantExport](ctx, r.caller, ref); err == nil {

@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// causeOf takes the cause from the claim's conditions, so that owners and operators read the same. A broken part takes its place
-// where the claim has not heard of it, or only points to it.
+// causeOf derives the cause from the claim's conditions, so that owners and operators see the same cause. It uses a broken part instead if
+// the conditions do not reflect that failure, or only refer to it.
 func causeOf(s Summary, conditions []Part, root Part) *Cause {
 	culprit := worstCondition(s, conditions)
 	if culprit.State.Urgency() == 0 && s.State.Urgency() == 0 {
@@ -47,7 +47,7 @@ func causeOf(s Summary, conditions []Part, root Part) *Cause {
 			cause.Message = cmp.Or(end.Message, cause.Message)
 		}
 	case steading.ReasonDeployFailed, steading.ReasonVolumeDeleting, steading.ReasonVolumeLost:
-		if isLoss(cause, conditions) { // The message has the remedies.
+		if isLoss(cause, conditions) { // The message already contains the remedies.
 			cause.Advice = ""
 		}
 	case steading.ReasonPendingDecision:
@@ -87,7 +87,8 @@ func componentFlag(path []Part) string {
 	return ""
 }
 
-// worstCondition is the first of the most urgent conditions, or zero. Minor ones count only on a claim that is otherwise fine.
+// worstCondition returns the first of the most urgent conditions, or the zero value. Minor conditions count only if the claim is otherwise
+// healthy.
 func worstCondition(s Summary, conditions []Part) Part {
 	var worst Part
 	for _, c := range conditions {
@@ -101,7 +102,7 @@ func worstCondition(s Summary, conditions []Part) Part {
 	return worst
 }
 
-// pathTo descends to the part that gives the reason, and on through the most urgent parts.
+// pathTo returns the path from p to the part that reports the reason, continued through the most urgent parts below it.
 func pathTo(p Part, reason string) []Part {
 	children := p.Parts
 	p.Parts = nil
@@ -120,9 +121,9 @@ func suspicion(p Part, reason string) int {
 	case most > 0 && reason != "" && p.Reason == reason:
 		return most + Broken.Urgency()
 	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
-		return 0 // These hold nothing else up.
+		return 0 // These block no other part.
 	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
-		return 0 // Another service holds it up.
+		return 0 // Another service blocks this one.
 	}
 	for _, child := range p.Parts {
 		most = max(most, suspicion(child, reason))

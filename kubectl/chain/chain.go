@@ -1,5 +1,5 @@
-// Package chain reads a claim and what was made for it, as far as the caller may, and finds the cause of what is wrong.
-// The commands status and why and the page all show this model. Its text comes from users: escape it.
+// Package chain reads a claim and the resources created for it, as far as the caller's permissions allow, and determines the cause of a
+// failure or a wait. The commands status and why and the web UI all display this model. Its text comes from users and must be escaped.
 package chain
 
 import (
@@ -12,7 +12,7 @@ import (
 // A Chain is one claim, from the claim down to its pods. Its JSON is the output of status -o json.
 type Chain struct {
 	Summary
-	// Cause is nil if nothing waits and nothing is wrong. A claim that is ready can have one, such as a missing certificate.
+	// Cause is nil if nothing is pending or failing. A ready claim can have a cause, such as a missing certificate.
 	Cause  *Cause  `json:"cause,omitempty"`
 	Facts  []Fact  `json:"facts,omitempty"`
 	Root   Part    `json:"root"`
@@ -20,21 +20,22 @@ type Chain struct {
 	Quota  []Use   `json:"quota,omitempty"`
 	// Events are the latest, newest first.
 	Events []Event `json:"events,omitempty"`
-	// Notes say what is not shown, and why.
+	// Notes explain which information is omitted, and why.
 	Notes []string     `json:"notes,omitempty"`
 	Claim client.Claim `json:"-"`
-	// Services are those of an environment. They may be ahead of its claim, which lacks the progress of a quick deployment.
+	// Services are the states of an environment's services. They may be newer than the claim's status, which omits the progress of a quick
+	// deployment.
 	Services []steading.ServiceStatus `json:"-"`
 	// Backups of an environment, the newest first. Nil if the platform has no backups or the caller may not list them.
 	Backups []client.Backup `json:"-"`
-	// Behind is whether all this is still about the claim before its last change. Only [Follow] sets it.
+	// Behind is true if the status does not yet reflect the claim's last change. Only [Follow] sets it.
 	Behind bool `json:"-"`
 }
 
 // State sums up a claim or a part.
 type State string
 
-// States. Off is stopped, suspended, a mere record, or not asked for.
+// Values of State. Off means stopped, suspended, only registered, or not requested.
 const (
 	Good    State = "Good"
 	Waiting State = "Waiting"
@@ -99,7 +100,7 @@ type Cause struct {
 	Path []Part `json:"path"`
 }
 
-// A Fact is a line for people, such as the image that runs.
+// A Fact is a name and value for display, such as the running image.
 type Fact struct {
 	Name  string `json:"name"`
 	Value string `json:"value"`
@@ -107,7 +108,7 @@ type Fact struct {
 	URL string `json:"url,omitempty"`
 }
 
-// A Stage is a step of an environment's first start. One that is not done has the time so far.
+// A Stage is a step of an environment's first start. For an unfinished stage, Seconds is the time elapsed so far.
 type Stage struct {
 	Name    string `json:"name"`
 	Seconds int64  `json:"seconds"`

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// An object has what the chain needs of a composite or a managed resource of any kind.
+// An object holds the fields that the chain needs from a composite or a managed resource of any kind.
 type object struct {
 	Kind     string            `json:"kind"`
 	Metadata metav1.ObjectMeta `json:"metadata"`
@@ -38,7 +38,7 @@ func (r *reading) composites(ctx context.Context) []Part {
 	var parts []Part
 	for _, composite := range list[object](ctx, r, ref) {
 		p := composite.part()
-		if p.Reason == string(xpv2.ReasonCreating) { // Crossplane says so of any composite that is not ready, however old.
+		if p.Reason == string(xpv2.ReasonCreating) { // Crossplane reports Creating for any unready composite, however old.
 			p.Reason = "NotReady"
 		}
 		for _, child := range composite.Spec.ResourceRefs {
@@ -56,7 +56,7 @@ func (r *reading) composites(ctx context.Context) []Part {
 	return parts
 }
 
-// part shows an object by its most telling condition.
+// part converts the object to a Part, using its most informative condition.
 func (o object) part() Part {
 	c := o.Status.GetCondition(xpv2.TypeReady)
 	for _, t := range []xpv2.ConditionType{steading.ConditionDeletionBlocked, xpv2.TypeSynced} {

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// minor conditions may be false on a claim that does its job.
+// minor lists the conditions that may be false on a working claim.
 var minor = []xpv2.ConditionType{
 	steading.ConditionExposed, steading.ConditionCertificateReady, steading.ConditionScheduled, steading.ConditionVariablesCurrent,
 	steading.ConditionRepositoryCurrent, steading.ConditionGuarded, steading.ConditionBackedUp, steading.ConditionDataKept,
@@ -18,7 +18,7 @@ var minor = []xpv2.ConditionType{
 	steading.ConditionVolumesGrown,
 }
 
-// losses matter in whatever state a claim is.
+// losses lists the reasons for a lost volume, which are reported regardless of the claim's state.
 var losses = []xpv2.ConditionReason{steading.ReasonVolumeDeleting, steading.ReasonVolumeLost}
 
 // inverted conditions are a problem when they are true.
@@ -43,15 +43,16 @@ func StateOf(c xpv2.Condition) State {
 	}
 }
 
-// Fails reports whether a condition is known to be a fault. While Crossplane cannot call the function, as during an upgrade, it marks
-// all conditions as unknown, and that is no answer to a change.
+// Fails reports whether a condition is false because of a failure. Unknown conditions do not count: Crossplane marks all conditions as
+// unknown while it cannot call the function, as during an upgrade, and that is not the result of a change.
 func Fails(c xpv2.Condition) bool { return c.Status == corev1.ConditionFalse && StateOf(c) == Broken }
 
 func breaksClaim(c xpv2.Condition) bool {
 	return StateOf(c) == Broken && c.Type != xpv2.TypeReady && !slices.Contains(minor, c.Type)
 }
 
-// conditionParts are the conditions that tell more than the phase. Those of a deleted claim are outdated, except for its blocker.
+// conditionParts returns the conditions that add information to the phase. The conditions of a deleted claim are outdated, except for
+// DeletionBlocked.
 func conditionParts(status xpv2.ConditionedStatus, deleted bool) []Part {
 	var parts []Part
 	for _, c := range status.Conditions {

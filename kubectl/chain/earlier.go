@@ -7,10 +7,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Platforms up to v0.3.0 say in words what later ones also say in fields. Their texts are released and cannot change.
-// No other file may look for words in the platform's messages.
+// Platforms up to v0.3.0 report only in message text what later versions also report in status fields. Those messages are released and
+// cannot change. No other file may parse the platform's messages.
 
-// VerdictOf returns what admission would decide on a planned environment. It is nil until the plan is there.
+// VerdictOf returns the admission result of a planned environment, or nil until the plan is available.
 func VerdictOf(status steading.EnvironmentStatus) *steading.PlanVerdict {
 	if status.PlanVerdict != nil || len(status.Plan) == 0 {
 		return status.PlanVerdict
@@ -29,7 +29,7 @@ func IgnoresPlanFor(draft *steading.Environment) bool {
 	return draft.Status.PlanVerdict == nil && slices.ContainsFunc(draft.Status.Plan, namesDraft)
 }
 
-// isStale reports whether an environment's cluster does not answer. Its conditions then stay as they were.
+// isStale reports whether an environment's cluster is unreachable. The environment's conditions then keep their last values.
 func isStale(status steading.EnvironmentStatus) bool {
 	return status.Stale || strings.HasPrefix(status.Message, "this is as it was seen last")
 }

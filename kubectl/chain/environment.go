@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// environment adds what only an environment has: its place, components, pods, quota and stages.
+// environment adds the information specific to an environment: its context, components, pods, quota and stages.
 func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	r.place(ctx, e)
 	r.environmentFacts(e)
@@ -42,7 +42,7 @@ func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	}
 }
 
-// place adds the Context that the environment runs on or asks for, since a fault there is often the cause.
+// place adds the Context that the environment runs on or requests, because a failure there is often the cause.
 func (r *reading) place(ctx context.Context, e *steading.Environment) {
 	var name string
 	switch {
@@ -70,7 +70,7 @@ func (r *reading) place(ctx context.Context, e *steading.Environment) {
 	r.fact("Context", name)
 }
 
-// Refused reports whether the cause is that admission refuses what an environment asks for.
+// Refused reports whether the cause is that admission rejects the environment's spec.
 func (c *Chain) Refused() bool {
 	e, ok := c.Claim.(*steading.Environment)
 	return ok && c.Cause != nil && slices.ContainsFunc(e.Status.Conditions, func(one xpv2.Condition) bool {
@@ -78,22 +78,23 @@ func (c *Chain) Refused() bool {
 	})
 }
 
-// foreignRefusals pass on the words of a registry, a chart or another object. Admission words all others itself, with their remedies.
+// foreignRefusals lists the rejection reasons whose message comes from a registry, a chart or another object. Admission writes all other
+// messages itself, and includes a remedy.
 var foreignRefusals = []xpv2.ConditionReason{
 	steading.ReasonTenantNotReady, steading.ReasonChartNotResolved, steading.ReasonComponentRefused, steading.ReasonServicesInvalid,
 }
 
-// NamesRemedy reports whether the cause is a refusal whose message says what to do. The general advice would repeat that.
+// NamesRemedy reports whether the cause is a rejection whose message includes the remedy, which the general advice would only repeat.
 func (c *Chain) NamesRemedy() bool {
 	return c.Refused() && !slices.Contains(foreignRefusals, xpv2.ConditionReason(c.Cause.Reason))
 }
 
-// LacksVolume reports whether the cause is a deleted volume, which no change of the claim mends.
+// LacksVolume reports whether the cause is a deleted volume, which no change to the claim can fix.
 func (c *Chain) LacksVolume() bool {
 	return c.Cause != nil && slices.Contains(losses, xpv2.ConditionReason(c.Cause.Reason))
 }
 
-// Failed reports whether an environment was refused, or could not be deployed. Other faults often pass by themselves.
+// Failed reports whether an environment was rejected or could not be deployed. Other failures are often transient.
 func (c *Chain) Failed() bool {
 	e, ok := c.Claim.(*steading.Environment)
 	if !ok || c.State != Broken {
@@ -113,7 +114,7 @@ func (c *Chain) Failed() bool {
 	}
 }
 
-// BundleRefused reports whether the platform refuses the backup that an environment should start from.
+// BundleRefused reports whether the platform rejects the backup that an environment should start from.
 func (c *Chain) BundleRefused() bool {
 	e, ok := c.Claim.(*steading.Environment)
 	return ok && e.Status.GetCondition(steading.ConditionRestored).Reason == steading.ReasonBundleRefused
@@ -125,13 +126,15 @@ func (c *Chain) RestoreFailed() bool {
 	return ok && c.Failed() && e.Status.GetCondition(steading.ConditionRestored).Reason == steading.ReasonRestoreFailed
 }
 
-// checkIsOverdue reports whether a ready check has used up its time. The reason alone is also that of one that may yet pass.
+// checkIsOverdue reports whether a ready check has timed out. The reason CheckFailing alone is not enough, because a check that may still
+// pass has it too.
 func checkIsOverdue(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)
 	return ok && e.Status.Phase == steading.EnvironmentFailed && e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonCheckFailing
 }
 
-// NotKept says which of an environment's files do not outlive a stop. It is a note, and no fault.
+// NotKept returns a message about the environment's files that do not survive a stop, or "". The message is informational and not a
+// failure.
 func (c *Chain) NotKept() string {
 	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionDataKept).Status == corev1.ConditionFalse {
 		return e.Status.GetCondition(steading.ConditionDataKept).Message
@@ -145,7 +148,7 @@ func stagesOf(e *steading.Environment, now time.Time) []Stage {
 	since := e.CreationTimestamp.Time
 	for i, s := range e.Status.Stages {
 		if i == 0 && since.Before(s.StartedAt.Time) {
-			s.StartedAt.Time = since // The function knows only when the composite was created.
+			s.StartedAt.Time = since // The function sees only the composite's creation time.
 		}
 		stages = append(stages, Stage{Name: s.Name, Seconds: int64(s.EndedAt.Sub(s.StartedAt.Time).Seconds()), Done: true})
 		since = s.EndedAt.Time

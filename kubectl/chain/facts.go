@@ -108,7 +108,7 @@ func (c *Chain) poolFacts(p *steading.RunnerPool) {
 	c.Quota = []Use{countUse("runners", s.Live, p.Spec.MaxRunners)}
 }
 
-// Target says which cluster or machine a Context registers.
+// Target describes the cluster or machine that a Context registers.
 func Target(x *steading.Context) string {
 	if x.Spec.Machine != nil {
 		return "machine " + x.Spec.Machine.Endpoint

@@ -7,18 +7,19 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// foldedPoll is how often a folded claim's chain is read. The caller gets the right to watch its pods without a change of the claim.
+// foldedPoll is the polling interval for a claim for which [isFolded] is true. Polling is needed because the caller gains permission to
+// watch the pods without any change to the claim.
 const foldedPoll = time.Second
 
-// isFolded reports whether a claim is a new environment on the ordinary way to Ready. The condition Deployed then stands for all the
-// steps, and the phase, the managed resources and the pods tell how far they are.
+// isFolded reports whether a claim is a new environment that is progressing normally toward Ready. The condition Deployed then summarizes
+// all steps, and the phase, the managed resources and the pods show the progress.
 func isFolded(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)
 	return ok && e.Status.GetCondition(steading.ConditionAdmitted).Reason == "" &&
 		e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRollingOut
 }
 
-// unfold names admission as what a folded claim waits for, until it has a place.
+// unfold prepends a waiting Admitted condition if [isFolded] is true for the claim and the claim has not been placed yet.
 func unfold(claim client.Claim, s Summary, conditions []Part) []Part {
 	if !isFolded(claim) || s.Phase != string(steading.EnvironmentPending) {
 		return conditions
@@ -27,7 +28,7 @@ func unfold(claim client.Claim, s Summary, conditions []Part) []Part {
 	return append([]Part{admitted}, conditions...)
 }
 
-// pollOf returns when to read a claim's chain although nothing that is watched has changed. It is nil for never.
+// pollOf returns a channel that fires when the chain should be reread even without a watch event. It returns nil if no polling is needed.
 func pollOf(claim client.Claim) <-chan time.Time {
 	if !isFolded(claim) {
 		return nil

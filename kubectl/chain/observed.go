@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// isBehind reports whether an environment's status is still about an earlier spec. It reads the claim again, untyped, since the
-// platform may know more fields than the plugin. A platform that lacks the condition Observed is never behind.
+// isBehind reports whether an environment's status still reflects an earlier spec. It rereads the claim untyped, because the platform may
+// support more fields than the plugin. It returns false for a platform without the condition Observed.
 func isBehind(ctx context.Context, c *client.Client, claim client.Claim) (bool, error) {
 	e, ok := claim.(*steading.Environment)
 	if !ok || e.DeletionTimestamp != nil {

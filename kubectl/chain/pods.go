@@ -17,17 +17,17 @@ import (
 
 const maxPods = 20
 
-// reasonNotReady is that of a pod that runs, and is not ready.
+// reasonNotReady is the reason shown for a pod that is running but not ready.
 const reasonNotReady = "NotReady"
 
 // pods puts the most urgent pods below the parts that deployed them.
 func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 	ref := client.Ref{Resource: client.Pods, Namespace: e.Status.Namespace}
 	pods := list[*corev1.Pod](ctx, r, ref)
-	if slices.Contains(r.sources, ref) { // The caller may see them.
+	if slices.Contains(r.sources, ref) { // The caller may list the pods.
 		r.progress(e, pods)
 	}
-	// A service's own line says all about a pod that is well.
+	// Omit a service's healthy pods, since they add nothing to the service's own line.
 	pods = slices.DeleteFunc(pods, func(pod *corev1.Pod) bool {
 		p := r.podWithStep(pod)
 		return r.deployerOf(pod).Kind == KindService && p.State != Broken && p.Message == ""
@@ -65,7 +65,7 @@ func answerOfCheck(pod *corev1.Pod, events []Event) string {
 	return ""
 }
 
-// brief puts a check's output on one short line. One probe makes many attempts, which repeat their lines.
+// brief condenses a check's output into one short line. It removes duplicate lines, because one probe runs the check many times.
 func brief(output string) string {
 	const limit = 300
 	var words []string
@@ -101,7 +101,7 @@ func stepOf(pod *corev1.Pod, events []Event) string {
 	return "pulling image " + strings.Trim(strings.TrimPrefix(events[i].Message, "Pulling image "), `"`)
 }
 
-// deployerOf finds a pod's release by Helm's customary label. A pod without it belongs to the claim.
+// deployerOf returns the part that deployed a pod, using Helm's conventional instance label. A pod without the label belongs to the claim.
 func (r *reading) deployerOf(pod *corev1.Pod) *Part {
 	release := pod.Labels["app.kubernetes.io/instance"]
 	if service := r.Root.find(KindService, pod.Labels[names.LabelService]); service != nil {
@@ -114,7 +114,7 @@ func (r *reading) deployerOf(pod *corev1.Pod) *Part {
 	return cmp.Or(r.Root.find("Release", names.Component(r.Tenant, r.Name, component)), r.Root.find(KindComponent, component), &r.Root)
 }
 
-// runtimePart deploys the runtime and the services.
+// runtimePart returns the part that deploys the runtime and the services.
 func (r *reading) runtimePart() *Part {
 	return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
 }
@@ -159,7 +159,7 @@ func podState(pod *corev1.Pod) (state State, reason, message string) {
 	return Waiting, phase, restartsOf(pod, c)
 }
 
-// restartsOf says why a container was last restarted, or returns "".
+// restartsOf describes why a container was last restarted, or returns "".
 func restartsOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
 	if c.RestartCount == 0 {
 		return ""
@@ -168,7 +168,8 @@ func restartsOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
 	return fmt.Sprintf("%s, restart %d: %s", containerOf(pod, c), c.RestartCount, why)
 }
 
-// containerOf names a container as people know it. That of every service has the same name.
+// containerOf returns a container's display name. For a service it uses the service's name, because all service containers have the same
+// name.
 func containerOf(pod *corev1.Pod, c corev1.ContainerStatus) string {
 	if service := pod.Labels[names.LabelService]; service != "" && c.Name == names.ServiceContainer {
 		return "service " + service
@@ -181,7 +182,7 @@ func exitOf(t *corev1.ContainerStateTerminated) string {
 		return ""
 	}
 	why := t.Message
-	if why == "" && t.Reason != "Error" { // The kubelet calls every other exit code than 0 that.
+	if why == "" && t.Reason != "Error" { // "Error" is the kubelet's generic reason for a nonzero exit code.
 		why = t.Reason
 	}
 	return strings.TrimSuffix(fmt.Sprintf("exit code %d: %s", t.ExitCode, why), ": ")

@@ -7,9 +7,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
-// StartFailed returns the test for a start that has failed. After a patch, it ignores the failure that the status had before.
+// StartFailed returns a predicate that reports whether a start has failed. After a patch, the predicate ignores a failure that was already
+// in the status.
 func StartFailed(to power.Change, before *steading.Environment, p power.Patch) func(*Chain) bool {
-	// The condition Observed tells that better, but an older platform lacks it.
+	// The condition Observed is a better indicator, but older platforms do not set it.
 	current := p == power.Patch{} || power.Observes(before) || before.Status.Phase == steading.EnvironmentPending
 	return func(c *Chain) bool {
 		e, ok := c.Claim.(*steading.Environment)
@@ -18,8 +19,8 @@ func StartFailed(to power.Change, before *steading.Environment, p power.Patch) f
 	}
 }
 
-// Reached reports whether a power change is complete. It does not ask for Ready: an environment also stops and starts while
-// another change of it is refused.
+// Reached reports whether a power change is complete. It does not require Ready, because an environment can stop and start while another
+// change to it is rejected.
 func (c *Chain) Reached(to power.Change) bool {
 	e, ok := c.Claim.(*steading.Environment)
 	if !ok || to.Restart && e.AwaitsRestart() {

@@ -27,8 +27,8 @@ type Preview struct {
 	PullRequest, Branch, Commit Fact
 }
 
-// PreviewOf returns nil for an environment that is no preview. Whoever works in an environment can write its annotations, so all links
-// are built from the parsed URL of the pull request.
+// PreviewOf returns an environment's preview information, or nil if it is not a preview. Any user who works in an environment can write its
+// annotations, so all links are built from the parsed URL of the pull request.
 func PreviewOf(e *steading.Environment) *Preview {
 	pages, err := forge.PagesOf(e.Annotations[AnnotationPullRequest])
 	if err != nil {

@@ -26,7 +26,7 @@ func isDeploying(e *steading.Environment) bool {
 	return phase == string(steading.EnvironmentProvisioning) || phase == Starting
 }
 
-// lacksNode is false for the brief waits that every start has.
+// lacksNode reports whether the environment is unschedulable. It is false during the brief scheduling delay of every start.
 func lacksNode(e *steading.Environment) bool {
 	return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
 }
@@ -46,8 +46,8 @@ func (r *reading) progress(e *steading.Environment, pods []*corev1.Pod) {
 	}
 }
 
-// progressOf returns the services' states. While a deployment is under way they come from the pods, since the claim gets a service's
-// progress only if that lasts or fails.
+// progressOf returns the services' states. During a deployment it derives them from the pods, because the claim reports a service's
+// progress only if the service is slow or fails.
 func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceStatus {
 	all := slices.Clone(e.Status.Services)
 	if !isDeploying(e) {
@@ -78,7 +78,8 @@ func progressOf(e *steading.Environment, pods []*corev1.Pod) []steading.ServiceS
 	return all
 }
 
-// markUnscheduled says which services wait for a node. The claim names only what all of them need together.
+// markUnscheduled sets a message on each service that is waiting for a node. The claim reports only the combined requirements of all
+// services.
 func markUnscheduled(all []steading.ServiceStatus, pods []*corev1.Pod) {
 	for i, s := range all {
 		if slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
@@ -89,7 +90,7 @@ func markUnscheduled(all []steading.ServiceStatus, pods []*corev1.Pod) {
 	}
 }
 
-// Settles reports whether a deployment has ended, and only the claim's conditions have yet to say so.
+// Settles reports whether a deployment has finished, but the claim's conditions do not reflect that yet.
 func (c *Chain) Settles() bool {
 	e, ok := c.Claim.(*steading.Environment)
 	if !ok || c.Behind || c.State != Waiting || e.Status.GetCondition(steading.ConditionDeployed).Reason != steading.ReasonRollingOut {
@@ -101,7 +102,8 @@ func (c *Chain) Settles() bool {
 	return e.Status.Phase == steading.EnvironmentRunning || slices.ContainsFunc(e.Status.Services, underWay) && !slices.ContainsFunc(c.Services, underWay)
 }
 
-// stateByPods is empty for a service without a pod. It leaves failures to the platform, which reports them at once.
+// stateByPods derives a service's state from its pods, and returns "" if there are none. It does not detect failures, which the platform
+// reports immediately.
 func stateByPods(s steading.Service, pods []*corev1.Pod) (state steading.ServiceState) {
 	for _, pod := range pods {
 		switch v := podstate.Judge(pod); {
@@ -117,7 +119,7 @@ func stateByPods(s steading.Service, pods []*corev1.Pod) (state steading.Service
 	return state
 }
 
-// awaitedBy names the services that one depends on, and that have yet to get ready.
+// awaitedBy returns the dependencies of s that are not ready yet.
 func awaitedBy(s steading.Service, states map[string]steading.ServiceState) (all []string) {
 	for _, d := range s.DependsOn {
 		if state, isService := states[d.Service]; isService && state != steading.ServiceRunning && state != steading.ServiceCompleted {

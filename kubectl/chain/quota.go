@@ -36,7 +36,7 @@ func (u Use) Free() *resource.Quantity {
 
 func (u Use) String() string { return Short(&u.Used) + " of " + Short(&u.Limit) }
 
-// Short writes an amount for people: 20608Mi is 20.1Gi, and 8250m is 8.25.
+// Short formats a quantity for display: 20608Mi is 20.1Gi, and 8250m is 8.25.
 func Short(q *resource.Quantity) string {
 	const gibibyte = 1 << 30
 	switch value, text := q.AsApproximateFloat64(), q.String(); {

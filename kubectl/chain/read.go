@@ -13,15 +13,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A reading is a chain while it is put together.
+// A reading is a Chain under construction.
 type reading struct {
 	Chain
 	caller *client.Client
-	// sources are what was read beside the claim, and has to be watched to keep the chain current.
+	// sources are the objects read in addition to the claim. They must be watched to keep the chain current.
 	sources []client.Ref
 }
 
-// Read the chain of a claim. What cannot be read becomes a note, so it fails only when the context ends.
+// Read returns the chain of a claim. Read errors become notes, so it fails only when ctx is done.
 func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, error) {
 	return &read(ctx, c, claim).Chain, ctx.Err()
 }
@@ -55,7 +55,7 @@ func read(ctx context.Context, c *client.Client, claim client.Claim) *reading {
 	return r
 }
 
-// list reads objects for the chain. It returns none where the caller has no right to them.
+// list reads objects for the chain. It returns nil if the caller does not have permission to list them.
 func list[T any](ctx context.Context, r *reading, ref client.Ref) []T {
 	items, err := client.List[T](ctx, r.caller, ref)
 	if kerrors.IsForbidden(err) {
@@ -68,7 +68,8 @@ func list[T any](ctx context.Context, r *reading, ref client.Ref) []T {
 	return items
 }
 
-// followPause bounds how often a chain is read for changes of its parts. The claim does not wait for it, since it has the result.
+// followPause is the minimum interval between rereads that changes to parts trigger. A change to the claim is read immediately, because the
+// claim holds the result.
 const followPause = 400 * time.Millisecond
 
 // Follow calls show with a claim's chain, at once and whenever it may have changed, until show returns true or the context ends.
@@ -115,10 +116,10 @@ func Follow(ctx context.Context, c *client.Client, ref client.Ref, show func(*Ch
 	}
 }
 
-// maxOutage outlasts a restart of the API server.
+// maxOutage is how long [Until] retries. It is longer than a restart of the API server.
 const maxOutage = time.Minute
 
-// Until is [Follow], which it tries again after errors that may pass.
+// Until calls [Follow], and retries after errors that may be transient.
 func Until(ctx context.Context, c *client.Client, ref client.Ref, done func(*Chain) bool) error {
 	var failingSince time.Time
 	return client.Poll(ctx, 0, func() (bool, error) {

@@ -19,7 +19,8 @@ var serviceStates = map[steading.ServiceState]State{
 // StateOfService sums up the state of a service.
 func StateOfService(s steading.ServiceState) State { return cmp.Or(serviceStates[s], Waiting) }
 
-// services puts each service below the part that deploys it, and gives it a line with its image, ports and part of the size.
+// services adds each service below the part that deploys it, and adds a fact with the service's image, ports and share of the environment's
+// size.
 func (r *reading) services(e *steading.Environment) {
 	r.Services = e.Status.Services
 	parent := r.runtimePart()

@@ -96,7 +96,7 @@ func stateOf(claim client.Claim, s Summary, status xpv2.ConditionedStatus) State
 	}
 }
 
-// Phases of an environment whose power has yet to change. Its claim may read ready meanwhile.
+// Phases of an environment that is between power states. Its claim may report Ready during that time.
 const (
 	Stopping = "Stopping"
 	Starting = "Starting"

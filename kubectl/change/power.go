@@ -11,11 +11,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// slowStop is how long a service may take to stop before people are told what else could be the cause.
+// slowStop is how long to wait for a service to stop before printing a hint about other possible causes.
 const slowStop = time.Minute
 
-// Switch switches the services and makes the change, as far as the flags allow, and waits for both. It reports whether there was
-// anything to do.
+// Switch applies the service switches and the power change, subject to the flags, and waits for both. It reports whether there was anything
+// to change.
 func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.Change, switches power.Switches) (changed bool, _ error) {
 	patch, err := w.Caller.SetPower(ctx, e, client.PowerOptions{To: to, Services: switches, DryRun: w.DryRun})
 	if until := patch.Metadata.Annotations.AwakeUntil; until != "" {

@@ -1,4 +1,5 @@
-// Package change is what the commands that write an Environment share: dry runs, the report in kubectl's words, and the wait.
+// Package change implements the behavior shared by the commands that write an Environment: dry runs, kubectl-style output, and waiting for
+// the result.
 package change
 
 import (
@@ -18,16 +19,16 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A Writer writes claims as the flags of a command say, reports what it has done, and waits for the outcome.
+// A Writer writes claims according to a command's flags, reports each change, and waits for the result.
 type Writer struct {
 	terminal.Streams
 	Caller *client.Client
-	// Format prints the manifest in place of the report. It may be empty.
+	// Format, if set, is the format in which to print the manifest instead of the report.
 	Format string
 	// DryRun is [client.DryRunClient] to only print, or [client.DryRunServer] to validate too. Any other value writes.
 	DryRun string
 	Wait   bool
-	// Timeout ends the wait. Zero is no limit.
+	// Timeout limits the wait. Zero means no limit.
 	Timeout time.Duration
 	// WaitTimeout replaces Timeout for the wait that follows the change, unless it is zero.
 	WaitTimeout time.Duration
@@ -44,14 +45,14 @@ func (w *Writer) IsDryRun() bool {
 // Waits reports whether there is a change to wait for, and the caller wants to.
 func (w *Writer) Waits() bool { return w.Wait && !w.IsDryRun() }
 
-// Ref names an environment for a write, which is a dry run if the server should only validate.
+// Ref returns the reference for writing an environment. It requests a dry run if the server should only validate.
 func (w *Writer) Ref(e *steading.Environment) client.Ref {
 	ref := client.RefOf(e)
 	ref.DryRun = w.DryRun == client.DryRunServer
 	return ref
 }
 
-// Report prints the manifest, or what was done in kubectl's words.
+// Report prints the manifest, or a kubectl-style line that describes the change.
 func (w *Writer) Report(e *steading.Environment, verb string) error {
 	if w.Format != "" {
 		return terminal.Encode(w.Out, w.Format, manifest.Of(e))
@@ -79,7 +80,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 	return errors.Join(s.Flush(), terminal.Exit(1))
 }
 
-// Submit creates a claim as the caller's, as far as --dry-run allows.
+// Submit creates a claim that belongs to the caller, subject to --dry-run.
 func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
 	if w.DryRun == client.DryRunClient {
 		w.Caller.NamePerson(ctx, e)

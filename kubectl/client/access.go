@@ -19,7 +19,7 @@ import (
 const (
 	// ProviderTimeout is how long a provider may take to answer. It outlasts a change of leader.
 	ProviderTimeout = time.Minute
-	// pushTimeout is when the provider gives a push up.
+	// pushTimeout is the time after which the provider aborts a push.
 	pushTimeout = 30 * time.Minute
 )
 
@@ -64,7 +64,8 @@ func (t *Target) request(ctx context.Context, spec runtimev1.AccessRequestSpec) 
 	return requestAccess(ctx, t.Client, t.Env.Namespace, "environment "+t.Env.Name, spec)
 }
 
-// requestAccess creates an AccessRequest and waits for its answer. It leaves only one that keeps a relay registered.
+// requestAccess creates an AccessRequest and waits for its answer. It then deletes the request, unless the request keeps a relay
+// registered.
 func requestAccess(ctx context.Context, c *Client, namespace, subject string, spec runtimev1.AccessRequestSpec) (*runtimev1.AccessRequestStatus, error) {
 	spec.Session = c.Session(ctx)
 	q := &runtimev1.AccessRequest{
@@ -74,7 +75,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 	}
 	ref := Ref{Resource: AccessRequests, Namespace: namespace}
 	var err error
-	_ = Poll(ctx, ProviderTimeout, func() (bool, error) { // The last answer says more than a timeout.
+	_ = Poll(ctx, ProviderTimeout, func() (bool, error) { // The last error is more useful than a timeout.
 		err = c.AsMember(ctx, ref.Namespace, func(who *steading.Requester) error {
 			q.Spec.Requester = who
 			return c.Create(ctx, ref, q)
@@ -94,7 +95,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 		return err == nil && q.Status.Answered(), err
 	})
 	if err != nil || q.Status.Relay == "" {
-		_ = c.discardWithin(ctx, ref, 2*time.Second) // That ends a push. The provider deletes the request otherwise.
+		_ = c.discardWithin(ctx, ref, 2*time.Second) // This cancels a push. On failure, the provider deletes the request.
 	}
 	switch {
 	case errors.Is(err, ErrTimeout):
@@ -111,7 +112,7 @@ func requestAccess(ctx context.Context, c *Client, namespace, subject string, sp
 	return &q.Status, nil
 }
 
-// RequestImage has provider-runtime look an image of a builder up, or push it. Only a push needs a builder that runs.
+// RequestImage requests that provider-runtime look up or push a builder's image. Only a push needs a running builder.
 func RequestImage(ctx context.Context, c *Client, builder *steading.Environment, image runtimev1.ImageRequest) (runtimev1.BuiltImage, error) {
 	answer, err := requestAccess(ctx, c, builder.Namespace, "builder "+builder.Name, runtimev1.AccessRequestSpec{Environment: builder.Name, Type: runtimev1.AccessImage, Image: &image})
 	if err != nil {

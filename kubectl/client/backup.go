@@ -24,7 +24,7 @@ import (
 
 var errNoBackups = errors.New("this platform makes no backups: ask its operator to install provider-backup")
 
-// safetyName tells the safety copies that an earlier version has listed without safetyOf.
+// safetyName matches the names of safety copies that an earlier version listed without safetyOf.
 var safetyName = regexp.MustCompile(`^before-.+-[0-9a-f]{5}(-[0-9])?\.[0-9a-f]{8}$`)
 
 // triggerRestore marks the safety copy before a restore. No TenantExport has this trigger.
@@ -42,19 +42,19 @@ type Backup struct {
 	Tenant      string `json:"tenant"`
 	Environment string `json:"environment"`
 	Export      string `json:"export"`
-	// AsOf is the moment that it holds, or else when it began.
+	// AsOf is the point in time of the backup's data, or else the time when the backup began.
 	AsOf    time.Time      `json:"asOf"`
 	Phase   backupv1.Phase `json:"phase"`
 	Message string         `json:"message,omitempty"`
-	// Trigger is that of the TenantExport, or Restore for the safety copy before one.
+	// Trigger is the TenantExport's trigger, or Restore for the safety copy taken before a restore.
 	Trigger backupv1.Trigger `json:"trigger"`
 	// Size in the bucket, in bytes.
 	Size        int64                `json:"size"`
 	ExpiresAt   time.Time            `json:"expiresAt,omitzero"`
 	NotIncluded []runtimev1.Omission `json:"notIncluded,omitempty"`
-	// Defect is set if the backup lacks a store, or its files are missing or damaged.
+	// Defect is set if a store is missing from the backup, or if its files are missing or damaged.
 	Defect *backupv1.Defect `json:"defect,omitempty"`
-	// NeedsKey is true if the platform cannot open it.
+	// NeedsKey is true if the platform cannot decrypt the backup.
 	NeedsKey bool `json:"needsKey,omitempty"`
 
 	// Status is the entry of the TenantExport's status.
@@ -131,12 +131,12 @@ func (b Backup) DescribeDefect() string {
 	return fmt.Sprintf("%s is %s: %s", b.Export, strings.ToLower(b.state()), b.Defect.Message)
 }
 
-// person returns whose environment it was, or "". Several people may have had one of the same name.
+// person returns the user to whom the environment belonged, or "". Several users may have had an environment with the same name.
 func (b Backup) person() string {
 	var claim struct {
 		Spec steading.People `json:"spec"`
 	}
-	_ = yaml.Unmarshal([]byte(b.Status.Claim), &claim) // It is only shown.
+	_ = yaml.Unmarshal([]byte(b.Status.Claim), &claim) // The value is only for display.
 	return claim.Spec.Person
 }
 
@@ -152,8 +152,8 @@ func DescribeBackup(export string, at time.Time) string {
 	return fmt.Sprintf("backup %s of %s (%s ago)", export, display.Date(at), duration.HumanDuration(max(0, time.Since(at))))
 }
 
-// ChooseBackup returns the backup that a name stands for, or without a name the newest that provider-backup calls good. If none is good, a
-// complete one will do.
+// ChooseBackup returns the named backup, or without a name the newest backup that provider-backup reports as good. If none is good, it
+// falls back to a complete backup.
 func (c *Client) ChooseBackup(ctx context.Context, e *steading.Environment, export string, progress io.Writer) (Backup, error) {
 	all, err := c.ListBackups(ctx, Scope{Namespaces: []string{e.Namespace}}, e.Name)
 	if err != nil {
@@ -183,7 +183,8 @@ func (c *Client) NewestBackup(ctx context.Context, namespace, name string) (Back
 	return c.ChooseBackup(ctx, e, "", io.Discard)
 }
 
-// namedBackup returns a backup without AsOf if no TenantExport has the name: the bucket may still have the bundle.
+// namedBackup returns the backup with the given name. If no TenantExport has the name, it returns a backup without AsOf, because the bundle
+// may still be in the bucket.
 func namedBackup(all []Backup, e *steading.Environment, export string) (Backup, error) {
 	i := slices.IndexFunc(all, func(b Backup) bool { return b.Export == export })
 	if i < 0 { // A bundle that was found again is listed with a suffix.
@@ -202,7 +203,8 @@ func namedBackup(all []Backup, e *steading.Environment, export string) (Backup, 
 	}
 }
 
-// BackupSource finds an environment by its name. One that was deleted and still has backups is returned with nothing but its name.
+// BackupSource finds an environment by name. For a deleted environment that still has backups, it returns an object with only the namespace
+// and name set.
 func (c *Client) BackupSource(ctx context.Context, text string) (*steading.Environment, error) {
 	e, err := c.Environment(ctx, text)
 	missing, ok := errors.AsType[*NotFoundError](err)

@@ -17,10 +17,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// cloneKeepFor is how long the backup stays that was made for a clone.
+// cloneKeepFor is the retention period of a backup that is created for a clone.
 const cloneKeepFor steading.Period = "7d"
 
-// CloneOptions may be zero.
+// CloneOptions configure [Client.Clone]. The zero value is valid.
 type CloneOptions struct {
 	// Export is the backup to copy. Default: a new one, or the newest if the source was deleted or has expired.
 	Export string
@@ -32,7 +32,7 @@ type CloneOptions struct {
 type Clone struct {
 	// Environment is not created yet.
 	Environment *steading.Environment
-	// Export is the backup that it starts from, and AsOf the moment which that holds.
+	// Export is the backup that the clone starts from, and AsOf is the point in time of its data.
 	Export string
 	AsOf   time.Time
 	Backup Backup
@@ -65,7 +65,8 @@ func (c *Client) backupToClone(ctx context.Context, source *steading.Environment
 	return c.AwaitBackup(ctx, ref, o.Progress)
 }
 
-// claimOfCopy prefers the claim as it was at the backup, since that fits the data. A copy runs, also if its source is stopped.
+// claimOfCopy returns the claim for a clone. It prefers the claim saved in the backup, because that claim matches the data. The clone runs
+// even if its source is stopped.
 func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading.Environment, error) {
 	e := source.DeepCopy()
 	switch {
@@ -81,9 +82,9 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 	maps.DeleteFunc(e.Labels, isSourceMark)
 	maps.DeleteFunc(e.Annotations, isSourceMark)
 	e.Spec.From, e.Spec.State, e.Spec.ExpireAt = &steading.BackupSource{Export: b.Export, Environment: source.Name}, "", nil
-	e.Spec.People = steading.People{} // Those of the backup may have lost their access since.
+	e.Spec.People = steading.People{} // The users in the backup may have lost their access since.
 	meta := metav1.ObjectMeta{Namespace: source.Namespace, Name: name, Labels: e.Labels, Annotations: e.Annotations}
-	// With these, up and down take the copy, and its first sync keeps the files that git ignores.
+	// With these annotations, up and down accept the clone, and its first sync keeps the files that git ignores.
 	for _, key := range []string{names.AnnotationProject, names.AnnotationSendIgnored} {
 		if value := cmp.Or(saved[key], source.Annotations[key]); value != "" {
 			metav1.SetMetaDataAnnotation(&meta, key, value)
@@ -92,7 +93,7 @@ func claimOfCopy(source *steading.Environment, b Backup, name string) (*steading
 	return &steading.Environment{ObjectMeta: meta, Spec: e.Spec}, nil
 }
 
-// isSourceMark reports whether a label or an annotation is about the source alone: who owns it, or what was asked of it once.
+// isSourceMark reports whether a label or annotation applies only to the source, because it records ownership or a one-time request.
 func isSourceMark(key, _ string) bool {
 	prefix, _, _ := strings.Cut(key, "/")
 	for _, tool := range []string{steading.Group, "crossplane.io", "argoproj.io", "fluxcd.io", "helm.sh", "kubectl.kubernetes.io"} {

@@ -26,7 +26,7 @@ func (c *Client) StartBackup(ctx context.Context, e *steading.Environment, name 
 	if kerrors.IsAlreadyExists(err) && name != "" {
 		return ref, fmt.Errorf("there is a backup %s already: choose another --name", name)
 	}
-	if kerrors.IsAlreadyExists(err) { // Two were asked for in one second.
+	if kerrors.IsAlreadyExists(err) { // Two backups were requested in the same second.
 		x.Name, x.GenerateName = "", x.Name+"-"
 		err = c.createBackupObject(ctx, ref, x, &x.Spec.Requester)
 	}
@@ -34,7 +34,7 @@ func (c *Client) StartBackup(ctx context.Context, e *steading.Environment, name 
 	return ref, err
 }
 
-// AwaitBackup waits until a TenantExport of one environment has ended with a bundle, good or not.
+// AwaitBackup waits until a TenantExport of one environment has produced a bundle, with or without a defect.
 func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backup, error) {
 	x, err := follow(ctx, c, ref, NewSteps(out), func(x *backupv1.TenantExport) backupv1.Progress {
 		if len(x.Status.Environments) == 0 {
@@ -42,7 +42,7 @@ func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backu
 		}
 		return x.Status.Environments[0].Progress
 	})
-	if errors.Is(err, errNotBegun) { // It would otherwise pause the environment when nobody expects it.
+	if errors.Is(err, errNotBegun) { // Delete the export, so that it cannot pause the environment later.
 		err = errors.Join(err, c.Discard(ctx, ref))
 	}
 	if ctx.Err() != nil {
@@ -63,7 +63,7 @@ func (c *Client) AwaitBackup(ctx context.Context, ref Ref, out io.Writer) (Backu
 	return b, nil
 }
 
-// RequestBackup starts a backup with the default settings, and returns once the platform has accepted or refused it.
+// RequestBackup starts a backup with the default settings, and returns once the platform has accepted or rejected it.
 func (c *Client) RequestBackup(ctx context.Context, e *steading.Environment) error {
 	ref, err := c.StartBackup(ctx, e, "", backupv1.TenantExportSpec{})
 	if err != nil {
@@ -77,10 +77,10 @@ func (c *Client) RequestBackup(ctx context.Context, e *steading.Environment) err
 		if last.Phase == "" || last.Phase == backupv1.Pending && (last.Message == "" || last.Reason == steading.ReasonNoDestination) {
 			return last
 		}
-		return backupv1.Progress{Phase: backupv1.Complete} // That ends the wait.
+		return backupv1.Progress{Phase: backupv1.Complete} // A final phase stops the wait.
 	})
 	switch {
-	case err != nil: // It would otherwise pause the environment when nobody expects it.
+	case err != nil: // Delete the export, so that it cannot pause the environment later.
 		return errors.Join(err, c.Discard(ctx, ref))
 	case last.Phase == backupv1.Failed, last.Phase == backupv1.Skipped:
 		return errors.New(last.Message)

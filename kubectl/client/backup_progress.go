@@ -28,11 +28,11 @@ var (
 	bundleRequests = backupv1.GroupVersion.WithResource("bundlerequests")
 
 	amounts = regexp.MustCompile(`: [0-9.]+[KMGTPE]i\b.*`)
-	// errNotBegun is about an object that waits for something that the owner cannot change.
+	// errNotBegun means that an operation cannot start, for a reason that the owner cannot fix.
 	errNotBegun = errors.New("it cannot begin")
 )
 
-// follow reads an object whenever it changes, until it has ended. Each step gets a line.
+// follow rereads an object on every change until it reaches a final phase. It prints a line for each step.
 func follow[T any](ctx context.Context, c *Client, ref Ref, lines Steps, progressOf func(*T) backupv1.Progress) (*T, error) {
 	var ended *T
 	read := time.Now()
@@ -81,7 +81,7 @@ type Steps struct {
 // NewSteps starts the clock that the lines show.
 func NewSteps(out io.Writer) Steps { return Steps{out: out, began: time.Now()} }
 
-// Show prints a new step at once, and the growing amount of a step now and then.
+// Show prints a new step immediately, and rate-limits the progress updates of the current step.
 func (s *Steps) Show(message string) {
 	sameStep := amounts.ReplaceAllString(message, "") == amounts.ReplaceAllString(s.last, "")
 	if message == "" || message == s.last || sameStep && !s.Due() {

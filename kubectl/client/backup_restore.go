@@ -17,7 +17,7 @@ import (
 
 // RestoreOptions configure [Client.Restore].
 type RestoreOptions struct {
-	// Timeout ends the wait, but not the restore. Zero is no limit.
+	// Timeout limits the wait, but does not cancel the restore. Zero means no limit.
 	Timeout time.Duration
 	// Progress receives a line for each step.
 	Progress io.Writer
@@ -34,7 +34,7 @@ func (c *Client) Restore(ctx context.Context, namespace, name string, spec backu
 	ref.Name = r.Name
 	ctx, cancel := WithTimeout(ctx, o.Timeout)
 	defer cancel()
-	said := spec.Path != "" // The result of a path names its backup soon enough.
+	said := spec.Path != "" // When restoring a path, the result names the backup soon enough.
 	r, err := follow(ctx, c, ref, NewSteps(o.Progress), func(r *backupv1.TenantRestore) backupv1.Progress {
 		if r.Status.Bundle != "" && !said {
 			said = true
@@ -43,7 +43,7 @@ func (c *Client) Restore(ctx context.Context, namespace, name string, spec backu
 		return r.Status.Progress
 	})
 	switch {
-	case errors.Is(err, errNotBegun): // It would otherwise replace the data when nobody expects it.
+	case errors.Is(err, errNotBegun): // Delete the restore, so that it cannot replace the data later.
 		return &backupv1.TenantRestore{}, errors.Join(fmt.Errorf("restore of %s: %w", name, err), c.Discard(ctx, ref))
 	case err != nil:
 		display.Sayf(o.Progress, "The restore may go on. To follow it: kubectl get tenantrestore %s -n %s --watch", ref.Name, ref.Namespace)

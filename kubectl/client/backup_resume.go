@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// resumeWithin ends the wait for pods that neither start nor fail, such as those that no node takes.
+// resumeWithin limits the wait for pods that neither start nor fail, such as unschedulable pods.
 const resumeWithin = 10 * time.Minute
 
-// AwaitResumed waits until the pause for holder has ended, so that the next command finds the environment running.
-// What is done holds whatever becomes of this wait.
+// AwaitResumed waits until holder no longer pauses the environment, so that the next command finds the environment running. The finished
+// backup or restore is valid regardless of the outcome of this wait.
 func (c *Client) AwaitResumed(ctx context.Context, e *steading.Environment, holder steading.Holder, done string, lines Steps) {
 	ctx, cancel := context.WithTimeout(ctx, resumeWithin)
 	defer cancel()
@@ -47,7 +47,7 @@ func isReady(e *steading.Environment) bool {
 	return e.Status.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 }
 
-// starts reports whether an environment is on its way to Ready, and nothing of it has failed or was refused.
+// starts reports whether an environment is progressing toward Ready, with no failure or rejection.
 func starts(e *steading.Environment) bool {
 	failed := func(c steading.ComponentStatus) bool {
 		return c.State == steading.ComponentFailed || c.State == steading.ComponentRolledBack
@@ -57,7 +57,7 @@ func starts(e *steading.Environment) bool {
 		!slices.ContainsFunc(e.Status.Components, failed)
 }
 
-// pausedBy reports whether a holder pauses the environment. An earlier platform names no holder, so each of its pauses counts.
+// pausedBy reports whether holder pauses the environment. Older platforms do not report the holder, so any pause counts there.
 func pausedBy(e *steading.Environment, holder steading.Holder) bool {
 	if by := e.Status.PausedBy; by != nil && *by != holder {
 		return false

@@ -45,7 +45,8 @@ func (b Backup) notes() (all []string) {
 	return all
 }
 
-// LastBackup sums an environment's backups up in a line: the last good one, and a later one that runs or is not good. It may be empty.
+// LastBackup returns a one-line summary of an environment's backups: the last good backup, and a later one that is running or is not good.
+// The summary may be empty.
 func LastBackup(all []Backup) string {
 	all = slices.DeleteFunc(slices.Clone(all), func(b Backup) bool { return b.Trigger == triggerRestore || b.Phase == backupv1.Skipped })
 	if len(all) == 0 {

@@ -15,10 +15,10 @@ import (
 // A Claim is a pointer to an Environment, a RunnerPool, a Context or a Tenant.
 type Claim = metav1.Object
 
-// kinds of claims, in the order in which a bare name is looked for.
+// kinds lists the kinds of claims, in the order in which an unqualified name is looked up.
 var kinds = []schema.GroupVersionResource{Environments, RunnerPools, Contexts, Tenants}
 
-// RefOf a claim.
+// RefOf returns the reference to a claim.
 func RefOf(claim Claim) Ref {
 	ref := Ref{Resource: Environments, Namespace: claim.GetNamespace(), Name: claim.GetName()}
 	switch claim.(type) {
@@ -32,7 +32,7 @@ func RefOf(claim Claim) Ref {
 	return ref
 }
 
-// TenantOf a claim, by name.
+// TenantOf returns the name of a claim's tenant.
 func TenantOf(claim Claim) string {
 	if tenant, ok := names.TenantOf(claim.GetNamespace()); ok {
 		return tenant

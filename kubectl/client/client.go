@@ -34,7 +34,7 @@ type Client struct {
 	source signin.Source
 }
 
-// New adds kubectl's flags to a set, and returns the caller that they describe.
+// New adds kubectl's flags to a flag set, and returns a client that is configured by them.
 func New(flags *pflag.FlagSet) *Client {
 	c := &Client{rules: *clientcmd.NewDefaultClientConfigLoadingRules()}
 	c.config = sync.OnceValues(c.load)
@@ -56,7 +56,7 @@ func (c *Client) load() (*rest.Config, error) {
 	return cfg, err
 }
 
-// For returns a caller without a kubeconfig. The namespace may be empty.
+// For returns a client that uses cfg instead of a kubeconfig. The namespace may be empty.
 func For(cfg *rest.Config, namespace string) *Client {
 	c := &Client{config: func() (*rest.Config, error) { return cfg, nil }}
 	c.client = sync.OnceValues(c.connect)
@@ -64,7 +64,7 @@ func For(cfg *rest.Config, namespace string) *Client {
 	return c
 }
 
-// SignedIn returns a caller without a kubeconfig, whose tokens come from a session of the login service.
+// SignedIn returns a client without a kubeconfig, whose tokens come from a session of the login service.
 func SignedIn(p signin.Platform, source signin.Source) *Client {
 	cfg := &rest.Config{Host: p.Server, TLSClientConfig: rest.TLSClientConfig{CAData: []byte(p.CA), ServerName: p.ServerName}}
 	cfg.Wrap(source.Wrap)
@@ -73,21 +73,21 @@ func SignedIn(p signin.Platform, source signin.Source) *Client {
 	return c
 }
 
-// WithKubeconfig returns the caller of one file's current context.
+// WithKubeconfig returns a client for the current context of a kubeconfig file.
 func WithKubeconfig(path string) *Client {
 	c := New(&pflag.FlagSet{})
 	c.rules.ExplicitPath = path
 	return c
 }
 
-// InContext returns the caller of another context of the same kubeconfig, without the flags.
+// InContext returns a client for another context of the same kubeconfig. The other flags do not apply to it.
 func (c *Client) InContext(name string) *Client {
 	other := WithKubeconfig(c.rules.ExplicitPath)
 	other.overrides.CurrentContext = name
 	return other
 }
 
-// Kubeconfig is the caller's, with the flags applied.
+// Kubeconfig returns the caller's kubeconfig, with the flags applied.
 func (c *Client) Kubeconfig() clientcmd.ClientConfig {
 	return clientcmd.NewNonInteractiveDeferredLoadingClientConfig(&c.rules, &c.overrides)
 }

@@ -12,7 +12,7 @@ import (
 // completionTimeout keeps a cluster that does not answer from freezing the shell.
 const completionTimeout = 10 * time.Second
 
-// CompleteAnyKind offers the names of claims of all kinds, or of the kind that was typed.
+// CompleteAnyKind returns shell completions for claims of all kinds, or of the kind that was typed.
 func (c *Client) CompleteAnyKind(ctx context.Context, typed string) []string {
 	word, rest, cut := strings.Cut(typed, "/")
 	if resource, ok := kindOf(word); ok && cut {
@@ -21,7 +21,8 @@ func (c *Client) CompleteAnyKind(ctx context.Context, typed string) []string {
 	return c.Complete(ctx, "", typed, kinds...)
 }
 
-// Complete offers names after a prefix: bare where they are unique, else as TENANT/NAME. A shell cannot show errors, so it returns none.
+// Complete returns shell completions for claim names, each with prefix prepended: NAME if it is unique, and otherwise TENANT/NAME. It
+// ignores errors, because a shell cannot show them.
 func (c *Client) Complete(ctx context.Context, prefix, typed string, resources ...schema.GroupVersionResource) []string {
 	ctx, cancel := context.WithTimeout(ctx, completionTimeout)
 	defer cancel()

@@ -31,7 +31,7 @@ type PowerOptions struct {
 // SetPower starts, stops or restarts an environment without waiting, and applies the same change to e. It returns the patch for
 // o.To, which is zero if there was nothing to change. Callers validate the change with [power.Change.Check] first.
 func (c *Client) SetPower(ctx context.Context, e *steading.Environment, o PowerOptions) (power.Patch, error) {
-	if err := c.SwitchServices(ctx, e, o.Services, o.DryRun); err != nil { // First, so that a service which is to stay stopped never starts.
+	if err := c.SwitchServices(ctx, e, o.Services, o.DryRun); err != nil { // First, so that a service that should stay stopped never starts.
 		return power.Patch{}, err
 	}
 	patch := o.To.Edit(e)
@@ -85,7 +85,8 @@ func (c *Client) DeleteEnvironment(ctx context.Context, e *steading.Environment,
 	return c.Delete(ctx, ref)
 }
 
-// skipFinalBackup tries the deletion first, so that an environment which stays also keeps its last backup.
+// skipFinalBackup annotates an environment to skip its final backup. It tries the deletion as a dry run first, so that an environment that
+// cannot be deleted does not lose its final backup.
 func (c *Client) skipFinalBackup(ctx context.Context, e *steading.Environment, dryRun string) error {
 	trial := RefOf(e)
 	trial.DryRun = true

@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// User asks the API server who the caller is now.
+// User queries the API server for the caller's current identity.
 func (c *Client) User(ctx context.Context) (authenticationv1.UserInfo, error) {
 	review := &authenticationv1.SelfSubjectReview{}
 	if err := c.Create(ctx, Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, review); err != nil {
@@ -21,7 +21,7 @@ func (c *Client) User(ctx context.Context) (authenticationv1.UserInfo, error) {
 	return review.Status.UserInfo, nil
 }
 
-// UserName returns the caller's name, and asks for it once. It is empty if the API server does not say it.
+// UserName returns the caller's user name, which is cached after the first request. It returns "" if the request fails.
 func (c *Client) UserName(ctx context.Context) string {
 	if known := c.user.Load(); known != nil {
 		return known.Username
@@ -40,7 +40,7 @@ func (c *Client) Session(ctx context.Context) string {
 	return grant.Session
 }
 
-// May asks whether RBAC allows a verb.
+// May reports whether RBAC allows the caller to use a verb on an object.
 func (c *Client) May(ctx context.Context, verb string, on Ref) (bool, error) {
 	review := &authorizationv1.SelfSubjectAccessReview{}
 	review.Spec.ResourceAttributes = &authorizationv1.ResourceAttributes{
@@ -50,8 +50,8 @@ func (c *Client) May(ctx context.Context, verb string, on Ref) (bool, error) {
 	return review.Status.Allowed, err
 }
 
-// InTeam reports whether the admission policies take the caller for a member or viewer in a tenant's namespace, and not for an owner.
-// It only chooses what to send, so it is false if the API server does not say.
+// InTeam reports whether the admission policies treat the caller as a member or viewer, and not as an owner, in a tenant's namespace. The
+// result only selects which request to send, so it is false if the check fails.
 func (c *Client) InTeam(ctx context.Context, namespace string) bool {
 	if in, _ := c.May(ctx, "use", Ref{Resource: steading.GroupVersion.WithResource(names.Memberships), Namespace: namespace}); !in {
 		return false

@@ -70,7 +70,7 @@ func (c *Client) Logs(ctx context.Context, name string, s Selector, o LogOptions
 // A LogReader reads a target's logs: from its pods, from its machine, or through provider-runtime if only the logs are shared.
 type LogReader struct {
 	target *Target
-	// machine is nil for an environment on a cluster. Otherwise read, which writes the log of one container, is not used.
+	// machine is nil for an environment on a cluster. In that case read is used, which writes the log of one container.
 	machine *Relay
 	read    func(context.Context, *Target, LogOptions, io.Writer) error
 }
@@ -121,8 +121,8 @@ func (r *LogReader) copyFromMachine(ctx context.Context, o LogOptions, out io.Wr
 	}
 }
 
-// copyEach writes the logs of several services, each line after its service's name. It follows them together, or else prints one after
-// another. It fails only if no service has a log.
+// copyEach writes the logs of several services, prefixing each line with its service's name. With Follow it streams them concurrently, and
+// otherwise in sequence. It fails only if no service has a log.
 func (r *LogReader) copyEach(ctx context.Context, services []string, o LogOptions, out io.Writer) error {
 	var (
 		mu       sync.Mutex

@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Name is a claim as people write it: [KIND/][TENANT/]NAME. Resource and Tenant may be empty.
+// A Name identifies a claim as users write it: [KIND/][TENANT/]NAME. Resource and Tenant may be empty.
 type Name struct {
 	Resource     schema.GroupVersionResource
 	Tenant, Name string
@@ -25,7 +25,7 @@ var kindWords = map[string]schema.GroupVersionResource{
 	"environment": Environments, "env": Environments, "runnerpool": RunnerPools, "pool": RunnerPools, "context": Contexts, "tenant": Tenants,
 }
 
-// kindOf also takes plurals, and kinds as kubectl prints them.
+// kindOf returns the resource for a kind. It also accepts plurals, and kinds as kubectl prints them.
 func kindOf(word string) (schema.GroupVersionResource, bool) {
 	resource, ok := kindWords[strings.TrimSuffix(strings.TrimSuffix(strings.ToLower(word), "."+steading.Group), "s")]
 	return resource, ok
@@ -33,7 +33,7 @@ func kindOf(word string) (schema.GroupVersionResource, bool) {
 
 func isLabel(text string) bool { return len(validation.IsDNS1123Label(text)) == 0 }
 
-// ParseName reads a name. A first part that could be a kind or a tenant is a kind.
+// ParseName parses a name. If the first part could be either a kind or a tenant, it is treated as a kind.
 func ParseName(text string) (Name, error) {
 	var n Name
 	parts := strings.Split(text, "/")
@@ -60,7 +60,7 @@ func ParseEnvironment(text string) (Name, error) {
 	return n, err
 }
 
-// A NotFoundError says that the caller has no claim of a name.
+// A NotFoundError means that the caller has no claim with the given name.
 type NotFoundError struct{ Name Name }
 
 func (e *NotFoundError) Error() string {
@@ -74,7 +74,7 @@ func (e *NotFoundError) Error() string {
 	return fmt.Sprintf("%s %q not found%s: kubectl steading status -A lists yours", kind, e.Name.Name, where)
 }
 
-// Find the claim that a name stands for. Without a kind, environments come first, then pools, contexts and tenants.
+// Find returns the claim with the given name. If the name has no kind, it searches environments first, then pools, contexts and tenants.
 func (c *Client) Find(ctx context.Context, n Name) (Claim, error) {
 	scope, err := c.ScopeOf(ctx, n.Tenant)
 	if err != nil {
@@ -110,7 +110,7 @@ func (c *Client) Environment(ctx context.Context, name string) (*steading.Enviro
 	return e, err
 }
 
-// ErrWhichTenant means that a name lacks its tenant, and the caller has several.
+// ErrWhichTenant means that a name does not include a tenant, and the caller has several tenants.
 var ErrWhichTenant = errors.New("say which tenant it is for")
 
 // NewEnvironment returns an empty environment in the named tenant, or else in the caller's only one.
@@ -135,5 +135,5 @@ func (c *Client) NewEnvironment(ctx context.Context, text string) (*steading.Env
 // NameOf returns an environment's name as TENANT/NAME.
 func NameOf(e *steading.Environment) string { return TenantOf(e) + "/" + e.Name }
 
-// ArgumentFor returns the name by which [Client.Environment] finds an environment, even in a tenant that is called like a kind.
+// ArgumentFor returns the name by which [Client.Environment] finds an environment, even if its tenant has the same name as a kind.
 func ArgumentFor(e *steading.Environment) string { return "environment/" + NameOf(e) }

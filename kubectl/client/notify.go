@@ -11,8 +11,8 @@ import (
 
 const reconnectAfter = 2 * time.Second
 
-// Notify watches a Ref until the context ends, and sends to changed whenever its objects may have changed. It never blocks on the
-// channel. Where the watch fails, it sends at each attempt, so the receiver polls and finds the error by its own read.
+// Notify watches a Ref until ctx is done, and sends to changed whenever its objects may have changed. It never blocks on the channel. If
+// the watch fails, it sends on each retry, so that the receiver polls and gets the error from its own read.
 func (c *Client) Notify(ctx context.Context, ref Ref, changed chan<- struct{}) {
 	if ref.Name != "" {
 		ref.Name, ref.Fields = "", "metadata.name="+ref.Name

@@ -19,15 +19,15 @@ func PersonOf(e *steading.Environment) string {
 	return cmp.Or(e.Spec.Person, e.Annotations[names.AnnotationUpBy])
 }
 
-// Sign notes on a new environment that it is the caller's.
+// Sign annotates a new environment with the caller's user name.
 func (c *Client) Sign(ctx context.Context, e *steading.Environment) {
 	if user := c.UserName(ctx); user != "" {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationUpBy, user)
 	}
 }
 
-// AsMember calls send as for an owner, with nil. If a member or viewer is refused, it calls send again with who they are. An owner thus
-// costs no further request.
+// AsMember calls send with a nil requester, as an owner would. If the request is forbidden and the caller is a member or viewer, it calls
+// send again with the caller's identity. An owner therefore needs no extra request.
 func (c *Client) AsMember(ctx context.Context, namespace string, send func(*steading.Requester) error) error {
 	err := send(nil)
 	if !kerrors.IsForbidden(err) || QuotaIsBusy(err) || !c.InTeam(ctx, namespace) {
@@ -40,7 +40,8 @@ func (c *Client) AsMember(ctx context.Context, namespace string, send func(*stea
 	return send(&steading.Requester{User: who.Username, Groups: who.Groups})
 }
 
-// CreateOwn calls create, which sends a new environment. A member's names that member, and an owner's nobody.
+// CreateOwn calls create, which submits a new environment. It sets spec.person if the caller is a member, but not if the caller is an
+// owner.
 func (c *Client) CreateOwn(ctx context.Context, e *steading.Environment, create func() error) error {
 	return c.AsMember(ctx, e.Namespace, func(who *steading.Requester) error {
 		if who != nil {
@@ -50,7 +51,8 @@ func (c *Client) CreateOwn(ctx context.Context, e *steading.Environment, create 
 	})
 }
 
-// NamePerson names a member in a manifest that is only printed, so that the member can apply it. Without a cluster it names nobody.
+// NamePerson sets spec.person in a manifest that is only printed, if the caller is a member, so that the member can apply it. It does
+// nothing if the cluster is unreachable.
 func (c *Client) NamePerson(ctx context.Context, e *steading.Environment) {
 	ctx, cancel := context.WithTimeout(ctx, 3*time.Second)
 	defer cancel()
@@ -77,7 +79,7 @@ func (c *Client) Colleague(ctx context.Context, e *steading.Environment) string 
 	return ""
 }
 
-// Announce says whose environment the caller is about to change, if it is a colleague's.
+// Announce prints whose environment the caller is about to change, if it belongs to another user.
 func (c *Client) Announce(ctx context.Context, to io.Writer, e *steading.Environment) {
 	if colleague := c.Colleague(ctx, e); colleague != "" {
 		display.Sayf(to, "%s belongs to %s.", NameOf(e), colleague)

@@ -66,7 +66,7 @@ func IsIdle(p *corev1.Pod, container string) bool {
 	return c.State.Running != nil && IsLastRun(c.LastTerminationState.Terminated)
 }
 
-// IsLastRun reports whether the agent has announced that the command does not run again in this pod. The run may be nil.
+// IsLastRun reports whether the agent's termination message means that the command will not run again in this pod. The run may be nil.
 func IsLastRun(run *corev1.ContainerStateTerminated) bool {
 	return run != nil && (run.Message == termination.Finished || run.Message == termination.Exhausted)
 }

@@ -77,7 +77,7 @@ func unregistered(err error) bool {
 	return kerrors.IsNotFound(err) || kerrors.IsServiceUnavailable(err)
 }
 
-// Await asks for the relay unless it is served, and waits until it is.
+// Await requests the relay if it is not being served, and waits until it is.
 func (r *Relay) Await(ctx context.Context) error {
 	r.awaiting.Lock()
 	defer r.awaiting.Unlock()
@@ -103,7 +103,7 @@ func (r *Relay) Await(ctx context.Context) error {
 	return fmt.Errorf("the platform does not serve %s: ask its operator whether the API server reaches the provider's port 9443", r.group)
 }
 
-// Carrier carries each connection as the input and output of a stream.
+// Carrier returns a carrier that forwards each connection as the input and output of a stream.
 func (r *Relay) Carrier(query url.Values) localport.Carrier {
 	return func(ctx context.Context, conn io.ReadWriter) error {
 		return r.Stream(ctx, "portforward", query, remotecommand.StreamOptions{Stdin: conn, Stdout: conn})

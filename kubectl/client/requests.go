@@ -43,9 +43,9 @@ type Ref struct {
 	Labels, Fields string
 	// DryRun has the API server check a write without storing it.
 	DryRun bool
-	// UID keeps a deletion from hitting a later object of the same name.
+	// UID prevents deleting a later object with the same name.
 	UID types.UID
-	// Foreground lets a deleted object stay until what it owns is gone.
+	// Foreground selects foreground deletion: the object remains until its dependents are deleted.
 	Foreground bool
 }
 
@@ -60,7 +60,7 @@ func (r Ref) Named(namespace, name string) Ref {
 	return r
 }
 
-// Path on the API server, without the selectors.
+// Path returns the URL path on the API server, without the selectors.
 func (r Ref) Path() string {
 	root, namespace := "/api", ""
 	if r.Resource.Group != "" {
@@ -109,7 +109,7 @@ func (c *Client) Patch(ctx context.Context, ref Ref, patch any) error {
 	return c.do(ctx, http.MethodPatch, ref, patch, nil)
 }
 
-// Delete one object. It may be gone already.
+// Delete deletes one object. It is not an error if the object does not exist.
 func (c *Client) Delete(ctx context.Context, ref Ref) error {
 	if ref.Name == "" { // The API server would delete all of them.
 		return fmt.Errorf("cannot delete %s without a name", ref.Resource.Resource)
@@ -166,7 +166,7 @@ func (c *Client) do(ctx context.Context, method string, ref Ref, body, answer an
 		if method == http.MethodPatch {
 			contentType = string(types.MergePatchType)
 		}
-		// An older platform has to refuse a field that it does not know, not drop it.
+		// An older platform must reject an unknown field instead of dropping it.
 		r.Body(raw).SetHeader("Content-Type", contentType).Param("fieldValidation", metav1.FieldValidationStrict)
 	}
 	result := r.Do(ctx)
@@ -177,12 +177,13 @@ func (c *Client) do(ctx context.Context, method string, ref Ref, body, answer an
 	return json.Unmarshal(raw, answer)
 }
 
-// QuotaIsBusy reports whether requests compete for the namespace's quota, or it does not count them yet after an installation.
+// QuotaIsBusy reports whether err is a transient quota error: requests conflict on the namespace's quota, or the quota has not computed its
+// usage yet after an installation.
 func QuotaIsBusy(err error) bool {
 	return kerrors.IsConflict(err) || kerrors.IsForbidden(err) && strings.Contains(err.Error(), "status unknown for quota")
 }
 
-// Discard deletes an object that is of no further use, also after an interrupt.
+// Discard deletes an object that is no longer needed, even if ctx is canceled.
 func (c *Client) Discard(ctx context.Context, ref Ref) error {
 	return c.discardWithin(ctx, ref, 10*time.Second)
 }

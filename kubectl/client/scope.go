@@ -16,7 +16,7 @@ import (
 // ErrNoTenant means that the caller has a role in no tenant.
 var ErrNoTenant = errors.New("you own no tenant on this cluster: ask an operator to add you to a Tenant's spec.owners, or name one with -n tenant-NAME")
 
-// A Scope is the tenants that a command looks at.
+// A Scope is the set of tenants that a command operates on.
 type Scope struct {
 	// All is true if the caller may list the claims of every tenant, and has named none.
 	All bool
@@ -24,7 +24,7 @@ type Scope struct {
 	Namespaces []string
 }
 
-// Refs are what has to be listed or watched to see a kind of claim in the scope.
+// Refs returns the references to list or watch to see all claims of one kind in the scope.
 func (s Scope) Refs(resource schema.GroupVersionResource) []Ref {
 	if s.All {
 		return []Ref{{Resource: resource}}
@@ -41,7 +41,7 @@ func (s Scope) Refs(resource schema.GroupVersionResource) []Ref {
 	return refs
 }
 
-// Scope is the tenant whose namespace -n or the kubeconfig names, or else all that the caller may see.
+// Scope returns the tenant whose namespace -n or the kubeconfig specifies, or else all tenants that the caller may see.
 func (c *Client) Scope(ctx context.Context) (Scope, error) {
 	namespace := c.flaggedNamespace()
 	if namespace == "" && !c.allNamespaces {
@@ -71,7 +71,7 @@ func (c *Client) ScopeOf(ctx context.Context, tenant string) (Scope, error) {
 	return Scope{Namespaces: []string{namespace}}, nil
 }
 
-// flaggedNamespace is the value of -n. All Tenants live in steading-system, so that one narrows nothing down.
+// flaggedNamespace returns the value of -n. It ignores steading-system, which contains all Tenants and so does not narrow the scope.
 func (c *Client) flaggedNamespace() string {
 	if namespace := c.overrides.Context.Namespace; namespace != names.SystemNamespace && !c.allNamespaces {
 		return namespace
@@ -95,7 +95,8 @@ func (c *Client) owned(ctx context.Context) (Scope, error) {
 	return scope, err
 }
 
-// OwnTenants finds the tenants that name the caller in the caller's rules, since their people may list neither Tenants nor namespaces.
+// OwnTenants returns the tenants in which the caller has a role. It reads them from the caller's RBAC rules, because a tenant's users may
+// list neither Tenants nor namespaces.
 func (c *Client) OwnTenants(ctx context.Context) ([]string, error) {
 	review := &authorizationv1.SelfSubjectRulesReview{}
 	review.Spec.Namespace = names.SystemNamespace

@@ -21,7 +21,7 @@ func ServiceNames(env *steading.Environment) []string {
 	return all
 }
 
-// FindService finds a service or the runtime by its name or an alias, since people know it by the name in their compose file.
+// FindService finds a service or the runtime by its name or an alias, because users refer to it by the name in their compose file.
 func FindService(env *steading.Environment, name string) (steading.Service, bool) {
 	for _, m := range env.Spec.Members() {
 		if slices.ContainsFunc(append([]string{m.Name}, m.Aliases...), func(host string) bool { return strings.EqualFold(host, name) }) {
@@ -78,7 +78,7 @@ func ServiceOf(env *steading.Environment, name string) (steading.Service, error)
 	return t.SelectedService()
 }
 
-// ContainerNames returns the names in the claim of services that are given by their names or aliases. The runtime is among them as devops.
+// ContainerNames resolves service names or aliases to their names in the claim. The runtime resolves to devops.
 func ContainerNames(env *steading.Environment, services []string) (all []string, _ error) {
 	for _, name := range services {
 		if name == "" {

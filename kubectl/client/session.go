@@ -23,14 +23,15 @@ import (
 const (
 	// directTimeout is how long a Context's cluster may take to answer before the relay is used.
 	directTimeout = 5 * time.Second
-	// TokenRenewal is when a token of ten minutes is replaced. It goes by this computer's clock, which may differ from the cluster's.
+	// TokenRenewal is the age at which a ten-minute token is replaced. It is measured with the local clock, which may differ from the
+	// cluster's.
 	TokenRenewal = 5 * time.Minute
 )
 
-// A TokenSession is a login to an environment's namespace, by tokens that it renews.
+// A TokenSession provides access to an environment's namespace, with tokens that it renews.
 type TokenSession struct {
 	target *Target
-	// Server is the cluster of the environment. It has no credential.
+	// Server is the configuration of the environment's cluster, without a credential.
 	Server *rest.Config
 	// Relayed is true if Server is a local port that leads to the cluster through the platform.
 	Relayed bool
@@ -38,11 +39,11 @@ type TokenSession struct {
 	mu      sync.Mutex
 	bearer  string
 	renewAt time.Time
-	// refused is set once the cluster has refused the token. The platform revokes all tokens when somebody loses access.
+	// refused is set once the cluster has rejected the token. The platform revokes all tokens when any user loses access.
 	refused atomic.Bool
 }
 
-// NewTokenSession gets a token, and finds a way to its cluster. A relayed session ends with ctx.
+// NewTokenSession requests a token, and connects to its cluster directly or through the relay. A relayed session lasts until ctx is done.
 func (t *Target) NewTokenSession(ctx context.Context) (*TokenSession, error) {
 	token, err := t.RequestToken(ctx, runtimev1.AccessRequestSpec{Type: runtimev1.AccessToken})
 	if err != nil {
@@ -82,7 +83,7 @@ func (s *TokenSession) use(token Token) {
 	s.bearer, s.renewAt = token.Bearer, time.Now().Add(TokenRenewal).Round(0) // The wall clock also counts a laptop's sleep.
 }
 
-// client returns a client with a token that is good for some minutes.
+// client returns a client with a token that is valid for several more minutes.
 func (s *TokenSession) client(ctx context.Context) (*Client, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -112,7 +113,8 @@ func (n notingRefusals) RoundTrip(r *http.Request) (*http.Response, error) {
 	return response, err
 }
 
-// RenewToken requests a token. It refuses a later environment of the same name, whose token would be sent to the cluster of the first.
+// RenewToken requests a new token. It fails if the environment was recreated with the same name, because the new token would be sent to the
+// old environment's cluster.
 func (t *Target) RenewToken(ctx context.Context, uid string) (Token, error) {
 	now, err := Get[metav1.PartialObjectMetadata](ctx, t.Client, Ref{Resource: Environments, Namespace: t.Env.Namespace, Name: t.Env.Name})
 	if err != nil {
@@ -124,14 +126,14 @@ func (t *Target) RenewToken(ctx context.Context, uid string) (Token, error) {
 	return t.RequestToken(ctx, runtimev1.AccessRequestSpec{Type: runtimev1.AccessToken})
 }
 
-// check waits until the cluster accepts the token. It learns of a new account and its binding a moment late.
+// check waits until the cluster accepts the token. A new ServiceAccount and its binding take a moment to become effective.
 func (s *TokenSession) check(ctx context.Context, timeout time.Duration) error {
 	c, err := s.client(ctx)
 	if err != nil {
 		return err
 	}
 	defer s.refused.Store(false)
-	_ = Poll(ctx, 15*time.Second, func() (bool, error) { // The last answer says more than a timeout.
+	_ = Poll(ctx, 15*time.Second, func() (bool, error) { // The last error is more useful than a timeout.
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		_, err = Get[corev1.ServiceAccount](ctx, c, Ref{
@@ -142,7 +144,7 @@ func (s *TokenSession) check(ctx context.Context, timeout time.Duration) error {
 	return err
 }
 
-// useRelay points the session at a local port that leads to the cluster. TLS still ends at the cluster.
+// useRelay points the session at a local port that is forwarded to the cluster. TLS still terminates at the cluster.
 func (s *TokenSession) useRelay(ctx context.Context) error {
 	t := s.target
 	server, err := url.Parse(s.Server.Host)

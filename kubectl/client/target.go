@@ -91,7 +91,7 @@ func (t *Target) machineRelay(ctx context.Context) (*Relay, error) {
 	return t.relayTo(names.MachineRelay, "environments/"+t.Env.Name), nil
 }
 
-// MayExec reports whether the caller's own credential gives access to the environment's pods. An operator's need not.
+// MayExec reports whether the caller's own credential gives access to the environment's pods. An operator's credential might not.
 func (t *Target) MayExec(ctx context.Context) (bool, error) {
 	return t.Client.May(ctx, "create", Ref{Resource: Pods, Subresource: "exec", Namespace: t.Namespace()})
 }

@@ -9,10 +9,10 @@ import (
 // ErrTimeout is the error of a wait that has reached its timeout.
 var ErrTimeout = errors.New("timed out")
 
-// recheckEvery is the longest pause of [Client.Await], so that done can also go by the clock.
+// recheckEvery is the longest interval between the checks of [Client.Await], so that done can also depend on the time.
 const recheckEvery = 5 * time.Second
 
-// WithTimeout takes zero for no limit.
+// WithTimeout is like [context.WithTimeout], except that zero means no limit.
 func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, context.CancelFunc) {
 	if timeout <= 0 {
 		return context.WithCancel(ctx)
@@ -20,18 +20,19 @@ func WithTimeout(ctx context.Context, timeout time.Duration) (context.Context, c
 	return context.WithTimeout(ctx, timeout)
 }
 
-// Poll calls done until that returns true or an error. The pauses grow to a second, since most answers take milliseconds. A timeout of
-// zero is no limit.
+// Poll calls done until it returns true or an error. The interval starts short and grows to a second, because most results arrive within
+// milliseconds. A timeout of zero means no limit.
 func Poll(ctx context.Context, timeout time.Duration, done func() (bool, error)) error {
 	return PollEvery(ctx, time.Second, timeout, done)
 }
 
-// PollEvery is [Poll] with another longest pause.
+// PollEvery is like [Poll], with pause as the maximum interval.
 func PollEvery(ctx context.Context, pause, timeout time.Duration, done func() (bool, error)) error {
 	return until(ctx, timeout, nil, pause, done)
 }
 
-// Await is [Poll] for what can be watched. It calls done whenever the objects of ref may have changed, and every five seconds.
+// Await is like [Poll], for objects that can be watched. It calls done whenever the objects of ref may have changed, and every five
+// seconds.
 func (c *Client) Await(ctx context.Context, ref Ref, timeout time.Duration, done func() (bool, error)) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

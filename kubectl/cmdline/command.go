@@ -1,4 +1,4 @@
-// Package cmdline has the flags and the checks of arguments that the plugin's commands share.
+// Package cmdline provides the flags and argument validation that the plugin's commands share.
 package cmdline
 
 import (

@@ -63,7 +63,7 @@ func OutputFlag(cmd *cobra.Command, format *string) {
 	ChoiceFlag(cmd, format, "output", "o", "Output format", terminal.JSON, terminal.YAML)
 }
 
-// CompleteFlag has the shell offer values for a flag, in place of files.
+// CompleteFlag registers shell completion of a flag's values, and disables file name completion for the flag.
 func CompleteFlag(cmd *cobra.Command, name string, offers func(*cobra.Command) []string) {
 	utilruntime.Must(cmd.RegisterFlagCompletionFunc(name, func(cmd *cobra.Command, _ []string, _ string) ([]string, cobra.ShellCompDirective) {
 		return offers(cmd), cobra.ShellCompDirectiveNoFileComp

@@ -8,14 +8,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// addressReference returns what a variable such as STEADING_URL becomes in the claim. The platform puts the address in its place, so
-// the same claim serves each copy.
+// addressReference returns the reference that a variable such as STEADING_URL becomes in the claim. The platform substitutes the URL or
+// hostname, so that the same claim works for every copy of the environment.
 func addressReference(variable string) (string, bool) {
 	reference := names.AddressReference(variable)
 	return reference, slices.Equal(names.AddressesIn(reference), []string{variable})
 }
 
-// Addresses returns the variables with addresses that the stack refers to, sorted.
+// Addresses returns the sorted names of the URL and hostname variables that the stack refers to.
 func (s *Stack) Addresses() []string {
 	spec, _ := json.Marshal(s.Spec) //nolint:errchkjson // A claim is made for JSON.
 	all := names.AddressesIn(string(spec))
@@ -25,7 +25,7 @@ func (s *Stack) Addresses() []string {
 	return slices.Compact(slices.Sorted(slices.Values(all)))
 }
 
-// addressesInBuild refuses an address among a build's arguments.
+// addressesInBuild rejects build arguments that refer to the environment's URLs or hostnames.
 func (s *service) addressesInBuild() {
 	if s.options.OwnImages {
 		return

@@ -18,33 +18,34 @@ import (
 	"github.com/steading-dev/steading/kubectl/folder"
 )
 
-// maxBytesOfBinds is how much all bind mounts together send along. The rest of the Secret is for variables and secrets.
+// maxBytesOfBinds is the total size of the bind-mounted files that the Secret may contain. The rest of the Secret is for variables and
+// secrets.
 const maxBytesOfBinds = steading.MostServiceBytes * 3 / 4
 
-// maxEntriesOfBind ends the look at a folder that is far too large for the Secret.
+// maxEntriesOfBind stops the listing of a directory that is far too large for the Secret.
 const maxEntriesOfBind = 10 * steading.MostServiceFiles
 
-// A bindKind says what a bind mount is for.
+// A bindKind classifies a bind mount by its purpose.
 type bindKind int
 
 const (
-	// bindSettings is a file or a small folder, which goes along in the Secret.
+	// bindSettings is a file or a small directory, which is stored in the Secret.
 	bindSettings bindKind = iota
 	// bindData becomes an empty volume.
 	bindData
-	// bindSource is laid over the service's image.
+	// bindSource is added as a layer to the service's image.
 	bindSource
 	// bindClock only sets the time zone.
 	bindClock
 	// bindRandom only gives random numbers, which every container has.
 	bindRandom
-	// bindHost reaches into the host.
+	// bindHost accesses the host's system files.
 	bindHost
 	// bindForeign is a file outside the repository.
 	bindForeign
 	// bindFolder is a path of the project's folder on the synced volume.
 	bindFolder
-	// bindKept has been a volume, and stays one.
+	// bindKept is already a volume of the environment, and remains one.
 	bindKept
 )
 
@@ -52,38 +53,38 @@ const (
 type bind struct {
 	types.ServiceVolumeConfig
 	kind bindKind
-	// why completes "because" for data and source.
+	// why is the reason for bindData or bindSource, worded to follow "because".
 	why string
-	// files are those of settings, which may be a folder.
+	// files are the files of a bindSettings mount. folder is true if the mount is a directory.
 	files  []localFile
 	folder bool
-	// keys stay out of the files. Failure says why the files cannot be chosen.
+	// keys are the key files that are excluded from files. failure is the error from selecting the files.
 	keys    []string
 	failure error
 }
 
-// A localFile is a file that goes along.
+// A localFile is a local file that is stored in the Secret.
 type localFile struct {
-	// path on this computer, and below the mount with slashes. The latter is empty if the file itself is mounted.
+	// path is the local path. below is the slash-separated path relative to the mount, and is empty if the file itself is mounted.
 	path, below string
 	executable  bool
 }
 
 var (
 	clockPaths = []string{"/etc/localtime", "/etc/timezone", "/etc/TZ", "/usr/share/zoneinfo"}
-	// hostFolders are the kernel's and the host's own, with all below them.
+	// hostFolders are system directories of the kernel and the host, including everything below them.
 	hostFolders = []string{
 		"/proc", "/sys", "/dev", "/run", "/var/run", "/boot", "/lib/modules", "/usr/lib/modules", "/usr/src", "/var/lib/docker",
 		"/var/log/journal", "/tmp/.X11-unix",
 	}
-	// hostPaths are the host's own, but people keep their data below them.
+	// hostPaths are system paths of the host. Only exact matches count, because users store their data below them.
 	hostPaths = []string{"/", "/etc", "/var", "/var/log", "/usr", "/etc/passwd", "/etc/group", "/etc/machine-id", "/etc/os-release", "/etc/hostname"}
-	// databaseFolders hold data, whatever a copy on this computer looks like.
+	// databaseFolders are container paths that hold data, regardless of the local directory's content.
 	databaseFolders = []string{"/var/lib/postgresql", "/var/lib/mysql", "/data/db", "/usr/share/elasticsearch/data", "/var/lib/rabbitmq", "/var/opt/mssql"}
 	dataNames       = []string{"data", "storage", "uploads", "logs", "cache", "backups"}
 )
 
-// sortBinds finds the kind of each bind mount. Nothing outside the repository is read: somebody else's file could name ~/.ssh.
+// sortBinds classifies each bind mount. It reads nothing outside the repository, because an untrusted compose file could mount ~/.ssh.
 func (p *Project) sortBinds(ctx context.Context) {
 	p.binds = map[string][]bind{}
 	room, sent := int64(maxBytesOfBinds), map[string]bool{}
@@ -130,7 +131,7 @@ func (p *Project) mountsOf(s types.ServiceConfig) []types.ServiceVolumeConfig {
 		}
 		add(p.asBind(mount))
 	}
-	for _, from := range s.VolumesFrom { // The library has refused circles.
+	for _, from := range s.VolumesFrom { // The compose library has rejected cycles.
 		name, mode, _ := strings.Cut(from, ":")
 		for _, mount := range p.mountsOf(p.Services[name]) {
 			mount.ReadOnly = mount.ReadOnly || mode == "ro"
@@ -180,12 +181,12 @@ func (p *Project) sortInside(ctx context.Context, s types.ServiceConfig, b *bind
 	}
 }
 
-// selectFiles lists the files of settings, and reports whether one mount may send so much along. A Secret is the place for what git
-// ignores, such as a certificate's key.
+// selectFiles lists the files of a bindSettings mount, and reports whether they are within the limits for one mount. It includes files that
+// git ignores, such as a certificate's key, because a Secret is the right place for them.
 func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
-	if !b.folder { // A file that a mount names is sent, whatever it is.
+	if !b.folder { // A directly mounted file is always sent.
 		file := localFile{path: resolved(b.Source)}
-		if info, err := os.Stat(b.Source); err == nil { // Otherwise it is refused later.
+		if info, err := os.Stat(b.Source); err == nil { // Otherwise it is rejected later.
 			size = info.Size()
 			file.executable = info.Mode()&0o100 != 0
 		}
@@ -227,7 +228,7 @@ func (p *Project) holds(name string) bool {
 	return inside(root, resolved)
 }
 
-// inside reports whether a path of this computer is a folder or below it.
+// inside reports whether a local path is equal to folder or below it.
 func inside(folder, name string) bool {
 	relative, err := filepath.Rel(folder, name)
 	return err == nil && filepath.IsLocal(relative)
@@ -250,13 +251,14 @@ func isEmpty(folder string) bool {
 	})
 }
 
-// isIgnored reports whether git ignores all of a mounted folder, and notes if git cannot tell.
+// isIgnored reports whether git ignores a whole mounted directory. It records any error in b.failure.
 func (b *bind) isIgnored(ctx context.Context) (ignored bool) {
 	ignored, b.failure = folder.IgnoresAll(ctx, b.Source)
 	return ignored
 }
 
-// shown is a path as people write it in a compose file. It is the same in every checkout, since volumes are named after it.
+// shown returns a path as users write it in a compose file. The result must be the same in every checkout, because volumes are named after
+// it.
 func (p *Project) shown(name string) string {
 	relative, err := filepath.Rel(p.WorkingDir, name)
 	upward := slices.ContainsFunc(p.origins.upward, func(written string) bool { return filepath.Clean(written) == relative })
@@ -273,7 +275,8 @@ func (p *Project) shown(name string) string {
 	}
 }
 
-// shownFile is [Project.shown] for a file whose links were followed. The checkout itself may lie behind one, as /tmp does on macOS.
+// shownFile is like [Project.shown], for a file whose symbolic links were resolved. The checkout's own path may contain a link, such as
+// /tmp on macOS.
 func (p *Project) shownFile(file localFile) string {
 	if within, err := filepath.Rel(resolved(p.root), file.path); err == nil && filepath.IsLocal(within) {
 		return p.shown(filepath.Join(p.root, within))

@@ -9,8 +9,8 @@ import (
 	"github.com/distribution/reference"
 )
 
-// builderOf returns the service whose build makes a service's image: itself, or one that gives its build that name. Under docker
-// such an image is on the computer, so the name must not be looked up in a registry.
+// builderOf returns the service that builds a service's image: the service itself, or another one whose build is tagged with that image
+// name. With docker such an image is local, so the name must not be looked up in a registry.
 func (p *Project) builderOf(s types.ServiceConfig) (builder types.ServiceConfig, found bool) {
 	if s.Build != nil || s.PullPolicy == types.PullPolicyAlways {
 		return s, s.Build != nil

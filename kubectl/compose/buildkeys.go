@@ -8,13 +8,13 @@ var buildKeys = []string{
 	"labels", "network", "no_cache", "no_cache_filter", "pull", "secrets", "shm_size", "ssh", "target", "ulimits",
 }
 
-// insteadOfBuildKeys says what holds in place of a key that docker does not get.
+// insteadOfBuildKeys explains what applies instead of a build key that is not passed to docker.
 var insteadOfBuildKeys = map[string]string{
 	"platforms": "; the image is built for the nodes, or for --platform",
 	"tags":      "; the image's tag is made from its content",
 }
 
-// build gives the verdicts on the keys that say where the image comes from.
+// build reports findings for the keys image and build.
 func (s *service) build() {
 	given := s.options.Images[s.in.Name] != ""
 	switch builder, _ := s.project.builderOf(s.in); {

@@ -11,16 +11,16 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// A Build is an image that has to be made before a service can run.
+// A Build is an image that must be built before a service can run.
 type Build struct {
 	Service string
-	// Builder is the service that has the key build. It is another one if Service only names that one's image.
+	// Builder is the service that has the build key. It differs from Service if Service only refers to another service's image.
 	Builder string
-	// Config is that key. If it is nil, the copies are laid over Image.
+	// Config is the build key. If it is nil, the copies are added on top of Image.
 	Config *types.BuildConfig
 	Image  string
 	Copies []Copy
-	// Views has the services that run the image.
+	// Views holds the view of each service that runs the image, by service name.
 	Views map[string]View
 }
 
@@ -30,9 +30,10 @@ func (b Build) Serves(service string) bool {
 	return found || service == b.Service
 }
 
-// A View is what a service's mounts leave of its image. Its paths are those of the container.
+// A View describes which paths of a service's image its mounts cover. The paths are container paths.
 type View struct {
-	// Synced are the mounts of the project's folder, which hide the image's files. Others may get those files.
+	// Synced are the mounts of the project directory, which hide the image's files. Others are the remaining mounts, which may be populated
+	// with the image's files.
 	Synced, Others []string
 }
 
@@ -51,13 +52,13 @@ func (v View) Hides(name string) bool {
 
 // A Copy is a bind mount of the working tree, which becomes a last layer of the image.
 type Copy struct {
-	// From is a folder or file of this computer, and To its path in the container.
+	// From is a local directory or file, and To is its path in the container.
 	From, To string
 	// Without are paths below From, with slashes, that stay out of the image: secrets, and what other mounts hide.
 	Without []string
 }
 
-// Builds returns the images to make, in the order of the services' names. A service that runs another one's image as it is has none.
+// Builds returns the images to build, sorted by service name. A service that runs another service's image unchanged has no build.
 func (p *Project) Builds() []Build {
 	var own []Build
 	for _, s := range p.running() {
@@ -75,7 +76,7 @@ func (p *Project) Builds() []Build {
 	return joined(own)
 }
 
-// joined leaves out each build that would make the same image as its builder's.
+// joined removes each build that would produce the same image as its Builder's build, and merges their views.
 func joined(builds []Build) (all []Build) {
 	repeats := func(b, of Build) bool {
 		return b.Service != of.Service && b.Builder == of.Service && reflect.DeepEqual(b.Copies, of.Copies)

@@ -45,7 +45,7 @@ func (c *Checkout) environment(o *cli.ProjectOptions) error {
 	return cli.WithOsEnv(o)
 }
 
-// watch records the files of include and extends, and rejects those that a confined project may not read.
+// watch returns a loader option that records the files of include and extends, and rejects those that a confined project may not read.
 func (c *Checkout) watch(refs *references) func(*loader.Options) {
 	return func(options *loader.Options) {
 		if c == nil {
@@ -87,7 +87,7 @@ type references struct {
 	files []string
 }
 
-// Accept takes only the paths that are not allowed, so that Load rejects them.
+// Accept returns true only for the paths that are not allowed, so that Load rejects them.
 func (r *references) Accept(name string) bool {
 	for _, from := range slices.Clone(r.files) {
 		candidate := name

@@ -20,7 +20,7 @@ import (
 
 type files map[string]string
 
-// write makes a folder called shop. A name that ends in a slash is a folder.
+// write creates the files in a directory named shop. A name that ends in a slash is a directory.
 func (f files) write(t testing.TB) string {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "shop")

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/folder"
 )
 
-// A Reaction is what a rule of develop.watch does beyond sending files.
+// A Reaction is the action that a develop.watch rule takes in addition to syncing files.
 type Reaction int
 
 // Reactions to an edit.
@@ -33,17 +33,19 @@ var reactions = map[types.WatchAction]Reaction{
 
 // A Trigger is a rule of develop.watch with a reaction.
 type Trigger struct {
-	// Service by its name in the claim.
+	// Service is the service's name in the claim.
 	Service  string
 	Reaction Reaction
-	// Command is that of [Exec].
+	// Command is the command for [Exec].
 	Command []string
-	// Source has the files. If Sent is false, they are only looked at, and its path on the volume is a mere label.
+	// Source describes the watched files. If Sent is false, they are watched but not synced, and the source's path on the volume is only a
+	// label.
 	Source folder.Source
 	Sent   bool
 }
 
-// develop mounts a folder of the synced volume at each target, where the sent files lie among the image's. So they outlive the container.
+// develop translates develop.watch. At each target it mounts a directory of the synced volume that merges the synced files with the
+// image's, so that the synced files outlive the container.
 func (s *service) develop() {
 	if s.in.Develop == nil {
 		return
@@ -52,7 +54,7 @@ func (s *service) develop() {
 		s.changed("develop", "has no effect here, since no files are sent")
 		return
 	}
-	// An outer target comes first, and its mount has the inner ones.
+	// Sort outer targets first, because their mounts contain the inner targets.
 	rules := slices.SortedStableFunc(slices.Values(s.in.Develop.Watch), func(a, b types.Trigger) int { return cmp.Compare(len(s.targetOf(a)), len(s.targetOf(b))) })
 	for _, rule := range rules {
 		t := Trigger{Service: s.out.Name, Reaction: reactions[rule.Action], Command: rule.Exec.Command, Source: s.watched(rule)}
@@ -108,7 +110,7 @@ func (s *service) watched(rule types.Trigger) folder.Source {
 	}
 }
 
-// dockerIgnores returns the patterns of the build's .dockerignore, as they read from a folder of its context.
+// dockerIgnores returns the patterns of the build's .dockerignore, rewritten relative to a directory in the build context.
 func (s *service) dockerIgnores(local string) (patterns []string) {
 	if s.in.Build == nil {
 		return nil
@@ -134,7 +136,7 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 	return patterns
 }
 
-// sendWatched gives a source its path on the volume, and reports whether its files reach the target.
+// sendWatched assigns a source its path on the volume, and reports whether its files reach the target.
 func (s *service) sendWatched(source *folder.Source, target string) bool {
 	if !mountPath.MatchString(target) {
 		s.changed("develop", "nothing is sent to %q: write the absolute path of a folder or file as the target", target)
@@ -155,7 +157,7 @@ func (s *service) sendWatched(source *folder.Source, target string) bool {
 	case outer.Path == "" && s.free("develop", target):
 		s.mountSynced("develop", steading.Mount{Path: target, SubPath: source.To, FollowsImage: !isFile(source.Local)})
 	case synced && reached == source.To:
-	case synced && reached == s.onVolume(source.Local): // A bind mount brings these files already.
+	case synced && reached == s.onVolume(source.Local): // A bind mount already provides these files.
 		source.To = reached
 		return true
 	default:

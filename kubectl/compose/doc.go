@@ -1,5 +1,6 @@
-// Package compose turns a repository's compose files into an Environment's services, and a Secret. It talks to no cluster.
+// Package compose translates a repository's compose files into an Environment's services and a Secret. It does not access a cluster.
 //
-// [Load] reads the files with the library of docker compose, and notes which values came from outside them. [Translate] writes the
-// claim's part, and a [Report] that says of every key whether it was kept, changed or refused. The same files give the same bytes.
+// [Load] reads the files with docker compose's library, and records which values came from outside the files. [Translate] generates the
+// corresponding fields of the claim, and a [Report] that lists every key as kept, changed or refused. The same files always produce
+// identical output.
 package compose

@@ -11,7 +11,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// dockerAddresses are those that only docker answers at, with what to do.
+// dockerAddresses are the IP addresses and hostnames that work only under docker, each with advice.
 var dockerAddresses = []struct {
 	pattern *regexp.Regexp
 	text    string
@@ -23,10 +23,10 @@ var dockerAddresses = []struct {
 	{regexp.MustCompile(`\b(host|gateway)\.docker\.internal\b`), "docker's name for your computer, which an environment cannot reach"},
 }
 
-// labelProxies learn their routes from docker's socket.
+// labelProxies are the proxies that discover their routes through docker's socket.
 var labelProxies = []string{"traefik", "nginx-proxy", "caddy-docker-proxy"}
 
-// insteadOfHost says what to do about a mount of the host's own files.
+// insteadOfHost returns the remedy for a mount of the host's system files.
 func (s *service) insteadOfHost(b bind) string {
 	if image, _ := nameAndTag(s.in.Image); slices.Contains(labelProxies, image) && filepath.Base(b.Source) == "docker.sock" {
 		return "without it this proxy has no routes. Put it under a profile, and let the platform route, as with --expose web --route web/api=api"
@@ -34,10 +34,11 @@ func (s *service) insteadOfHost(b bind) string {
 	return "remove the mount"
 }
 
-// maxSearched files of a mounted folder are read. A folder with more is no folder of settings.
+// maxSearched is the maximum number of files to read in a mounted directory. A larger directory is unlikely to hold configuration.
 const maxSearched = 200
 
-// dockerOnly warns of docker's own addresses in a service's settings. It never quotes them, since they may be secret.
+// dockerOnly warns about docker-specific IP addresses and hostnames in a service's configuration. It never quotes the configuration, which
+// may be secret.
 func (s *service) dockerOnly() {
 	for _, name := range slices.Sorted(maps.Keys(s.in.Environment)) {
 		if value := s.in.Environment[name]; value != nil {
@@ -60,10 +61,10 @@ func (s *service) dockerOnly() {
 	}
 }
 
-// settingsIn returns a mounted file, or the files of a folder that is mounted where programs look for their settings.
+// settingsIn returns a mounted file, or the files of a directory that is mounted at a typical configuration path.
 func settingsIn(mount types.ServiceVolumeConfig) (files []string) {
 	ofSettings := strings.Contains(mount.Target, "/etc/") || strings.Contains(mount.Target, "conf")
-	_ = filepath.WalkDir(mount.Source, func(file string, entry fs.DirEntry, err error) error { // What cannot be read is reported where it is sent.
+	_ = filepath.WalkDir(mount.Source, func(file string, entry fs.DirEntry, err error) error { // Read errors are reported when the files are sent.
 		switch {
 		case err != nil:
 			return err

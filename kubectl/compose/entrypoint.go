@@ -14,8 +14,8 @@ var cloudRegistry = regexp.MustCompile(`^[^/]*(\.dkr\.ecr\.[^/]*|-docker\.pkg\.d
 // platform does not have.
 func InCloudRegistry(image string) bool { return cloudRegistry.MatchString(image) }
 
-// knownCommand writes out the command of an image whose registry may be closed to the platform. The platform has to know the command to
-// look a user up, and to keep a finished task from running again.
+// knownCommand sets an explicit command for an image whose registry the platform may be unable to read. The platform needs the command to
+// resolve a user name, and to prevent a finished task from running again.
 func (s *service) knownCommand() {
 	name, _ := nameAndTag(s.out.Image)
 	known := databases.ByImage(name)
@@ -31,7 +31,7 @@ func (s *service) knownCommand() {
 	}
 }
 
-// commandOf completes the file's command by the image's, as docker does.
+// commandOf fills in the service's command from the image's entrypoint and command, as docker does.
 func (s *service) commandOf(image Image) {
 	s.out.Command = slices.Clone(image.Entrypoint)
 	if len(s.out.Args) == 0 {

@@ -11,7 +11,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// The library leaves this format to its caller.
+// The compose library requires its caller to implement the raw format.
 func init() { dotenv.RegisterFormat("raw", parseRawEnvFile) }
 
 // resolveEnvFiles reads each service's env_file. A service whose file cannot be read keeps the variables that are written in the compose
@@ -31,7 +31,7 @@ func resolveEnvFiles(written *types.Project) (*types.Project, map[string]error) 
 	return &resolved, failures
 }
 
-// envFiles refuses a service whose env_file cannot be read.
+// envFiles rejects a service whose env_file cannot be read.
 func (s *service) envFiles() {
 	if err := s.project.envFileErrors[s.in.Name]; err != nil {
 		s.refuse("env_file", "%v. Create or correct the file, mark it with required: false, or name only the other services", err)

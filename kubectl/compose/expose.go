@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// NotHTTP is true of the usual ports of servers that no link can lead to: SSH, mail, DNS, databases and queues.
+// NotHTTP reports whether port is the well-known port of a non-HTTP server: SSH, mail, DNS, a database or a queue.
 func NotHTTP(port int32) bool {
 	return slices.Contains([]int32{22, 25, 53, 1433, 3306, 5432, 5672, 6379, 9092, 11211, 27017}, port)
 }

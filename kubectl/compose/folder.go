@@ -21,19 +21,20 @@ import (
 const (
 	// projectFolder is the copy of the repository.
 	projectFolder = "project"
-	// servicesFolder has, by service and path, what lies among an image's files.
+	// servicesFolder holds the files that are merged with an image's files, by service and path.
 	servicesFolder = "services"
 )
 
-// A Binding says what bind mounts become.
+// A Binding configures how bind mounts are translated.
 type Binding struct {
-	// Synced makes them paths of one copy of the project's folder. Otherwise each is sent in the Secret, laid over the image, or a volume.
+	// Synced translates them to paths in one synced copy of the project directory. Otherwise each one is stored in the Secret, added to the
+	// image, or replaced by a volume.
 	Synced bool
-	// Volumes are those that the environment has. A bind mount that has become one of them stays that volume.
+	// Volumes are the environment's existing volumes. A bind mount that was translated to one of them remains that volume.
 	Volumes []string
 }
 
-// A Sync is what is sent to the synced volume, and what follows an edit.
+// A Sync describes the files to send to the synced volume, and the actions that an edit triggers.
 type Sync struct {
 	folder.Plan
 	// Size of the volume, if the compose file states one.
@@ -41,7 +42,7 @@ type Sync struct {
 	Triggers []Trigger
 }
 
-// Bind decides anew what the bind mounts become, once the environment is known. Call it at most once.
+// Bind reclassifies the bind mounts once the environment is known. Call it at most once.
 func (p *Project) Bind(to Binding) {
 	p.binding = to
 	for name, binds := range p.binds {
@@ -84,7 +85,7 @@ func (t *translation) sync() *Sync {
 	return t.Sync
 }
 
-// onVolume returns where the synced volume has a path of this computer, or "" for one outside the repository.
+// onVolume maps a local path to its path on the synced volume. It returns "" for a path outside the repository.
 func (t *translation) onVolume(local string) string {
 	relative, err := filepath.Rel(resolved(t.project.root), resolved(local))
 	if err != nil || !filepath.IsLocal(relative) {
@@ -113,13 +114,14 @@ func (s *service) mountFolder(b bind) {
 	}
 }
 
-// withinFolder reports whether a volume without a name only keeps the project's folder from hiding the image's files, such as node_modules.
+// withinFolder reports whether an anonymous volume only prevents the project directory from hiding the image's files, such as node_modules.
 func (s *service) withinFolder(mount types.ServiceVolumeConfig) bool {
 	return !slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) &&
 		slices.ContainsFunc(s.project.binds[s.in.Name], func(b bind) bool { return b.kind == bindFolder && below(mount.Target, b.Target) })
 }
 
-// keepImageFiles differs from docker, whose volume would keep the packages of the first image for ever.
+// keepImageFiles replaces an anonymous volume with a mount that follows the image's files. This differs from docker, whose volume would
+// keep the first image's packages forever.
 func (s *service) keepImageFiles(mount types.ServiceVolumeConfig) {
 	of, _, _ := strings.Cut(mount.Source, ":") // With volumes_from it is another service's.
 	s.mountSynced("volumes", steading.Mount{
@@ -127,7 +129,7 @@ func (s *service) keepImageFiles(mount types.ServiceVolumeConfig) {
 	})
 }
 
-// completeFolder adds what only all mounts together tell.
+// completeFolder adds the parts of the sync plan that depend on the mounts of all services.
 func (t *translation) completeFolder(services []*service) {
 	if t.Sync == nil {
 		return
@@ -158,7 +160,7 @@ func (t *translation) completeFolder(services []*service) {
 	}
 }
 
-// planMount sends what a mount shows, and keeps the places of the mounts within it.
+// planMount adds a mount's files to the sync plan, and reserves the mount points of the mounts nested in it.
 func (s *service) planMount(m steading.Mount) {
 	plan := &s.Sync.Plan
 	plan.AddPlace(filesync.Place{Path: m.SubPath, File: s.isFileMount(m)})
@@ -187,7 +189,7 @@ func withinAnother(all []steading.Mount, outer steading.Mount, target string) bo
 	})
 }
 
-// localOf returns what a mount of the project's copy shows, or "".
+// localOf returns the local path that corresponds to a mount of the project's synced copy, or "".
 func (s *service) localOf(m steading.Mount) string {
 	if m.Volume != names.ProjectVolume || !filesync.Within(m.SubPath, projectFolder) {
 		return ""
@@ -200,7 +202,7 @@ func (s *service) isFileMount(m steading.Mount) bool {
 		slices.ContainsFunc(s.Sync.Sources, func(source folder.Source) bool { return source.To == m.SubPath && isFile(source.Local) })
 }
 
-// planOwnFiles names the files that the compose file gives a meaning.
+// planOwnFiles records in the sync plan the files that have a special role in the compose project.
 func (t *translation) planOwnFiles() {
 	p, plan := t.project, &t.Sync.Plan
 	read := slices.Concat(p.ComposeFiles, p.secretFiles(p.root))
@@ -231,7 +233,7 @@ func (t *translation) planOwnFiles() {
 	}
 }
 
-// matcher takes patterns as in .dockerignore. It is nil without any.
+// matcher compiles patterns in .dockerignore syntax. It returns nil if there are none.
 func (t *translation) matcher(service, key string, patterns []string) *patternmatcher.PatternMatcher {
 	if len(patterns) == 0 {
 		return nil

@@ -6,7 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// backups takes the hooks and the stores of x-steading as they are. So a hook must not have a value of .env or of the shell, which may be secret.
+// backups copies the hooks and stores of x-steading into the claim unchanged. It therefore rejects a hook that contains a value from .env
+// or the shell, which may be secret.
 func (s *service) backups(hooks *steading.Hooks, stores []steading.Store) {
 	s.out.Hooks = hooks
 	s.out.Stores = stores

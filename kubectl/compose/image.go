@@ -6,7 +6,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// An Image is what an image says of itself.
+// An Image holds an image's configuration.
 type Image struct {
 	// HealthCheck is nil without a HEALTHCHECK.
 	HealthCheck *types.HealthCheckConfig
@@ -17,10 +17,10 @@ type Image struct {
 	Env []string
 }
 
-// Inspect asks a registry about an image. It returns false if there is no answer.
+// Inspect fetches an image's configuration from its registry. It returns false if the lookup fails.
 type Inspect func(image string) (Image, bool)
 
-// Of returns false also without a registry to ask, and for an image that is not built yet.
+// Of calls inspect. It returns false if inspect is nil, or if image is empty because it is not built yet.
 func (inspect Inspect) Of(image string) (Image, bool) {
 	if inspect == nil || image == "" {
 		return Image{}, false
@@ -32,8 +32,8 @@ func isOff(h *types.HealthCheckConfig) bool {
 	return h.Disable || len(h.Test) > 0 && h.Test[0] == "NONE"
 }
 
-// healthcheck returns the file's check, completed by the image's as under docker. The registry is asked only if something depends on its
-// answer, since Docker Hub counts the question as a pull.
+// healthcheck returns the compose file's health check, merged with the image's as docker does. It queries the registry only if the result
+// is needed, because Docker Hub counts the query as a pull.
 func (s *service) healthcheck() *types.HealthCheckConfig {
 	own := s.in.HealthCheck
 	if s.out.Once || own == nil && !s.awaited(types.ServiceConditionHealthy) || own != nil && (isOff(own) || len(own.Test) > 1) {

@@ -11,7 +11,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// translated are the keys of a service that the steps of [Translate] look at. They are kept unless a step says otherwise.
+// translated lists the service keys that the steps of [Translate] handle. They are reported as kept unless a step reports otherwise.
 var translated = []string{
 	"build", "command", "configs", "container_name", "cpus", "depends_on", "deploy", "develop", "entrypoint", "env_file", "environment", "expose",
 	"extends", "extra_hosts", "healthcheck", "hostname", "image", "init", "links", "mem_limit", "network_mode", "networks", "ports", "profiles", "restart",
@@ -19,7 +19,7 @@ var translated = []string{
 	"post_start", "pre_start", "pre_stop",
 }
 
-// A rule is the verdict on keys that have no place in a claim.
+// A rule defines the finding for keys that have no equivalent in a claim.
 type rule struct {
 	verdict Verdict
 	text    string
@@ -51,7 +51,7 @@ var rules = []rule{
 	{Changed, "has no effect; it gets its image's stop signal, or SIGTERM", []string{"stop_signal"}},
 }
 
-// otherKeys gives a verdict on each key that has none yet.
+// otherKeys adds a finding for each key that does not have one yet.
 func (s *service) otherKeys() {
 	s.capabilities()
 	for key, mode := range map[string]string{"pid": s.in.Pid, "ipc": s.in.Ipc, "uts": s.in.Uts, "cgroup": s.in.Cgroup, "userns_mode": s.in.UserNSMode} {
@@ -103,7 +103,7 @@ var (
 	usualCapabilities = []string{
 		"AUDIT_WRITE", "CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "MKNOD", "NET_BIND_SERVICE", "SETFCAP", "SETGID", "SETPCAP", "SETUID", "SYS_CHROOT",
 	}
-	// optionalCapabilities are asked for by programs that usually run without them.
+	// optionalCapabilities are commonly requested by software that usually runs without them.
 	optionalCapabilities = []string{"IPC_LOCK", "NET_RAW", "SYS_NICE", "SYS_PTRACE", "SYS_RESOURCE"}
 )
 
@@ -119,7 +119,7 @@ func (s *service) capabilities() {
 	}
 }
 
-// topKeys gives the verdicts on what belongs to no service.
+// topKeys reports findings for the top-level keys.
 func (t *translation) topKeys() {
 	p, used := t.project, map[string]bool{}
 	for _, s := range p.running() {
@@ -150,7 +150,7 @@ func (t *translation) topKeys() {
 // extensionKey holds what a compose file has no key for. Docker ignores it.
 const extensionKey = "x-steading"
 
-// extension reads x-steading into a struct, and refuses what that has no field for.
+// extension decodes x-steading into a struct, and rejects unknown fields.
 func (t *translation) extension(service string, all types.Extensions, into any, example string) {
 	if all[extensionKey] == nil {
 		return

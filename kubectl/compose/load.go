@@ -26,9 +26,9 @@ const maxComposeFile = 1 << 20
 // ErrNoFile means that neither the folder nor one above it has a compose file.
 var ErrNoFile = errors.New("there is no compose.yaml or docker-compose.yml in this folder or above it")
 
-// A Source says what to read, as the flags of docker compose do. The zero value reads what docker compose would read.
+// A Source specifies which files to read, like the flags of docker compose. The zero value reads what docker compose would read.
 type Source struct {
-	// Dir is the project's folder. Default: that of the first file, which is looked for from the working directory upwards.
+	// Dir is the project directory. Default: the directory of the first file, which is searched for from the working directory upward.
 	Dir string
 	// Files are merged in order. Default: COMPOSE_FILE, or the usual file with its override.
 	Files []string
@@ -40,7 +40,7 @@ type Source struct {
 	Checkout *Checkout
 }
 
-// A Project is what docker compose config prints, and where its values came from.
+// A Project is the resolved model that docker compose config prints, with the origins of its values.
 type Project struct {
 	*types.Project
 	// Warnings are those that docker compose would print, and those about profiles.
@@ -57,13 +57,13 @@ type Project struct {
 	referenced []string
 	// root is the repository's folder, or else the project's.
 	root string
-	// binds are each service's bind mounts, sorted by kind.
+	// binds are each service's classified bind mounts.
 	binds map[string][]bind
-	// binding is what [Project.Bind] was told.
+	// binding is the argument of [Project.Bind].
 	binding Binding
 	// boundVolumes has the directory of each named volume that is mounted as a bind mount.
 	boundVolumes map[string]string
-	// system is this computer's.
+	// system is the local operating system, as in runtime.GOOS.
 	system string
 }
 
@@ -84,9 +84,9 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 	return p, nil
 }
 
-// SortBinds looks at what the bind mounts show. [Load] has done so; call it again after the folder has got other files.
+// SortBinds classifies the bind mounts by inspecting their sources. [Load] calls it. Call it again after the project's files have changed.
 func (p *Project) SortBinds(ctx context.Context) {
-	if len(p.Services) <= steading.MostServices { // More are refused without a look at their folders.
+	if len(p.Services) <= steading.MostServices { // Larger projects are rejected without reading their directories.
 		p.sortBinds(ctx)
 	}
 }
@@ -175,7 +175,7 @@ func checkFiles(paths []string) error {
 	return nil
 }
 
-// logging guards the global logger, which is the only way in which the library warns.
+// logging guards the global logger, which is the compose library's only channel for warnings.
 var logging sync.Mutex
 
 // warningsOf returns what the library logs during a call, sorted.

@@ -30,7 +30,7 @@ func isBrokenYAML(file string) bool {
 	return err == nil && yaml.Unmarshal(text, new(any)) != nil
 }
 
-// unusedProfiles warns of enabled profiles that no service has, which docker takes in silence.
+// unusedProfiles returns warnings about enabled profiles that no service has. Docker accepts these silently.
 func (p *Project) unusedProfiles() (warnings []string) {
 	known := p.AllServices().GetProfiles()
 	slices.Sort(known)

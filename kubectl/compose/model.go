@@ -9,7 +9,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// Steps turn parts of the loading off, as the flags of docker compose config do. The zero value runs all of them.
+// Steps disable parts of the loading, like the flags of docker compose config. The zero value runs all parts.
 type Steps struct {
 	NoInterpolation, NoNormalization, NoPathResolution, NoConsistencyCheck bool
 }

@@ -50,7 +50,7 @@ func (s *service) mounts() {
 
 var mountPath = regexp.MustCompile(`^(/[^/:\x00-\x1f]+)+$`)
 
-// free reports whether something can be put at a path. The first that is put there stays.
+// free reports whether target is a valid path that no mount or file uses yet. The first mount or file at a path wins.
 func (s *service) free(key, target string) bool {
 	if !mountPath.MatchString(target) || !fits(target, 255) {
 		s.refuse(key, "nothing can be mounted at %q: write an absolute path without a colon", target)
@@ -116,14 +116,15 @@ func (s *service) volume(mount types.ServiceVolumeConfig) {
 	}
 }
 
-// builtFolders hold packages, or what a build makes of the source.
+// builtFolders are the names of directories that hold dependencies or build output.
 var builtFolders = []string{
 	"node_modules", "bower_components", "vendor", "venv", ".venv", "__pycache__", "deps", "_build", "build", "dist", "out", "target", "bin", "obj",
 	".angular", ".bundle", ".cache", ".git", ".gradle", ".next", ".nuxt", ".output", ".pnpm-store", ".svelte-kit", ".turbo", ".yarn",
 }
 
-// onlyShowsImage reports whether a volume without a name is there to keep the source tree from hiding what the image has built. A copy of
-// the source hides nothing, and a volume would keep the first image's packages for ever. At any other path the volume may hold data.
+// onlyShowsImage reports whether an anonymous volume only prevents the mounted source tree from hiding the image's build output. Such a
+// volume is not needed, because a copy of the source hides nothing, and it would keep the first image's packages forever. At any other
+// path, the volume may hold data.
 func (s *service) onlyShowsImage(mount types.ServiceVolumeConfig) bool {
 	if slices.Contains(s.project.binding.Volumes, names.ComposeVolume(mount.Source)) {
 		return false
@@ -160,7 +161,7 @@ func (s *service) bind(b bind) {
 		}
 		s.changed("volumes", "%s has to be in the image, because %s; edits arrive with the next up, and what is written there is not kept", source, b.why)
 		for _, name := range s.project.secretFiles(b.Source) {
-			relative, _ := filepath.Rel(b.Source, name) // It is below.
+			relative, _ := filepath.Rel(b.Source, name) // name is inside b.Source.
 			s.sendAlong(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
 		}
 	case bindSettings:
@@ -208,7 +209,7 @@ func (s *service) sendFile(key string, file localFile, target string) {
 	if failure := new(*fs.PathError); errors.As(err, failure) {
 		err = (*failure).Err
 	}
-	// Windows has no bit for that.
+	// Windows has no executable bit.
 	file.executable = file.executable || s.project.system == "windows" && folder.BeginsAsProgram(file.path)
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
@@ -221,7 +222,7 @@ func (s *service) addFile(f steading.File) {
 	s.out.Files = append(s.out.Files, f)
 }
 
-// readSmall reads at most one byte more than the Secret may have, which the limits then refuse.
+// readSmall reads at most one byte more than the Secret's size limit, so that the limit check rejects a larger file.
 func readSmall(name string) ([]byte, error) {
 	f, err := os.Open(name) //nolint:gosec // The user's own.
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ports lists those that can be exposed. All others answer too, so nothing is lost where the list is cut.
+// ports sets the list of ports that can be exposed. Unlisted ports are reachable too, so truncating the list loses nothing.
 func (s *service) ports() {
 	add := func(port uint64, protocol string) {
 		if port > 0 && port <= math.MaxUint16 && cmp.Or(protocol, "tcp") == "tcp" && !slices.Contains(s.out.Ports, int32(port)) && len(s.out.Ports) < maxPorts {
@@ -96,7 +96,7 @@ func (s *service) extraHosts() {
 
 var hostName = regexp.MustCompile(`^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$`)
 
-// alias lets a service answer to a name that one of this service's keys gives it.
+// alias adds name, which comes from a key of s, as a hostname of target. It reports whether the name resolves to target.
 func (s *service) alias(target *service, key, name string) (answers bool) {
 	host := strings.ToLower(name)
 	switch owner := s.hosts[host]; {
@@ -148,7 +148,7 @@ func (s *service) network(services []*service) {
 
 func (s *service) networkOwner() string {
 	name := s.in.Name
-	for range s.project.Services { // No chain is longer.
+	for range s.project.Services { // Bounds the length of the chain.
 		next, shared := strings.CutPrefix(s.project.Services[name].NetworkMode, types.ServicePrefix)
 		if !shared {
 			break

@@ -13,10 +13,11 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// chore matches the names that people give to services that end.
+// chore matches typical names of one-off services.
 var chore = regexp.MustCompile(`(?i)(^|[-_.])(init|setup|seed(er)?|bootstrap|migrat(e|or|ions?)|create[-_]?buckets?)($|[-_.])`)
 
-// once decides whether the environment waits for a service to end. A compose file says that only if another service does.
+// once determines whether a service is a one-off job, which the environment waits for to complete. A compose file states this only if
+// another service waits for the job's completion.
 func (s *service) once() {
 	var extension struct {
 		Once   *bool            `json:"once"`
@@ -38,7 +39,7 @@ func (s *service) once() {
 	}
 }
 
-// restartPolicy returns the key that says when the service is restarted, and what it says in the words of restart.
+// restartPolicy returns the key that sets the service's restart policy, and the policy as a value of the restart key.
 func (s *service) restartPolicy() (key, policy string) {
 	if s.in.Deploy == nil || s.in.Deploy.RestartPolicy == nil {
 		policy, _, _ = strings.Cut(s.in.Restart, ":")
@@ -54,13 +55,15 @@ func (s *service) restartPolicy() (key, policy string) {
 	}
 }
 
-// isServer reports whether a service has to keep running although its policy does not say so: it is a known server, or it publishes ports
-// and has no policy. If such a service exits, the change has to fail and be rolled back. Expose only documents ports, and so does not count.
+// isServer reports whether a service must keep running although its policy does not require it: it is a known server, or it publishes ports
+// and has no policy. If such a service exits, the change must fail and be rolled back. The key expose only documents ports, and so does not
+// count.
 func (s *service) isServer(policy string) bool {
 	return len(s.out.Ports) > 0 && (s.product().Port != 0 || len(s.in.Ports) > 0 && policy == "")
 }
 
-// restart lets a service stay finished once it has exited with 0. That puts an init in front of its command.
+// restart translates the restart policy, so that a service may stay finished after it exits with 0. Such a service runs its command under
+// an init process.
 func (s *service) restart() {
 	key, policy := s.restartPolicy()
 	always := policy == types.RestartPolicyAlways || policy == types.RestartPolicyUnlessStopped
@@ -132,7 +135,7 @@ func (s *service) order(services []*service) {
 		if asked && s.out.Once {
 			s.changed("depends_on", "it runs again when %s has lost its data, not whenever that restarts", name)
 		}
-		// Under docker an edit replaces no container, so an address that was looked up once stays good.
+		// Under docker an edit replaces no container, so a resolved IP address stays valid.
 		restart := !s.out.Once && (asked || !other.out.Once && !s.holdsState())
 		if !dependency.Required {
 			s.changed("depends_on", "it waits for %s, although that is not required", name)
@@ -141,7 +144,7 @@ func (s *service) order(services []*service) {
 	}
 }
 
-// holdsState reports whether a restart would cost more than a moment: it is the runtime, in which people work, or a known store.
+// holdsState reports whether a restart would be disruptive: the service is the runtime, in which users work, or a known data store.
 func (s *service) holdsState() bool {
 	return s.in.Name == s.options.Runtime || s.product().Port != 0 || s.product().Share == steading.ShareLarge
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// privatePaths are where a variable's value is kept out of the claim.
+// privatePaths are the compose fields in which interpolated values are kept out of the claim.
 var privatePaths = []tree.Path{
 	"services.*.environment.*", "services.*.command", "services.*.command.*", "services.*.entrypoint", "services.*.entrypoint.*",
 	"services.*.healthcheck.test", "services.*.healthcheck.test.*", "configs.*.content", "services.*.x-steading.hooks.*.*",
@@ -19,19 +19,20 @@ var privatePaths = []tree.Path{
 	"services.*.post_start.*.command", "services.*.post_start.*.command.*", "services.*.pre_stop.*.command", "services.*.pre_stop.*.command.*",
 }
 
-// publicPaths are where it has to stand in the claim.
+// publicPaths are the compose fields whose interpolated values must appear in the claim.
 var publicPaths = []tree.Path{
 	"services.*.image", "services.*.ports.*", "services.*.expose.*", "services.*.container_name", "services.*.hostname",
 	"services.*.user", "services.*.working_dir", "services.*.networks.*.aliases.*", "services.*.volumes.*", "services.*.volumes.*.source",
 }
 
-// origins know which texts were made with a variable of .env or of the shell. The library forgets that, so they watch it interpolate.
+// origins records which strings were interpolated with a variable from .env or the shell. The compose library discards this information, so
+// origins hooks into its interpolation.
 type origins struct {
-	// private has each text of privatePaths that a variable went into, and that text as it was written.
+	// private maps each interpolated string in privatePaths to its original text.
 	private map[string]string
-	// literal has the other texts of privatePaths.
+	// literal is the set of the other strings in privatePaths.
 	literal map[string]bool
-	// public has the names of the variables that went into publicPaths.
+	// public is the set of the variables that are used in publicPaths.
 	public map[string]bool
 	// upward has the sources of mounts that are written with a leading "..". The library makes them absolute.
 	upward []string
@@ -43,7 +44,8 @@ func newOrigins() *origins {
 	return &origins{private: map[string]string{}, literal: map[string]bool{}, public: map[string]bool{}}
 }
 
-// watch hooks into a load. Only a cast learns a text's path, and the library calls it right after the substitution.
+// watch installs the interpolation hooks. Only a type cast is tied to a string's path, and the library calls it right after the
+// substitution.
 func (o *origins) watch(options *loader.Options) {
 	if options.Interpolate == nil {
 		return
@@ -93,7 +95,7 @@ func (o *origins) gave(name, value string) bool {
 	if o.made(value) || o.made(name+"="+value) {
 		return true
 	}
-	// A variable that is only named inherits its value.
+	// A variable that is listed without a value inherits one.
 	return !o.literal[value] && !o.literal[name+"="+value] && slices.ContainsFunc(o.scopes, func(scope template.Mapping) bool {
 		inherited, _ := scope(name)
 		return inherited == value
@@ -105,7 +107,8 @@ func (o *origins) made(text string) bool {
 	return ok
 }
 
-// privateWords reports of each word of a command whether a variable went into it. The command may have been written as one string.
+// privateWords reports, for each word of a command, whether it contains an interpolated value. The command may have been written as one
+// string.
 func (o *origins) privateWords(command []string) []bool {
 	private := make([]bool, len(command))
 	for i, word := range command {
@@ -122,7 +125,7 @@ func (o *origins) privateWords(command []string) []bool {
 	return private
 }
 
-// split a line into words as the library does. It returns none for a line that is no command.
+// split splits a line into words as the compose library does. It returns nil if the line is not a valid command.
 func split(line string) []string {
 	var words types.ShellCommand
 	_ = words.DecodeMapstructure(line)

@@ -61,7 +61,7 @@ func (s *service) variables() {
 // same whether or not the registry answers.
 func (s *service) unsetVariable(name string) {
 	switch {
-	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"): // The claim cannot name these.
+	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"): // These names are not valid in a claim.
 	case s.in.Name != s.options.Runtime:
 		s.out.UnsetEnv = append(s.out.UnsetEnv, name)
 		if InCloudRegistry(s.out.Image) && len(s.in.Entrypoint) == 0 && s.imageMaySet(name) {
@@ -128,7 +128,7 @@ func (s *service) command() {
 
 var userName = regexp.MustCompile(`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]{0,31})(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]{0,31}))?$`)
 
-// IsUser reports whether a claim takes a text as a container's user.
+// IsUser reports whether text is valid as a container's user in a claim.
 func IsUser(text string) bool { return userName.MatchString(text) }
 
 // maxStopSeconds is the longest time that a service may take to stop.
@@ -179,13 +179,13 @@ func (s *service) health() {
 		return min(cmp.Or(time.Duration(*cmp.Or(d, new(types.Duration))), fallback), time.Hour)
 	}
 	retries := min(cmp.Or(*cmp.Or(h.Retries, new(uint64)), 3), maxWithin)
-	// Docker's defaults. It calls a container unhealthy after this time at the latest.
+	// The fallbacks are docker's defaults. Docker marks a container as unhealthy after this time at the latest.
 	timeout := or(h.StartPeriod, 0) + time.Duration(retries)*(or(h.Interval, 30*time.Second)+or(h.Timeout, 30*time.Second))
 	s.out.Ready = &steading.ReadyCheck{Command: command, WithinSeconds: seconds(timeout, leastWithin, maxWithin)}
 	if cmp.Or(h.Interval, h.Timeout, h.StartPeriod, h.StartInterval) != nil || h.Retries != nil {
 		s.changed("healthcheck", "it runs each second until it passes, then every ten, and may take ten; its times and retries only say how long a start may take")
 	}
-	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Few checks use their timeout up.
+	if timeout-time.Duration(retries)*or(h.Timeout, 30*time.Second) > maxWithin*time.Second { // Few checks use their whole timeout.
 		s.changed("healthcheck", "a start may take %d minutes, which is the most", maxWithin/60)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/internal/databases"
 )
 
-// shares are the sizes of well-known images that the catalogue of databases does not have, by the last part of their name.
+// shares lists the sizes of well-known images that are not in the database catalog, by the last part of the image name.
 var shares = map[steading.ServiceShare][]string{
 	steading.ShareLarge: {"azure-sql-edge", "cassandra", "cp-kafka", "kafka", "keycloak", "kibana", "logstash", "neo4j", "redpanda", "timescaledb"},
 	steading.ShareSmall: {"adminer", "caddy", "haproxy", "httpd", "mailhog", "mailpit", "nginx", "traefik"},
@@ -34,7 +34,8 @@ func productOf(s types.ServiceConfig) databases.Entry {
 	return databases.ByImage(name)
 }
 
-// product is what a service runs. One that runs once serves nothing, and of a database's image it uses only the client.
+// product returns the catalog entry for the software that a service runs. A one-off service serves no port, and uses only the client from a
+// database's image.
 func (s *service) product() databases.Entry {
 	switch p := productOf(s.in); {
 	case !s.out.Once:
@@ -60,7 +61,7 @@ func Official(image string) bool {
 
 var majorVersion = regexp.MustCompile(`^(?:pg)?([1-9][0-9]{0,3})`)
 
-// store has a known database dumped by backups. Where a dump could fail or miss something, its volumes are copied instead.
+// store configures backups to dump a known database. If a dump could fail or be incomplete, the volumes are copied instead.
 func (s *service) store() {
 	p := productOf(s.in)
 	_, tag := nameAndTag(s.in.Image)
@@ -80,7 +81,7 @@ func (s *service) store() {
 	login := slices.ContainsFunc(s.out.Env, func(v steading.ServiceVariable) bool {
 		return slices.Contains(p.Logins, v.Name) && (v.Value != "" || v.From != nil)
 	})
-	// A command or a file may set a password or a port, which the recipe would not know.
+	// A command or a configuration file may set a password or a port that the dump recipe does not use.
 	line := strings.Join(slices.Concat(s.in.Entrypoint, s.in.Command), " ")
 	moved := strings.Contains(line, "port") || strings.Contains(line, " -p ") || strings.HasPrefix(line, "-p ") || s.in.Environment["PGPORT"] != nil
 	open := len(p.Logins) == 0 && !strings.Contains(line, "pass") && !strings.Contains(line, ".conf") && !strings.Contains(line, "acl")

@@ -14,7 +14,8 @@ import (
 // The platform raises lower limits to these.
 const leastMemory, leastCores = 64 << 20, 0.05
 
-// resources keeps the limits that the file states. The platform splits the rest of the size by the shares.
+// resources translates the limits in the compose file. The platform divides the rest of the environment's size among the services by their
+// shares.
 func (s *service) resources() {
 	deploy := *cmp.Or(s.in.Deploy, &types.DeployConfig{})
 	limits, reserved := *cmp.Or(deploy.Resources.Limits, &types.Resource{}), *cmp.Or(deploy.Resources.Reservations, &types.Resource{})
@@ -62,7 +63,7 @@ func (s *service) cpuKey() string {
 	return "deploy"
 }
 
-// mebibytes rounds up, since the claim takes no smaller unit. It is empty for no amount.
+// mebibytes rounds up to whole mebibytes, the smallest unit that the claim accepts. It returns "" if bytes is not positive.
 func mebibytes(bytes types.UnitBytes) steading.Bytes {
 	if bytes <= 0 {
 		return ""

@@ -11,7 +11,7 @@ const runtimeName = "devops"
 // Limits of spec.runtime.
 const maxRuntimePorts, maxRuntimeVariables, maxRuntimeValue = 16, 64, 4096
 
-// becomeRuntime makes the service spec.runtime.
+// becomeRuntime converts the service into spec.runtime.
 func (s *service) becomeRuntime() {
 	out := s.out
 	r := &steading.Runtime{
@@ -20,7 +20,7 @@ func (s *service) becomeRuntime() {
 		User: out.User, Files: out.Files, Setup: out.Setup, Stores: out.Stores, Hooks: out.Hooks, Common: out.Common,
 	}
 	s.Spec.Runtime = r
-	if len(s.project.running()) == 1 { // Nobody is there to call it by another name.
+	if len(s.project.running()) == 1 { // There is no other service that could use an alias.
 		r.Aliases = nil
 	}
 	for _, port := range out.Ports[:min(len(out.Ports), maxRuntimePorts)] {
@@ -28,7 +28,7 @@ func (s *service) becomeRuntime() {
 	}
 	for _, v := range out.Env {
 		switch {
-		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0: // Those in the runtime's envFrom stay as written.
+		case v.From != nil && len(names.AddressesIn(string(s.Secret[v.From.Key]))) > 0: // References are not expanded in the runtime's envFrom.
 			r.Env = append(r.Env, steading.Variable(v))
 		case v.From != nil:
 			s.SetRuntimeSecret(v.Name, string(s.Secret[v.From.Key]))

@@ -11,9 +11,9 @@ import (
 	"github.com/steading-dev/steading/test/fields"
 )
 
-// A dev container's service becomes the runtime. Each field reaches it, or the report says that it does not.
+// A dev container's service becomes the runtime. Each field must be carried over, or be mentioned in the report.
 func TestNoFieldOfAServiceIsDroppedForADevContainer(t *testing.T) {
-	// The runtime has its own name, terminal and share, and never ends. No compose key sets the others.
+	// The runtime has its own name, terminal and share, and never exits. No compose key sets the other fields.
 	own := map[string]bool{
 		"Name": true, "Terminal": true, "Share": true, "Once": true, "EnvFrom": true, "ExtendedResources": true, "Update": true, "Restart": true, "Retries": true,
 		"UnsetEnv": true, // The report names such a variable of a dev container.
@@ -29,7 +29,7 @@ func TestNoFieldOfAServiceIsDroppedForADevContainer(t *testing.T) {
 		before := become(out)
 		set()
 		top, _, _ := strings.Cut(field, ".")
-		// The value of a variable with from, and the parts of an amount, are not looked at here.
+		// The value of a variable with from, and the parts of a quantity, are not checked here.
 		if !own[top] && top != "CPU" && !strings.HasPrefix(field, "Env.From") && reflect.DeepEqual(before, become(out)) {
 			t.Errorf("%s is dropped without a word: carry it over in becomeRuntime, or report it there", field)
 		}

@@ -6,8 +6,8 @@ import (
 	"github.com/compose-spec/compose-go/v2/types"
 )
 
-// TakeSource removes the bind mount by which a service sees a folder, for a caller that brings the folder itself. The results are empty
-// if the service has none.
+// TakeSource removes the bind mount through which a service sees a directory, for a caller that provides the directory itself. It returns
+// empty strings if the service has no such mount.
 func (p *Project) TakeSource(service, folder string) (source, target string) {
 	i := slices.IndexFunc(p.binds[service], func(b bind) bool { return inside(b.Source, folder) })
 	if i < 0 {
@@ -27,5 +27,5 @@ func (p *Project) CopyOf(folder, to string) Copy {
 	return c
 }
 
-// LooksSecret reports whether a variable that is written in a file has to stay out of the claim all the same.
+// LooksSecret reports whether a variable appears to be a secret, and so must be kept out of the claim even though it is written in a file.
 func LooksSecret(name, value string) bool { return value != "" && looksSecret(name, value) }

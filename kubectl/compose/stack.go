@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Stack is what a project becomes.
+// A Stack is the result of translating a project.
 type Stack struct {
 	// Spec has the services, the volumes, and the runtime if there is one.
 	Spec steading.EnvironmentSpec
@@ -17,12 +17,12 @@ type Stack struct {
 	Secret map[string][]byte
 	// RuntimeSecret has the runtime's secret variables, for the Secret of [names.ComposeRuntimeSecret].
 	RuntimeSecret map[string][]byte
-	// Names has each service's name in the claim.
+	// Names maps each compose service name to its name in the claim.
 	Names  map[string]string
 	Report Report
 	// Sync is nil unless a service mounts the project's folder, or has develop.watch.
 	Sync *Sync
-	// Pulled are the containers whose pull_policy asks for the newest image of their tag.
+	// Pulled are the containers whose pull_policy requests the newest image of their tag.
 	Pulled []string
 	// Entrypoints are the services whose command is an entrypoint without arguments.
 	Entrypoints []string
@@ -45,13 +45,13 @@ func (s *Stack) SetRuntimeSecret(name, value string) {
 	}
 }
 
-// hide puts a value into the Secret.
+// hide stores a value in the Secret, and returns a reference to it.
 func (s *Stack) hide(key string, value []byte) *steading.KeyReference {
 	s.Secret[key] = value
 	return &steading.KeyReference{VariablesFrom: steading.VariablesFrom{Kind: "Secret", Name: names.ComposeSecret(s.environment)}, Key: key}
 }
 
-// dropUnused removes what only the runtime had referred to.
+// dropUnused removes the Secret keys that only the runtime referred to.
 func (s *Stack) dropUnused() {
 	used := References(s.Spec, names.ComposeSecret(s.environment))
 	maps.DeleteFunc(s.Secret, func(key string, _ []byte) bool {
@@ -59,8 +59,8 @@ func (s *Stack) dropUnused() {
 	})
 }
 
-// Beside renames the Secret's keys so that none overwrites stored data with another value. A changed value is then a change of the
-// claim like any other: it restarts its services once, can be waited for, and a rollback still finds the old one.
+// Beside renames the Secret's keys so that none overwrites a different stored value. A changed value then changes the claim like any other
+// edit: it restarts its services once, it can be waited for, and a rollback still finds the old value.
 func (s *Stack) Beside(stored map[string][]byte) {
 	renamed, secret := map[string]string{}, map[string][]byte{}
 	for key, value := range s.Secret {
@@ -73,7 +73,7 @@ func (s *Stack) Beside(stored map[string][]byte) {
 	}
 }
 
-// keyBeside returns the revision of a key that has the value, or else the first that is free.
+// keyBeside returns the revision of key that already stores the value, or else the first unused revision.
 func keyBeside(stored map[string][]byte, key string, value []byte) string {
 	var found string
 	for candidate, data := range stored {
@@ -89,7 +89,7 @@ func keyBeside(stored map[string][]byte, key string, value []byte) string {
 	return found
 }
 
-// References returns those of the containers to the keys of a Secret.
+// References returns the containers' references to the keys of a Secret.
 func References(spec steading.EnvironmentSpec, secret string) []*steading.KeyReference {
 	var all []*steading.KeyReference
 	for _, s := range spec.Containers() {

@@ -13,42 +13,42 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Options complete a project.
+// Options configure [Translate].
 type Options struct {
 	// Tenant and Name of the environment.
 	Tenant, Name string
-	// Images replace those of services, and of the services that run what these build. A service that is built and not here stays
-	// without an image.
+	// Images overrides the images of services, and of the services that run the images which those build. A service that has a build and no
+	// entry here gets no image.
 	Images map[string]string
 	// Runtime names the service that becomes spec.runtime. Its source tree is left to the caller. Default: none.
 	Runtime string
-	// Expose names the services that get an address, each as SERVICE or SERVICE:PORT. Default: none.
+	// Expose lists the services that get a URL, each as SERVICE or SERVICE:PORT. Default: none.
 	Expose []string
-	// Forwarded is whether the caller puts all ports on localhost, or has no use for them there.
+	// Forwarded is true if the caller forwards all ports to localhost, or does not need them there.
 	Forwarded bool
 	// OwnImages is whether the images are built for this environment alone, so that build arguments may use its URLs.
 	OwnImages bool
-	// Inspect tells what an image says of itself. Default: nobody is asked.
+	// Inspect fetches an image's configuration. Default: no registry is queried.
 	Inspect Inspect
 }
 
-// A translation is a stack while it is put together.
+// A translation is a Stack under construction.
 type translation struct {
 	*Stack
 	project *Project
 	options Options
-	// hosts has the service that answers to each name, in lower case.
+	// hosts maps each lowercase hostname to the service that it resolves to.
 	hosts map[string]string
 }
 
-// A service is one of the file, and what it becomes.
+// A service pairs a compose service with its translation.
 type service struct {
 	*translation
 	in  types.ServiceConfig
 	out steading.Service
 }
 
-// Translate a project. The stack is complete only if its report refuses nothing.
+// Translate converts a project into a stack. The stack is complete only if its report has no refused key.
 func Translate(p *Project, o Options) *Stack {
 	t := &translation{Stack: NewStack(o.Name), project: p, options: o, hosts: map[string]string{}}
 	running := p.running()
@@ -131,7 +131,7 @@ func find(services []*service, name string) *service {
 	return nil
 }
 
-// Limits of a service that apis has as markers only.
+// Limits of a service, which apis defines only in kubebuilder markers.
 const (
 	maxMounts, maxPorts, maxAliases, maxLocalhost = 32, 32, 8, 8
 	maxWords, maxWordsOfCheck                     = 128, 32

@@ -18,10 +18,10 @@ import (
 
 const maxAnswer = 1 << 20
 
-// ErrNoLogin means that an address answers, but not as a login that signs terminals in.
+// ErrNoLogin means that a URL responds, but is not a login service that supports command-line sign-in.
 var ErrNoLogin = errors.New("it is no login of Steading, or its operator has not set login.apiServer in the chart")
 
-// client follows no redirect, which would take a session to another host. Its timeout is above the login's own.
+// client does not follow redirects, which could send a session to another host. Its timeout is longer than the login service's.
 var client = &http.Client{
 	Timeout:       time.Minute + 15*time.Second,
 	CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
@@ -36,7 +36,7 @@ var Transport = &http.Transport{
 		}
 		return http.ProxyFromEnvironment(r)
 	},
-	// As in a browser, a name below localhost is this computer, whatever the resolver says.
+	// As in a browser, subdomains of localhost resolve to the loopback address, regardless of DNS.
 	DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
 		if host, port, _ := net.SplitHostPort(address); site.Local(host) {
 			address = net.JoinHostPort("127.0.0.1", port)
@@ -46,7 +46,7 @@ var Transport = &http.Transport{
 	TLSHandshakeTimeout: 10 * time.Second, DisableKeepAlives: true,
 }
 
-// Describe asks a login how to reach its platform.
+// Describe fetches the platform's connection settings from a login service.
 func Describe(ctx context.Context, login string) (p signin.Platform, _ error) {
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, login+signin.PlatformPath, nil)
 	if err != nil {
@@ -62,7 +62,7 @@ func Describe(ctx context.Context, login string) (p signin.Platform, _ error) {
 	return p, nil
 }
 
-// Ask sends a request to one of a login's paths. The answer can have a session beside an error.
+// Ask sends a request to an endpoint of a login service. The response can contain a session even if an error is returned.
 func Ask(ctx context.Context, login, path string, q signin.Request) (a signin.Answer, _ error) {
 	body, err := json.Marshal(q)
 	if err != nil {
@@ -86,7 +86,8 @@ func Ask(ctx context.Context, login, path string, q signin.Request) (a signin.An
 	return a, nil
 }
 
-// send leaves the answer empty if it is no JSON, such as an ingress controller's page.
+// send sends a request and decodes the response into answer. It leaves answer empty if the response is not JSON, such as an ingress
+// controller's error page.
 func send(r *http.Request, answer any) (status int, _ error) {
 	response, err := client.Do(r)
 	if failed, ok := errors.AsType[*url.Error](err); ok {

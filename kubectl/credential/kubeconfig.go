@@ -36,8 +36,8 @@ func FileOf(e *api.ExecConfig) (File, bool) {
 	return File(e.Args[1]), true
 }
 
-// InProcess has a configuration get its tokens from the session itself. It then also follows a change of the person's groups. It
-// returns the source of the tokens, or nil if the configuration does not use a session.
+// InProcess changes config to get its tokens directly from the session, so that it also picks up changes to the user's groups. It returns
+// the token source, or nil if config does not use a session.
 func InProcess(config *rest.Config) signin.Source {
 	f, ok := FileOf(config.ExecProvider)
 	if !ok || config.BearerToken != "" {
@@ -49,7 +49,8 @@ func InProcess(config *rest.Config) signin.Source {
 	return source
 }
 
-// Program returns this program's path. It prefers the one that it was started by: krew's link outlives an upgrade, and its target does not.
+// Program returns the path of this binary. It prefers the path by which the binary was started, because krew's symbolic link survives an
+// upgrade and its target does not.
 func Program() (string, error) {
 	if found, err := exec.LookPath(os.Args[0]); err == nil {
 		return filepath.Abs(found)

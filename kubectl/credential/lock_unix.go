@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// lock waits until no other process holds the file. Closing it lets go.
+// lock blocks until it has an exclusive lock on the file. Closing the file releases the lock.
 func lock(f *os.File) error {
 	for {
 		err := syscall.Flock(int(f.Fd()), syscall.LOCK_EX) //nolint:gosec,nolintlint // Descriptors are small.

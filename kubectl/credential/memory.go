@@ -13,7 +13,7 @@ type Memory struct {
 	session Session
 }
 
-// InMemory returns the session with which a login service has answered a sign-in.
+// InMemory returns an in-memory session from a login service's sign-in response.
 func InMemory(login string, a signin.Answer) *Memory {
 	return &Memory{session: Session{Login: login, Sealed: a.Session, Grant: a.Grant, RenewAt: a.Grant.RenewAt()}}
 }

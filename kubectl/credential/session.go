@@ -1,7 +1,8 @@
-// Package credential keeps the sessions of kubectl steading login on this computer, and trades them for tokens at the platform's login.
+// Package credential stores the sessions of kubectl steading login on the local computer, and exchanges them for tokens at the platform's
+// login service.
 //
-// A kubeconfig holds no secret. It names the session's file, and runs the plugin for a token. The plugin's own commands read that file
-// themselves, which saves the start of a second process.
+// A kubeconfig holds no secret. It refers to the session's file, and runs the plugin to get a token. The plugin's own commands read that
+// file directly, which avoids starting a second process.
 package credential
 
 import (
@@ -20,11 +21,11 @@ import (
 	"github.com/steading-dev/steading/gate/signin"
 )
 
-// A Session is what this computer keeps of a sign-in.
+// A Session is the locally stored state of a sign-in.
 type Session struct {
-	// Login is the URL of the platform's login.
+	// Login is the URL of the platform's login service.
 	Login string `json:"login"`
-	// Sealed is the session itself, which only the login can read.
+	// Sealed is the session itself, which only the login service can read.
 	Sealed  string `json:"sealed"`
 	Invited bool   `json:"invited,omitempty"`
 	// Context names the context, the cluster and the user in the file Kubeconfig.
@@ -78,7 +79,7 @@ func (f File) Read() (s Session, _ error) {
 	return s, err
 }
 
-// Write replaces the file at once, so that no reader sees half of it.
+// Write replaces the file atomically, so that no reader sees a partial file.
 func (f File) Write(s Session) error {
 	text, err := json.Marshal(s)
 	if err != nil {
@@ -99,7 +100,7 @@ func (f File) Write(s Session) error {
 	return os.Rename(next.Name(), string(f))
 }
 
-// Remove forgets the session.
+// Remove deletes the session file and its lock file.
 func (f File) Remove() error {
 	for _, name := range []string{string(f), f.lockFile()} {
 		if err := os.Remove(name); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -111,12 +112,12 @@ func (f File) Remove() error {
 
 func (f File) lockFile() string { return string(f) + ".lock" }
 
-// Current returns the session with a valid token that is not the refused one.
+// Current returns the session with a valid token. It renews the token if that is due, or if the token equals refused.
 func (f File) Current(ctx context.Context, refused string) (Session, error) {
 	if s, err := f.Read(); err != nil || s.serves(refused) {
 		return s, err
 	}
-	// Only one process renews, since a provider may end a session whose refresh token comes twice.
+	// Only one process renews at a time, because an identity provider may revoke a session whose refresh token is used twice.
 	held, err := os.OpenFile(f.lockFile(), os.O_CREATE|os.O_RDWR, 0o600)
 	if err != nil {
 		return Session{}, err
@@ -129,7 +130,7 @@ func (f File) Current(ctx context.Context, refused string) (Session, error) {
 	if err != nil || s.serves(refused) {
 		return s, err
 	}
-	// A request that gives up must not lose the answer, which may have the only valid refresh token.
+	// Ignore cancellation, because the response may contain the only valid refresh token.
 	answer, failed := Ask(context.WithoutCancel(ctx), s.Login, signin.TokenPath, signin.Request{Session: s.Sealed})
 	if answer.Session == "" {
 		return s, failed
@@ -138,7 +139,7 @@ func (f File) Current(ctx context.Context, refused string) (Session, error) {
 	return s, errors.Join(failed, f.Write(s))
 }
 
-// Source returns the session's tokens, and reads the file once for each.
+// Source returns a source of the session's tokens, which reads the file once per token.
 func (f File) Source() signin.Source {
 	var (
 		mu   sync.Mutex

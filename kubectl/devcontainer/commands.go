@@ -10,11 +10,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// longestWord is what a claim takes as one argument or value.
+// longestWord is the maximum length of one argument or value in a claim.
 const longestWord = 4096
 
-// commands turns the lifecycle commands into set-up steps. A stop is no rebuild, so the commands of the container's creation run again
-// only if the stop has dropped what they wrote.
+// commands translates the lifecycle commands into setup steps. A stop is not a rebuild, so the container creation commands run again only
+// if the stop has discarded what they wrote.
 func (t *translation) commands() {
 	for _, c := range []struct {
 		key string
@@ -34,7 +34,7 @@ func (t *translation) commands() {
 		t.step("postStartCommand", start, local, "")
 		start = ""
 	}
-	// An editor waits for neither, so they may run a server.
+	// An editor waits for neither command, so they may run a server.
 	var later []string
 	for _, script := range []string{start, attach} {
 		if script != "" {
@@ -49,7 +49,7 @@ func (t *translation) commands() {
 	}
 }
 
-// script returns a command as a script of sh, or "". Local is as of [Plan.expand].
+// script returns a command as an sh script, or "". The result local has the same meaning as in [Plan.expand].
 func (t *translation) script(c command) (script string, local bool) {
 	expand := func(text string) string {
 		expanded, isLocal := t.expand(text)

@@ -28,7 +28,7 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// repository makes a folder called shop of names and contents in turn. With a remote it is a git repository.
+// repository creates a directory named shop from alternating file names and contents. If remote is set, the directory is a git repository.
 func repository(t *testing.T, remote string, files ...string) string {
 	t.Helper()
 	folder := filepath.Join(t.TempDir(), "shop")

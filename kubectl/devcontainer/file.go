@@ -1,7 +1,8 @@
-// Package devcontainer turns a devcontainer.json into an Environment's runtime. It talks to no cluster, and runs none of the file's commands.
+// Package devcontainer translates a devcontainer.json into an Environment's runtime. It does not access a cluster, and runs none of the
+// file's commands.
 //
-// [Load] reads the file, and [File.Plan] decides where the source goes. [Plan.Apply] writes the runtime, and says of every key whether it
-// was kept, changed or refused. The specification is at https://containers.dev/implementors/json_reference.
+// [Load] reads the file, and [File.Plan] determines where the source code goes. [Plan.Apply] generates the runtime, and reports every key
+// as kept, changed or refused. The specification is at https://containers.dev/implementors/json_reference.
 package devcontainer
 
 import (
@@ -24,7 +25,7 @@ const largestFile = 1 << 20
 // ErrNoFile means that a folder has no devcontainer.json.
 var ErrNoFile = errors.New("there is no .devcontainer/devcontainer.json or .devcontainer.json in this folder")
 
-// A File is a devcontainer.json. Its texts still have their variables.
+// A File is a parsed devcontainer.json. The variables in its strings are not expanded yet.
 type File struct {
 	// Path of the file, and of the folder that an editor would open.
 	Path, Workspace string
@@ -74,7 +75,7 @@ type config struct {
 
 	Customizations struct {
 		Steading struct {
-			// Once names the commands that run once, wherever they write.
+			// Once lists the commands that run only once, regardless of where they write.
 			Once []string `json:"once"`
 		} `json:"steading"`
 	} `json:"customizations"`

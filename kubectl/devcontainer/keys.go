@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// kept are the keys that work as they do under docker, unless the report says otherwise. The first ones only describe.
+// kept lists the keys that work as they do under docker, unless the report has another finding for them. The first entries are only
+// descriptive.
 var kept = []string{
 	"$schema", "name", "image", "build", "dockerFile", "context", "dockerComposeFile", "service", "runServices", "workspaceFolder",
 	"workspaceMount", "mounts", "containerEnv", "remoteEnv", "overrideCommand", "init", "privileged", "runArgs", "waitFor", "features",
@@ -23,7 +24,7 @@ const (
 	ofRights    = "it has no effect: the container has the default capabilities and system calls"
 )
 
-// differences say what becomes of the keys that have no counterpart.
+// differences explains how the keys that have no equivalent are handled.
 var differences = map[string]string{
 	"capAdd": ofRights, "securityOpt": ofRights,
 	"extensions": ofTheEditor, "settings": ofTheEditor,

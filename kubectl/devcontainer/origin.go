@@ -13,9 +13,9 @@ import (
 
 // An origin is where the working tree can be cloned from.
 type origin struct {
-	// root is the repository's folder, or else the workspace. The rest is empty without a remote on another computer.
+	// root is the repository's directory, or else the workspace. url and ref are empty if there is no remote on another computer.
 	root, url, ref string
-	// unpushed is whether the working tree has what a clone will lack.
+	// unpushed is true if the working tree has changes that a clone would not have.
 	unpushed bool
 }
 
@@ -51,7 +51,7 @@ func originOf(ctx context.Context, workspace string) origin {
 	return o
 }
 
-// folder is what the platform calls the clone.
+// folder returns the directory name that the platform uses for the clone.
 func (o origin) folder() string {
 	name := path.Base(o.url)
 	return strings.TrimSuffix(name[strings.LastIndex(name, ":")+1:], ".git")

@@ -14,44 +14,45 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// defaultHome holds the source, unless the file names a place that can be kept.
+// defaultHome is the directory for the source code, unless the file specifies a path that can be persisted.
 const defaultHome = "/workspaces"
 
-// Options say how the source gets into the environment.
+// Options configure how the source code gets into the environment.
 type Options struct {
-	// Copy lays the working tree over the image, in place of a clone.
+	// Copy adds the working tree to the image, instead of cloning the repository.
 	Copy bool
-	// Secret of the tenant with the repository's credential.
+	// Secret names the tenant's Secret that contains the repository's credential.
 	Secret string
-	// SkipCommands leaves the lifecycle commands out, so that one can get in and try them.
+	// SkipCommands omits the lifecycle commands, so that the user can open a shell and run them manually.
 	SkipCommands bool
 }
 
-// A Plan is a file, with the place of its source.
+// A Plan is a File together with the location of its source code in the container.
 type Plan struct {
 	*File
 	// Project is nil without a compose file.
 	Project *compose.Project
-	// Runtime is the name by which people call the container.
+	// Runtime is the name by which users refer to the container.
 	Runtime string
 	// Folder is the workspace in the container.
 	Folder string
-	// Inspect may be set before [Plan.Apply], for the users in the image's label. So may OnMachine, where the image's user is the only one.
+	// Inspect and OnMachine may be set before [Plan.Apply]. Inspect reads the users from the image's label. OnMachine means that only the
+	// image's user is available.
 	Inspect   compose.Inspect
 	OnMachine bool
 
 	options Options
 	origin  origin
-	// wanted is where the file has the repository in the container, and root is where it will be. Home is what is kept.
+	// wanted is the repository's container path according to the file, and root is its actual path. home is the persistent directory.
 	wanted, root, home string
 	// mounted is whether root is a mount of the clone, which itself is in the home.
 	mounted bool
 }
 
-// Plan reads the compose files and asks git. Of from it uses the profiles and the files of variables.
+// Plan reads the compose files and queries git. It uses only the profiles and the env files of from.
 func (f *File) Plan(ctx context.Context, o Options, from compose.Source) (*Plan, error) {
 	p := &Plan{File: f, Runtime: "dev", options: o, origin: originOf(ctx, f.Workspace)}
-	below, _ := filepath.Rel(p.origin.root, f.Workspace) // One holds the other.
+	below, _ := filepath.Rel(p.origin.root, f.Workspace) // The root contains the workspace.
 	p.wanted = path.Join(defaultHome, filepath.Base(p.origin.root))
 	p.Folder = cmp.Or(p.text(f.WorkspaceFolder), path.Join(p.wanted, filepath.ToSlash(below)))
 	if m := f.WorkspaceMount; m != nil && m.Target != "" {
@@ -69,7 +70,8 @@ func (f *File) Plan(ctx context.Context, o Options, from compose.Source) (*Plan,
 	return p, nil
 }
 
-// rootBelow returns where a mount of a local folder has the repository. Any other mount stands for the repository.
+// rootBelow returns the repository's container path under a mount of a local directory that contains it. Any other mount is treated as the
+// repository itself.
 func (p *Plan) rootBelow(source, target string) string {
 	if below, err := filepath.Rel(source, p.origin.root); err == nil && filepath.IsLocal(below) {
 		return path.Join(target, filepath.ToSlash(below))
@@ -100,10 +102,10 @@ func (p *Plan) loadProject(ctx context.Context, from compose.Source) (err error)
 	return nil
 }
 
-// homePath is what a claim takes as the home.
+// homePath matches the paths that a claim accepts for the home.
 var homePath = regexp.MustCompile(`^/\w[\w.-]*(/[.]?\w[\w.-]*)*$`)
 
-// place puts the repository where the file has it, if it can be kept there.
+// place puts the repository at the path that the file specifies, if it can be persisted there.
 func (p *Plan) place() {
 	p.root, p.home = p.wanted, path.Dir(p.wanted)
 	switch name := path.Base(p.wanted); {
@@ -134,7 +136,7 @@ func within(name, folder string) bool {
 // HasFeatures reports whether the runtime's image has to be built by the reference CLI.
 func (p *Plan) HasFeatures() bool { return len(p.Features) > 0 }
 
-// Builds returns the images to make, the runtime's among them.
+// Builds returns the images to build, including the runtime's.
 func (p *Plan) Builds() []compose.Build {
 	var others []compose.Build
 	own := compose.Build{Service: p.Runtime, Image: p.text(p.Image), Config: p.buildConfig()}

@@ -16,10 +16,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// maxVariables is how many a claim's runtime may have. Further ones go into the Secret.
+// maxVariables is the maximum number of variables of a claim's runtime. Additional ones are stored in the Secret.
 const maxVariables = 64
 
-// A translation is a runtime while it is put together.
+// A translation is a runtime under construction.
 type translation struct {
 	*Plan
 	stack   *compose.Stack
@@ -31,7 +31,8 @@ type translation struct {
 	localPreamble bool
 }
 
-// Apply makes the dev container the stack's runtime, or completes the one that the compose file gave. An image takes the place of the file's.
+// Apply sets the stack's runtime from the dev container, or completes the runtime from the compose file. A non-empty image overrides the
+// file's image.
 func (p *Plan) Apply(stack *compose.Stack, image string) {
 	if stack.Spec.Runtime == nil {
 		stack.Spec.Runtime = &steading.Runtime{Image: p.text(p.Image)}
@@ -127,7 +128,7 @@ func (t *translation) variable(key, name, written string) {
 }
 
 func (t *translation) mounts() {
-	// A volume within the source, as for node_modules, is kept there anyway. Mounted, it would be in the way of the clone.
+	// A volume inside the source tree, as for node_modules, is persisted there anyway. Mounting it would obstruct the clone.
 	t.runtime.Mounts = slices.DeleteFunc(t.runtime.Mounts, func(m steading.Mount) bool {
 		shared := slices.ContainsFunc(t.stack.Spec.Services, func(s steading.Service) bool {
 			return slices.ContainsFunc(s.Mounts, func(o steading.Mount) bool { return o.Volume == m.Volume })
@@ -143,7 +144,7 @@ func (t *translation) mounts() {
 		switch source, target := t.text(m.Source), strings.TrimSuffix(t.text(m.Target), "/"); {
 		case m.Type == "bind":
 			t.say(compose.Changed, "mounts", "%s is left out: an environment cannot see this computer", target)
-		case within(target, t.home), within(target, t.root): // It is kept there anyway.
+		case within(target, t.home), within(target, t.root): // It is persisted there anyway.
 		case slices.ContainsFunc(t.runtime.Mounts, func(o steading.Mount) bool { return o.Path == target }):
 		case !strings.HasPrefix(target, "/"):
 			t.say(compose.Refused, "mounts", "%q is no absolute path: correct the mount's target", target)

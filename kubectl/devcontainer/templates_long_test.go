@@ -40,7 +40,7 @@ func TestTemplates(t *testing.T) {
 	}
 }
 
-// applyTemplate makes a repository with the template's default options.
+// applyTemplate creates a repository with the template's default options.
 func applyTemplate(t *testing.T, description string) string {
 	t.Helper()
 	var template struct {

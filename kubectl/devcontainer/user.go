@@ -23,13 +23,14 @@ var remoteUsers = map[string]string{"javascript-node": "node", "typescript-node"
 // metadataLabel of an image holds parts of a devcontainer.json, of which later ones override earlier ones.
 const metadataLabel = "devcontainer.metadata"
 
-// users are those of a file or a label. Shells and commands run as the remote one, and the container's own command as the other.
+// users holds the users from a file or an image label. Shells and commands run as Remote, and the container's own command runs as
+// Container.
 type users struct {
 	Remote    string `json:"remoteUser"`
 	Container string `json:"containerUser"`
 }
 
-// user makes the runtime run as the user that the file or its image asks for, and keeps that user's home.
+// user sets the runtime's user to the one that the file or its image specifies, and persists that user's home directory.
 func (t *translation) user() {
 	asked := users{Remote: t.text(t.RemoteUser), Container: t.text(t.ContainerUser)}
 	if asked.Remote == "" {
@@ -56,7 +57,8 @@ func (t *translation) user() {
 	t.runtime.Home.KeepUserHome = !t.OnMachine
 }
 
-// labelledUsers returns those of the image's label. Without an answer of the registry, those of the official images are known.
+// labelledUsers returns the users from the image's label. If the registry lookup fails, it falls back to the known users of the official
+// images.
 func (t *translation) labelledUsers() (u users) {
 	image, known := t.Inspect.Of(t.runtime.Image)
 	if !known {
@@ -68,7 +70,7 @@ func (t *translation) labelledUsers() (u users) {
 		parts = []json.RawMessage{label}
 	}
 	for _, part := range parts {
-		_ = json.Unmarshal(part, &u) // A part that cannot be read names nobody.
+		_ = json.Unmarshal(part, &u) // An invalid part sets no user.
 	}
 	return users{Remote: t.text(u.Remote), Container: t.text(u.Container)}
 }
@@ -98,7 +100,7 @@ func dockerfileOf(build *types.BuildConfig) string {
 func baseOf(build *types.BuildConfig) string {
 	text := build.DockerfileInline
 	if text == "" {
-		content, _ := os.ReadFile(dockerfileOf(build)) // The build says why it cannot be read.
+		content, _ := os.ReadFile(dockerfileOf(build)) // The build reports read errors.
 		text = string(content)
 	}
 	base, stages := "", map[string]string{}

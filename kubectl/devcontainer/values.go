@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// A scalar is a text, which people also write as a number or a truth value.
+// A scalar is a string that may also be written as a JSON number or boolean.
 type scalar string
 
 func (s *scalar) UnmarshalJSON(text []byte) error {
@@ -18,7 +18,7 @@ func (s *scalar) UnmarshalJSON(text []byte) error {
 	return json.Unmarshal(text, (*string)(s))
 }
 
-// texts are one text or a list.
+// texts is a list of strings that may also be written as a single string.
 type texts []string
 
 func (t *texts) UnmarshalJSON(text []byte) error {
@@ -58,7 +58,7 @@ func (m *mount) UnmarshalJSON(text []byte) error {
 	return nil
 }
 
-// A command is a line of shell, a program with its arguments, or several of those that run at the same time.
+// A command is a shell command line, an argument list, or several of those that run in parallel.
 type command struct {
 	line     string
 	words    []string
@@ -78,7 +78,7 @@ func (c *command) UnmarshalJSON(text []byte) error {
 
 var plainWord = regexp.MustCompile(`^[A-Za-z0-9_./:@+-]+$`)
 
-// quote makes a text one word of a shell.
+// quote quotes text as a single shell word.
 func quote(text string) string {
 	if plainWord.MatchString(text) {
 		return text

@@ -11,8 +11,8 @@ import (
 
 var variable = regexp.MustCompile(`\$\{([A-Za-z]+)(?::([^:{}]*)(?::([^{}]*))?)?\}`)
 
-// expand replaces the specification's variables, except for containerEnv. Any other is the shell's, and stays. Local reports whether
-// a value came from the caller's own variables, which may be secret.
+// expand replaces the specification's variables, except for containerEnv. It leaves other variables for the shell. The result local reports
+// whether a value came from the caller's environment, and so may be secret.
 func (p *Plan) expand(text string) (expanded string, local bool) {
 	expanded = variable.ReplaceAllStringFunc(text, func(whole string) string {
 		switch parts := variable.FindStringSubmatch(whole); parts[1] {
@@ -51,7 +51,7 @@ func (p *Plan) local(name string) string {
 	return filepath.Join(filepath.Dir(p.Path), name)
 }
 
-// inShell returns a word of shell that has the container's variables in place of containerEnv.
+// inShell returns text as a shell word, with each containerEnv reference replaced by the corresponding shell variable.
 func inShell(text string) string {
 	var word strings.Builder
 	done := 0

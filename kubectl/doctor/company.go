@@ -29,7 +29,7 @@ func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProvider
 	return good("none of the settings' registries is known to need a cloud's identity")
 }
 
-// refusesGroups matches the issuers that refuse the scope groups.
+// refusesGroups matches the issuers that reject the OIDC scope "groups".
 var refusesGroups = regexp.MustCompile(`^--issuer=https://(accounts\.google\.com|login\.microsoftonline\.com)`)
 
 func (c cluster) checkLogin(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {

@@ -1,4 +1,4 @@
-// Package doctor finds out what a cluster lacks for Steading. It only reads.
+// Package doctor checks whether a cluster meets Steading's requirements. It does not modify the cluster.
 package doctor
 
 import (
@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
-// A finding is the answer of one check.
+// A finding is the result of one check.
 type finding struct {
 	state chain.State
 	text  string
@@ -28,17 +28,17 @@ func good(format string, args ...any) finding {
 	return finding{chain.Good, fmt.Sprintf(format, args...)}
 }
 
-// broken keeps Steading, or a feature that is set up, from working.
+// broken returns a finding that prevents Steading, or a configured feature, from working.
 func broken(format string, args ...any) finding {
 	return finding{chain.Broken, fmt.Sprintf(format, args...)}
 }
 
-// doubtful needs a person's judgement.
+// doubtful returns a warning that the operator has to assess.
 func doubtful(format string, args ...any) finding {
 	return finding{chain.Waiting, fmt.Sprintf(format, args...)}
 }
 
-// doubtfulOr names all doubts, if there are any.
+// doubtfulOr returns a warning that lists all doubts, or otherwise if there are none.
 func doubtfulOr(doubts []string, otherwise finding) finding {
 	if len(doubts) == 0 {
 		return otherwise
@@ -46,12 +46,12 @@ func doubtfulOr(doubts []string, otherwise finding) finding {
 	return doubtful("%s", strings.Join(doubts, "; "))
 }
 
-// absent is optional, or not installed yet.
+// absent returns a finding for something that is optional or not installed yet.
 func absent(format string, args ...any) finding {
 	return finding{chain.Off, fmt.Sprintf(format, args...)}
 }
 
-// unread is no absence: a check that could not be made must not look harmless.
+// unread returns a warning for a check that could not read its input. Unlike [absent], this must not look harmless.
 func unread(what string, err error) finding {
 	if kerrors.IsForbidden(err) {
 		return doubtful("you may not read %s: run this as a cluster administrator", what)
@@ -70,7 +70,7 @@ type question struct {
 	check func(context.Context) finding
 }
 
-// Examine makes the checks of the given names, or else all. It fails only if the cluster does not answer.
+// Examine runs the checks with the given names, or all checks. It fails only if the cluster is unreachable.
 func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.Check, error) {
 	kubernetes, err := version.Kubernetes(ctx, c)
 	if err != nil {
@@ -105,7 +105,7 @@ func settingsRef() client.Ref {
 	return client.NewRef("runtime.steading.dev", "v1alpha1", "clusterproviderconfigs").Named("", names.DefaultProviderConfig)
 }
 
-// A workload repeats a part of Deployment and DaemonSet, whose package would make the plugin larger.
+// A workload duplicates some fields of Deployment and DaemonSet, because importing their package would make the plugin larger.
 type workload struct {
 	metav1.ObjectMeta `json:"metadata"`
 	Spec              struct {

@@ -27,7 +27,7 @@ const (
 	readyPod    = "items: [{metadata: {name: p}, status: {conditions: [{type: Ready, status: 'True'}]}}]"
 )
 
-// answers of an API server by path, as YAML or as one of the codes. test/release asks a real cluster.
+// answers maps API server paths to responses, each either YAML or a status code. test/release uses a real cluster.
 type answers map[string]string
 
 var codes = map[string]int{"": http.StatusNotFound, "forbidden": http.StatusForbidden, "unreachable": http.StatusServiceUnavailable}

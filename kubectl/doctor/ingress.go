@@ -39,7 +39,7 @@ func (c cluster) checkIngress(ctx context.Context) finding {
 	return good("host names below %s go through %s", e.Zone, what)
 }
 
-// offerIngress names what could serve host names.
+// offerIngress lists the IngressClasses and Gateways that could serve hostnames.
 func (c cluster) offerIngress(ctx context.Context) finding {
 	var offers []string
 	for _, kind := range []struct {

@@ -24,7 +24,7 @@ func (c cluster) nodes(ctx context.Context) (nodes, error) {
 	return client.List[metav1.PartialObjectMetadata](ctx, c.Caller, client.NewRef("", "v1", "nodes"))
 }
 
-// values returns those that the nodes have for a label, each once.
+// values returns the distinct values of a label on the nodes.
 func (all nodes) values(label string) (found []string) {
 	for _, n := range all {
 		if value := n.Labels[label]; value != "" && !slices.Contains(found, value) {
@@ -50,7 +50,7 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderCon
 	return doubtfulOr(doubts, good("the settings suit this cluster's nodes"))
 }
 
-// checkGate looks for what would let one drain close the addresses that have a login.
+// checkGate checks whether draining a single node would make the URLs that require sign-in unavailable.
 func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
 	pods, err := client.List[corev1.Pod](ctx, c.Caller, client.NewRef("", "v1", "pods").Named(names.GateNamespace, ""))
 	if err != nil {

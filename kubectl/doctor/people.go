@@ -19,7 +19,8 @@ import (
 // maxSessions is how many names the finding lists.
 const maxSessions = 3
 
-// checkPeople looks for members whose name is not one person. Those who are members by a group show only by their environments.
+// checkPeople checks for members whose user name does not identify a single user. Members through a group are visible only by their
+// environments.
 func (c cluster) checkPeople(ctx context.Context) finding {
 	tenants, err := client.List[steading.Tenant](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil && !kerrors.IsNotFound(err) {

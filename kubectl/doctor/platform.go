@@ -43,7 +43,7 @@ func (c cluster) checkPackages(ctx context.Context) finding {
 	return finding{check.State, check.Message}
 }
 
-// withSettings is for a check that judges provider-runtime's settings, and has nothing to say without them.
+// withSettings wraps a check of provider-runtime's settings, and skips the check if the settings do not exist.
 func (c cluster) withSettings(check func(context.Context, *runtimev1.ClusterProviderConfig) finding) func(context.Context) finding {
 	return func(ctx context.Context) finding {
 		s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())

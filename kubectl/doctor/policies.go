@@ -11,13 +11,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// enforcers are the DaemonSets, by name, of the network plugins that enforce NetworkPolicies unless they are told not to.
+// enforcers lists the DaemonSet names of the network plugins that enforce NetworkPolicies by default.
 var enforcers = []string{
 	"anetd", "antrea-agent", "azure-npm", "calico-node", "canal", "cilium", "kube-network-policies", "kube-ovn-cni", "kube-router",
 	"ovnkube-node", "rke2-canal", "weave-net",
 }
 
-// checkPolicies goes by the network plugin. No API says whether policies are enforced, and a trial would have to run pods.
+// checkPolicies infers NetworkPolicy enforcement from the network plugin. No API reports whether policies are enforced, and a real test
+// would have to run pods.
 func (c cluster) checkPolicies(ctx context.Context) finding {
 	const risk = "Without enforcement, tenants reach each other's pods"
 	all, err := client.List[workload](ctx, c.Caller, client.NewRef("apps", "v1", "daemonsets"))

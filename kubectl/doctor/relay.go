@@ -16,7 +16,7 @@ import (
 
 const (
 	relayPort = "9443"
-	// relayTimeout ends a request that a firewall drops.
+	// relayTimeout limits the wait for a request that a firewall drops.
 	relayTimeout = 10 * time.Second
 	withoutRelay = "set relay.enabled=false in the chart"
 )
@@ -44,8 +44,8 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 	return c.knock(ctx, ours.Named(crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
 }
 
-// knock has the API server send a request to the relay's port, over the network that a relayed shell takes. That registers nothing:
-// an APIService that cannot be reached would block the deletion of namespaces.
+// knock sends a request through the API server to the relay's port, over the same network path as a relayed shell. It registers no
+// APIService, because an unreachable one would block the deletion of namespaces.
 func (c cluster) knock(ctx context.Context, pod client.Ref) finding {
 	api, err := c.Caller.REST()
 	if err != nil {

@@ -27,7 +27,7 @@ func (c cluster) checkCertificates(_ context.Context, s *runtimev1.ClusterProvid
 	}
 }
 
-// A routingClass repeats the parts of an IngressClass, a Gateway and a GatewayClass that lead to the controller.
+// A routingClass holds the fields of an IngressClass, a Gateway and a GatewayClass that identify the controller.
 type routingClass struct {
 	Spec struct {
 		Controller       string    `json:"controller"`
@@ -49,7 +49,7 @@ func (c cluster) classOf(ctx context.Context, ingress steading.ContextIngress) (
 	return client.Get[routingClass](ctx, c.Caller, client.NewRef(gateways.Resource.Group, "v1", "gatewayclasses").Named("", gateway.Spec.GatewayClassName))
 }
 
-// checkRoutes knows the controllers whose defaults get in the way.
+// checkRoutes warns about ingress controllers whose default settings are known to cause problems.
 func (c cluster) checkRoutes(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	const bodySize, group = "nginx.ingress.kubernetes.io/proxy-body-size", "alb.ingress.kubernetes.io/group.name"
 	if exposureOf(s) == nil {

@@ -64,13 +64,13 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	return good("the default class is %s", chosen.Name)
 }
 
-// hasZones is false if the nodes cannot be read, which their own check says.
+// hasZones reports whether the nodes span several zones. It returns false if they cannot be read, which the nodes check reports.
 func (c cluster) hasZones(ctx context.Context) bool {
 	all, _ := c.nodes(ctx)
 	return len(all.values(corev1.LabelTopologyZone)) > 1
 }
 
-// raisesVolumes is false before Steading is installed.
+// raisesVolumes reports whether any class in the settings sets minVolumeSize. It returns false before Steading is installed.
 func (c cluster) raisesVolumes(ctx context.Context) bool {
 	s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 	return err == nil && slices.ContainsFunc(s.Spec.Classes, func(c runtimev1.Class) bool { return c.MinVolumeSize != "" })

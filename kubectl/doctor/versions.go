@@ -9,10 +9,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A Range is the minor versions of a program that Steading is tested with. Older ones do not work.
+// A Range is the range of a dependency's minor versions that Steading is tested with. Older versions do not work.
 type Range struct{ Oldest, Newest string }
 
-// The tested versions. A test checks that the charts, the packages, the tests' programs and the manual name the same ones.
+// The tested versions. A test checks that the charts, the packages, the test binaries and the manual use the same versions.
 var (
 	Kubernetes = Range{Oldest: "1.32", Newest: "1.35"}
 	Crossplane = Range{Oldest: "2.4", Newest: "2.4"}
@@ -20,7 +20,7 @@ var (
 
 const crossplaneNamespace = "crossplane-system"
 
-// judge a version. Beyond is the advice for one that is newer than the tested ones.
+// judge checks a version against the range. The argument beyond is the advice for a version that is newer than the tested ones.
 func (r Range) judge(text, beyond string) finding {
 	v, err := utilversion.ParseGeneric(text)
 	if err != nil {

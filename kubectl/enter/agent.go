@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// errNoSession means that no agent answered, and so that nothing has run. The agent of a pod may be older than sessions.
+// errNoSession means that no agent responded, so nothing has run. A pod's agent may be too old to support sessions.
 var errNoSession = errors.New("the agent serves no session")
 
 func (p pod) hasAgent(container string) bool {
@@ -27,7 +27,8 @@ func (p pod) hasAgent(container string) bool {
 	})
 }
 
-// takesSettings reports whether a container has an agent of chart 0.4.0 or later, which gives a command variables and a folder.
+// takesSettings reports whether a container has an agent of chart 0.4.0 or later, which can set a command's variables and working
+// directory.
 func (p pod) takesSettings(container string) bool {
 	return p.Annotations[names.AnnotationPreparation] != "" && p.hasAgent(container)
 }

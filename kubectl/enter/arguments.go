@@ -22,7 +22,7 @@ func environmentAndPart(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("name one environment: kubectl steading %s", cmd.Use)
 }
 
-// oneService refuses a second word after the environment, which is a command without its dashes.
+// oneService rejects a second argument after the environment, which indicates a command without the preceding "--".
 func oneService(cmd *cobra.Command, s project.Subject) error {
 	if len(s.Rest) > 1 {
 		return fmt.Errorf("put -- before the command: kubectl steading %s %s -- %s", cmd.Name(), s.Rest[0], strings.Join(s.Rest[1:], " "))
@@ -46,7 +46,8 @@ func subjectWithPart(cmd *cobra.Command, c *client.Client, args []string) (proje
 	return s, err
 }
 
-// explainService helps those who name only a service, as they would with docker compose. Other errors stay as they are.
+// explainService adds a hint to a not-found error if the user named only a service, as with docker compose. It returns other errors
+// unchanged.
 func explainService(ctx context.Context, c *client.Client, command string, err error) error {
 	var missing *client.NotFoundError
 	if !errors.As(err, &missing) || errors.As(err, new(project.UnreadError)) {
@@ -54,7 +55,7 @@ func explainService(ctx context.Context, c *client.Client, command string, err e
 	}
 	var claims []client.Claim
 	if scope, failure := c.ScopeOf(ctx, missing.Name.Tenant); failure == nil {
-		claims, _ = c.Claims(ctx, scope, client.Environments, "") // Without them there is only no hint.
+		claims, _ = c.Claims(ctx, scope, client.Environments, "") // On failure, only the hint is lost.
 	}
 	if lines := commandsFor(claims, command, missing.Name.Name); len(lines) > 0 {
 		return fmt.Errorf("%s is a service: name its environment first, as in %s", missing.Name.Name, strings.Join(lines[:min(len(lines), 3)], ", or "))

@@ -13,22 +13,22 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A UserCommand is that of run or exec.
+// A UserCommand describes a command that the user starts with run or exec.
 type UserCommand struct {
 	terminal.Streams
 	Caller      *client.Client
 	Environment *steading.Environment
-	// Files say how the project is read.
+	// Files specify how to read the project.
 	Files project.Files
 	// Service is empty if the user has named none.
 	Service string
 	// OneOff is true for run.
 	OneOff bool
-	// Back says whether the files that the command changes are fetched. Default: at a terminal they are.
+	// Back selects whether to fetch the files that the command changes. Default: true on a terminal.
 	Back *bool
 }
 
-// Around calls run once, with the streams that the command is to use, and returns its error.
+// Around wraps a user's command. It calls run once, with the streams that the command should use, and returns its error.
 type Around func(ctx context.Context, c UserCommand, run func(terminal.Streams) error) error
 
 func addBackFlag(cmd *cobra.Command) {

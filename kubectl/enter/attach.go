@@ -114,7 +114,8 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 	return unlessDone(ctx, err)
 }
 
-// stream keeps the caller's terminal raw meanwhile, if the container has one too and gets input.
+// stream attaches to the container. It puts the caller's terminal into raw mode for the duration, if the container has a TTY and receives
+// input.
 func (a attachment) stream(ctx context.Context, p pod, c corev1.Container, s remotecommand.StreamOptions) error {
 	if c.TTY {
 		s.Tty, s.Stderr = true, nil
@@ -131,7 +132,8 @@ func (a attachment) stream(ctx context.Context, p pod, c corev1.Container, s rem
 	return p.stream(ctx, "attach", query, s)
 }
 
-// endless is input that lasts until the caller detaches, since a container runtime would end the output with it.
+// endless is a reader that does not return EOF until the caller detaches, because a container runtime closes the output when the input is
+// closed.
 type endless struct {
 	from   io.Reader
 	done   <-chan struct{}

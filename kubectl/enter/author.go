@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// author returns the arguments that tell a pod's agent who the caller is to git, and the caller's session. Only the agents of pods that get their addresses take
-// arguments, since both came with the runtime chart 0.4.0.
+// author returns the agent arguments that carry the caller's git identity and session. It returns nil unless the pod gets the ConfigMap
+// with the environment's URLs: that ConfigMap and the agent's support for arguments were both added in runtime chart 0.4.0.
 func (p pod) author(ctx context.Context) []string {
 	addresses := names.Addresses(p.tenant())
 	getsAddresses := func(from corev1.EnvFromSource) bool {

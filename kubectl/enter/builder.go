@@ -13,13 +13,13 @@ import (
 // A BuilderPod is a builder's pod as it was read.
 type BuilderPod struct {
 	*corev1.Pod
-	// Container is BuildKit's. It is zero until the kubelet tells of it.
+	// Container is the status of BuildKit's container. It is zero until the kubelet reports it.
 	Container corev1.ContainerStatus
 
 	login func(context.Context) (*client.Client, error)
 }
 
-// BuilderPod fails with an error of [Lacks] while there is none.
+// BuilderPod returns the builder's pod. While there is none, it returns an error for which [Lacks] is true.
 func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
 	p, err := s.servicePod(ctx, "")
 	found := BuilderPod{Pod: &p.Pod, login: s.Login}
@@ -40,7 +40,7 @@ func (b BuilderPod) Run(ctx context.Context, command []string) io.ReadWriteClose
 	return pod{Pod: *b.Pod, via: via}.converse(ctx, names.RuntimeContainer, command)
 }
 
-// A brokenConn tells its error as an exec does that cannot begin.
+// A brokenConn returns its error from every read and write, like an exec that fails to start.
 type brokenConn struct{ err error }
 
 func (b brokenConn) Read([]byte) (int, error)  { return 0, b.err }

@@ -63,7 +63,7 @@ func projectServices(cmd *cobra.Command, prefix string) []string {
 	return slices.DeleteFunc(p.ServiceNames(), func(name string) bool { return !strings.HasPrefix(name, prefix) })
 }
 
-// checkLasting refuses a service that leaves no container to enter.
+// checkLasting rejects a one-off service, which has no running container to exec into.
 func (v *visit) checkLasting() error {
 	if s, _ := client.FindService(v.Env, v.Service); s.Once {
 		return fmt.Errorf("service %s runs once and ends, so it cannot be entered: run kubectl steading logs %s %[1]s, or kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.Name())
@@ -71,7 +71,7 @@ func (v *visit) checkLasting() error {
 	return nil
 }
 
-// serviceTarget returns the service and the port that a target of open means. The name is empty if it means none.
+// serviceTarget resolves a target of the command open to a service and a port. The name is empty if the target is not a service.
 func serviceTarget(env *steading.Environment, service, port string) (name, number string, _ error) {
 	m, found := client.FindService(env, service)
 	if service == "" && env.Spec.ServicesAlone() {
@@ -83,7 +83,7 @@ func serviceTarget(env *steading.Environment, service, port string) (name, numbe
 		}
 		m, found = having[0], true
 	}
-	// A port of the runtime may have its alias as its name.
+	// A port of the runtime may have the same name as the runtime's alias.
 	if !found || slices.ContainsFunc(runtimePorts(env), func(p steading.Port) bool { return p.Name == service && m.Name == names.RuntimeContainer }) {
 		return "", "", nil
 	}

@@ -75,12 +75,12 @@ func codeCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// windowsEditor matches a program on a drive of Windows, and the command that such an editor puts into its terminals in WSL.
+// windowsEditor matches an executable on a Windows drive, and the command that a Windows editor provides in its WSL terminals.
 var windowsEditor = regexp.MustCompile(`^(/mnt)?/[a-z]/|\.exe$|/remote-cli/`)
 
 // startsOnWindows reports whether a program of a WSL distribution opens an editor that runs on Windows.
 func startsOnWindows(program, distribution string) bool {
-	target, _ := filepath.EvalSymlinks(program) // Without it, the program's own path decides.
+	target, _ := filepath.EvalSymlinks(program) // On failure, only the unresolved path is checked.
 	return distribution != "" && (windowsEditor.MatchString(program) || windowsEditor.MatchString(target))
 }
 
@@ -98,7 +98,8 @@ func (v *visit) folder(ctx context.Context, wanted string) (string, error) {
 	return path.Join("/", base, wanted), err
 }
 
-// knownToSSH does what config-ssh does, if that has not run. It leaves hosts alone that may lead to another platform.
+// knownToSSH adds the hosts to the SSH configuration as config-ssh does, unless they are already there. It does not overwrite hosts that
+// may belong to another platform.
 func (v *visit) knownToSSH(cmd *cobra.Command, f sshFiles) error {
 	config, noConfig := sshconfig.At(f.config)
 	hosts, noHosts := sshHosts(cmd, v.Client, f.suffix, v.ForceRelay)
@@ -116,7 +117,8 @@ func (v *visit) knownToSSH(cmd *cobra.Command, f sshFiles) error {
 	return config.Add(hosts)
 }
 
-// folderURI escapes all punctuation: the container names the folder, and on Windows the editor's command is a script.
+// folderURI returns the editor's URI for a remote directory. It escapes all punctuation, because the container supplies the directory name,
+// and on Windows the editor's command is a script.
 func folderURI(host, folder string) string {
 	return "vscode-remote://ssh-remote+" + host + strings.NewReplacer("%2F", "/", "+", "%20").Replace(url.QueryEscape(folder))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/sshconfig"
 )
 
-// sshFiles are the flags that say where ssh learns of which hosts.
+// sshFiles holds the flags that select the SSH configuration file and the hostname suffix.
 type sshFiles struct{ config, suffix string }
 
 func (f *sshFiles) addFlags(cmd *cobra.Command) {

@@ -84,7 +84,7 @@ func kubeconfig(namespace string, server *rest.Config, credential *api.ExecConfi
 		return nil, err
 	}
 	cluster := &api.Cluster{Server: server.Host, CertificateAuthorityData: server.CAData, TLSServerName: server.ServerName, InsecureSkipTLSVerify: server.Insecure}
-	if server.Proxy != nil { // That of a kubeconfig is the same for all requests.
+	if server.Proxy != nil { // A kubeconfig's proxy is the same for all requests.
 		if proxy, _ := server.Proxy(&http.Request{URL: &url.URL{}}); proxy != nil {
 			cluster.ProxyURL = proxy.String()
 		}
@@ -98,7 +98,7 @@ func kubeconfig(namespace string, server *rest.Config, credential *api.ExecConfi
 	})
 }
 
-// runWith runs a command with a kubeconfig, and exits as it does.
+// runWith runs a command with a kubeconfig, and propagates its exit code.
 func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []string) error {
 	dir, err := os.MkdirTemp("", "steading-")
 	if err != nil {
@@ -112,9 +112,9 @@ func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []s
 	return runInFront(ctx, cmd, command, clientcmd.RecommendedConfigPathEnvVar+"="+file)
 }
 
-// runInFront runs a program on this one's streams, and exits as it does.
+// runInFront runs a command in the foreground on this process's streams, and propagates its exit code.
 func runInFront(ctx context.Context, cmd *cobra.Command, command []string, variables ...string) error {
-	// The terminal sends Ctrl-C to the command itself. A request to terminate is passed on.
+	// The terminal sends Ctrl-C directly to the command. SIGTERM is forwarded.
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM)
 	defer stop()

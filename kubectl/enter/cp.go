@@ -67,7 +67,7 @@ func cpCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// A copyOrder is the arguments of cp.
+// A copyOrder holds the parsed arguments of cp.
 type copyOrder struct {
 	environment string
 	upload      bool
@@ -113,7 +113,7 @@ func splitPlace(arg string) (environment, path string) {
 }
 
 func copyFiles(cmd *cobra.Command, o copyOrder, quiet bool, connect func(context.Context) (*ssh.Client, error)) error {
-	// Once the copy runs, Ctrl-C leaves it the connection to remove its partial files.
+	// Once the copy has started, Ctrl-C does not close the connection, so that partial files can be removed.
 	connected, cancel := context.WithCancel(context.WithoutCancel(cmd.Context()))
 	defer cancel()
 	ignoreInterrupt := context.AfterFunc(cmd.Context(), cancel)

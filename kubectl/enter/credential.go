@@ -43,10 +43,11 @@ func credentialCommand(c *client.Client) *cobra.Command {
 	}
 }
 
-// A pinnedLogin lets this program run with the caller's login of now, whatever KUBECONFIG and the current context are later.
+// A pinnedLogin holds what is needed to run this binary later with the caller's current credentials, even if KUBECONFIG or the current
+// context changes.
 type pinnedLogin struct {
 	program string
-	// files are the kubeconfig's.
+	// files are the kubeconfig files.
 	files, flags []string
 }
 
@@ -87,7 +88,7 @@ func absolute(file string) string {
 	return file
 }
 
-// loginFlags repeats those of kubectl's flags that the caller has set.
+// loginFlags returns the kubectl flags that the caller has set, as command-line arguments.
 func loginFlags(flags *pflag.FlagSet) (args []string, err error) {
 	flags.VisitAll(func(f *pflag.Flag) {
 		if !f.Changed {

@@ -25,8 +25,8 @@ type Definition struct {
 	CommandIsEntrypoint bool
 }
 
-// Define returns the definition of a service, which the need names as the claim does. It returns nil if the project's files do not apply
-// to the command, and fails if they have a setting that the running container cannot take.
+// Define returns the definition of a service, which the Need identifies by its name in the claim. It returns nil if the project's files do
+// not apply to the command, and fails if they have a setting that cannot be applied to the running container.
 type Define func(context.Context, change.Writer, Need, project.Subject) (*Definition, error)
 
 // resolveAddresses replaces the references to the environment's URLs, as the platform does when it starts a container.

@@ -18,13 +18,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// SSHOptions say how [SSH] connects.
+// SSHOptions configure [SSH].
 type SSHOptions struct {
 	// Service is empty for the runtime.
 	Service string
 	// Wake starts an environment that is idle or outside its hours, and waits for one that is starting.
 	Wake bool
-	// Progress gets lines for people. It may be nil.
+	// Progress receives progress messages. It may be nil.
 	Progress io.Writer
 }
 
@@ -53,13 +53,13 @@ func (v *visit) ssh(ctx context.Context, wake bool) (*ssh.Client, error) {
 		return nil, err
 	}
 	go func() {
-		defer cancel() // It ends a relay too.
+		defer cancel() // This also closes a relay.
 		_ = client.Wait()
 	}()
 	return client, nil
 }
 
-// A door runs the agent's SSH server in a container. It is an exec, so it admits exactly those who may exec.
+// A door runs the agent's SSH server in a container. It uses an exec, so exactly the users who may exec can connect.
 type door struct {
 	visit *visit
 	exec  func(context.Context, url.Values, remotecommand.StreamOptions) error
@@ -101,7 +101,7 @@ func (n *namespace) doorOf(p pod) (door, error) {
 	}}, nil
 }
 
-// carry connects an SSH client's streams to the server, until either leaves.
+// carry connects an SSH client's streams to the server, until either side disconnects.
 func (d door) carry(ctx context.Context, in io.Reader, out io.Writer) error {
 	query := url.Values{"command": agent.SSHCommand(), "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 	said := &beginning{}
@@ -120,7 +120,7 @@ func (d door) carry(ctx context.Context, in io.Reader, out io.Writer) error {
 	}
 }
 
-// A beginning keeps the first words of a stream.
+// A beginning is a writer that stores the first 500 bytes of a stream.
 type beginning struct{ text string }
 
 func (b *beginning) Write(p []byte) (int, error) {
@@ -152,7 +152,7 @@ func connectBy(ctx context.Context, carry func(ctx context.Context, in io.Reader
 	return client, err
 }
 
-// hangingUp ends an exec when its input is closed. The agent may stay to reap what was left running.
+// hangingUp cancels an exec when its input is closed. The agent may keep running to reap leftover processes.
 type hangingUp struct {
 	io.WriteCloser
 	cancel context.CancelFunc

@@ -1,4 +1,5 @@
-// Package enter has the commands that reach into an environment: logs, exec, run, wait, attach, open and connect, and ssh, config-ssh, code and cp.
+// Package enter implements the commands that access an environment's containers: logs, exec, run, wait, attach, open, connect, ssh,
+// config-ssh, code and cp.
 //
 // [client.Target] selects the credential and the route to the environment's containers.
 package enter
@@ -28,15 +29,15 @@ func Commands(c *client.Client, provide Provide, define Define, around Around) [
 	}
 }
 
-// A place is where an environment runs: a namespace or a machine. Queries are those of a pod's subresources.
+// A place is where an environment runs: a namespace or a machine. The query arguments are the parameters of a pod's subresources.
 type place interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
-	// port returns how to reach a service's port, or without a service a port of the chosen container.
+	// port returns a carrier to a service's port, or to a port of the selected container if service is empty.
 	port(ctx context.Context, service, port string) (localport.Carrier, error)
 	door(ctx context.Context) (door, error)
 }
 
-// A choice has the flags that say what to enter, and how.
+// A choice holds the flags that select the target container and how to connect to it.
 type choice struct {
 	client.Selector
 	entryOptions
@@ -45,9 +46,9 @@ type choice struct {
 // entryOptions configure how a command enters its target.
 type entryOptions struct {
 	byAgent bool
-	// wakes is whether entering starts an environment that is idle or outside its hours.
+	// wakes is true if connecting starts an environment that is idle or outside its hours.
 	wakes bool
-	// user runs commands in place of the container's own, and needsAgent is whether a command's line names the agent.
+	// user, if set, runs commands instead of the container's user. needsAgent is true if the command line invokes the agent.
 	user       string
 	needsAgent bool
 }
@@ -66,7 +67,7 @@ func (ch *choice) addContainerFlags(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&ch.Container, "container", "c", "", "Use this container of the pod")
 }
 
-// A visit is one command's way into an environment.
+// A visit is one command's access to an environment: the target and the connection options.
 type visit struct {
 	client.Target
 	entryOptions
@@ -106,7 +107,7 @@ func subjectOf(cmd *cobra.Command, c *client.Client, files *project.Files, args 
 	return s, nil
 }
 
-// enter finds the place of an environment, or of the one service that follows it.
+// enter returns the namespace or machine of the subject's environment, with the subject's service selected if it names one.
 func (ch *choice) enter(ctx context.Context, c *client.Client, s project.Subject, stderr io.Writer) (place, error) {
 	ch.Service = cmp.Or(s.Rest...)
 	v, err := ch.visitOf(c, s.Environment, stderr)

@@ -156,7 +156,7 @@ func makeRaw(ctx context.Context, streams terminal.Streams, s *remotecommand.Str
 	return func() { _ = term.Restore(in, before) }, nil // It fails only if the terminal is gone.
 }
 
-// queryOf names the streams for the API server.
+// queryOf returns the query parameters that request the streams from the API server.
 func queryOf(s remotecommand.StreamOptions) url.Values {
 	return url.Values{
 		"stdin": {strconv.FormatBool(s.Stdin != nil)}, "stdout": {"true"}, "stderr": {strconv.FormatBool(s.Stderr != nil)}, "tty": {strconv.FormatBool(s.Tty)},

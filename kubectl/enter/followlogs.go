@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// earlierLines of each service are shown when a watch begins.
+	// earlierLines is the number of existing log lines shown for each service when a watch begins.
 	earlierLines = "20"
 	lookEvery    = time.Second
 	lookTimeout  = 15 * time.Second
@@ -38,13 +38,13 @@ type follower struct {
 
 	mu      sync.Mutex
 	streams sync.WaitGroup
-	// known has the containers of the last update, by ID. A run whose log was skipped has nil.
+	// known holds the containers of the last update, by ID. The value is nil for a run whose log was skipped.
 	known map[string]*followed
 }
 
 // A followed container has one stream of its log at a time.
 type followed struct {
-	// ended is closed with the stream. At is when that was, and over whether the container had ended before it began.
+	// ended is closed when the stream ends, and at is the time of that. over is true if the container had exited before the stream began.
 	ended chan struct{}
 	at    time.Time
 	over  bool
@@ -62,8 +62,8 @@ func newFollower(out io.Writer, services []string) *follower {
 	return f
 }
 
-// FollowLogs prints the logs of all services until ctx ends, each line after its service's name. It goes on with each new container,
-// and after a lost connection with the first line that it has missed.
+// FollowLogs prints the logs of all services until ctx is done, prefixing each line with its service's name. It follows each new container,
+// and resumes at the first missed line after a lost connection.
 func (s *Stack) FollowLogs(ctx context.Context, out io.Writer) {
 	f := newFollower(out, client.ServiceNames(s.Env))
 	f.limits = map[string]string{"tailLines": earlierLines}
@@ -82,7 +82,7 @@ func (f *follower) update(ctx context.Context, s *Stack, all []container) {
 		if last := c.LastTerminationState.Terminated; last != nil && last.ContainerID != c.ContainerID {
 			before, isKnown := f.known[last.ContainerID]
 			next[last.ContainerID] = before
-			if !isKnown && (f.known != nil || c.pod.rests(c.Name)) { // It has run between two updates, or it has the command's output.
+			if !isKnown && (f.known != nil || c.pod.rests(c.Name)) { // The previous run happened between updates, or has the command's output.
 				c.stream(ctx, f.linesOf(c), true)
 			}
 		}
@@ -121,8 +121,9 @@ func (f *follower) linesOf(c container) *logstream.Resumer {
 	return lines
 }
 
-// drain waits until the log of a container's run that has exited is printed. The kubelet serves the log of the newest run, and may have
-// begun the next one before the pod's status shows it. The stream has then failed or does not end, and the log is that of the previous run.
+// drain waits until the log of an exited container run has been printed. The kubelet serves the log of the newest run, and may have started
+// the next run before the pod's status shows it. In that case the stream fails or never ends, so drain reads the previous run's log
+// instead.
 func (f *follower) drain(ctx context.Context, c container, containerID string) {
 	stream := f.known[containerID]
 	if stream == nil {
@@ -145,7 +146,7 @@ func (f *follower) drain(ctx context.Context, c container, containerID string) {
 	}
 }
 
-// look returns the containers of some services, or for nil those of all. It gives up on a connection that is dead.
+// look lists the containers of the given services, or of all services if the list is nil. It times out on a dead connection.
 func (s *Stack) look(ctx context.Context, services []string) ([]container, error) {
 	ctx, done := s.untilDropped(ctx)
 	defer done()
@@ -166,7 +167,8 @@ func (s *Stack) look(ctx context.Context, services []string) ([]container, error
 	return append(all, container{p.status(names.RuntimeContainer), names.RuntimeContainer, p}), err
 }
 
-// wasCut reports whether the stream has ended while the container goes on. A pod's status tells of an end a moment late.
+// wasCut reports whether the stream has ended while the container is still running. It allows for the delay before a pod's status shows an
+// exit.
 func (f *followed) wasCut(c container) bool {
 	select {
 	case <-f.ended:

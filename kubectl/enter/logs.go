@@ -105,8 +105,8 @@ func (n *namespace) followsServices(named []string, o client.LogOptions) bool {
 	return ofServices && o.Follow && !o.Previous && n.Component+n.Container == ""
 }
 
-// followServices streams the logs of the named services, or of all, until none runs or is started again. It reports false if they are
-// stopped, and so have no log.
+// followServices streams the logs of the named services, or of all, until none is running or about to restart. It returns false if the
+// services are stopped, and so have no log.
 func (n *namespace) followServices(ctx context.Context, named []string, o client.LogOptions, out io.Writer) (bool, error) {
 	m, present := (&Stack{namespace: *n}).monitor(named), named
 	if len(named) == 0 {

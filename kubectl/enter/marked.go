@@ -20,7 +20,8 @@ func (p pod) sessionArguments() []string {
 	return []string{agent.SessionArgument(p.session)}
 }
 
-// syncCommand returns the command that receives files. An older agent refuses further arguments, so it is asked first.
+// syncCommand returns the command that receives files. An older agent rejects the session argument, so syncCommand probes for support
+// first.
 func (p pod) syncCommand(ctx context.Context) []string {
 	command := []string{agent.ProgramInItsImage, filesync.Command}
 	probe := url.Values{"container": {names.SyncContainer}, "command": {agent.ProgramInItsImage, agent.SessionsSupported}, "stdout": {"true"}}

@@ -50,7 +50,7 @@ type Monitor struct {
 	services []string
 	// logs is nil if no logs are printed.
 	logs *follower
-	// reported has the container IDs of the exits that are not news.
+	// reported holds the container IDs of the exits that were already reported or known.
 	reported map[string]bool
 	// lastAnswer is when the pods were last listed. It is zero before the first time.
 	lastAnswer time.Time
@@ -75,7 +75,7 @@ func (s *Stack) Exits(ctx context.Context) (exits []Exit, _ error) {
 	return exits, err
 }
 
-// Monitor returns a monitor of some services, which prints their logs from a time on. It does not report the known exits.
+// Monitor returns a monitor of the given services, which prints their logs starting at since. It does not report the known exits.
 func (s *Stack) Monitor(services []string, known []Exit, out io.Writer, since time.Time) *Monitor {
 	m := s.monitor(services)
 	m.logs = newFollower(out, services)
@@ -134,7 +134,8 @@ func (m *Monitor) unlessTransient(ctx context.Context, err error) error {
 	return nil
 }
 
-// isSettled reads the claim again, unless a command runs and every pod is the one that the claim has requested.
+// isSettled reports whether every monitored service is stopped or has exited for good. It rereads the claim, unless a command is running
+// and all pods are up to date with the claim.
 func (m *Monitor) isSettled(ctx context.Context, all []container) (bool, error) {
 	outdated := slices.ContainsFunc(all, func(c container) bool { return !c.isCurrent(m.env) })
 	if slices.ContainsFunc(all, container.runsCommand) && !outdated {
@@ -187,7 +188,7 @@ func (c container) hasCompletedOnce() bool {
 	return runsOnce && completed
 }
 
-// isCurrent is false for a pod that a requested restart has yet to replace. After a rollback, no request is carried out.
+// isCurrent returns false for a pod that a requested restart has not replaced yet. After a rollback, restart requests are not carried out.
 func (c container) isCurrent(env *steading.Environment) bool {
 	asked := env.Annotations[names.AnnotationRestartOf(c.service)]
 	return asked == "" || c.pod.restartedAt(asked) || power.CheckRollback(env) != nil

@@ -117,7 +117,7 @@ func carryToPod(remote httpstream.Connection, port string, conn io.ReadWriter) e
 		_ = data.Close()
 	}()
 	_, err = io.Copy(conn, data)
-	_ = data.Reset() // Input that nobody reads would hold up the other stream.
+	_ = data.Reset() // Unread input would block the other stream.
 	if text := <-message; len(text) > 0 {
 		return errors.New(string(text))
 	}

@@ -94,7 +94,7 @@ func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error 
 	return localport.Forward(ctx, l, carry, v.Progress)
 }
 
-// schemeOf is empty for a service such as a database, whose clients take a bare address.
+// schemeOf returns the URL scheme to print. It is empty for a service such as a database, whose clients take a plain host:port.
 func schemeOf(env *steading.Environment, service, port string) string {
 	_, number, _ := serviceTarget(env, service, port)
 	if n, err := strconv.ParseInt(number, 10, 32); err == nil && len(env.Spec.Services) > 0 && compose.NotHTTP(int32(n)) {

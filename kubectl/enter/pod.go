@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A pod comes with the login that found it.
+// A pod is a Pod together with the client that found it.
 type pod struct {
 	corev1.Pod
 	via *client.Client
@@ -39,7 +39,7 @@ func (n *namespace) servicePod(ctx context.Context, service string) (pod, error)
 	return n.pod(ctx, podlog.ServiceSelector(n.Env, service))
 }
 
-// agentPod returns a pod whose agent can carry connections: the runtime's, or else that of a service which lasts.
+// agentPod returns a pod whose agent can forward connections: the runtime's pod, or else the pod of a long-running service.
 func (n *namespace) agentPod(ctx context.Context) (pod, error) {
 	for _, s := range n.Env.Spec.Services {
 		if n.Env.Spec.ServicesAlone() && !s.Once && (n.Service == "" || n.Service == s.Name) {

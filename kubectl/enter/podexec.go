@@ -38,8 +38,8 @@ func (p pod) stream(ctx context.Context, subresource string, query url.Values, s
 	return second.StreamWithContext(ctx, s)
 }
 
-// execInBulk prefers SPDY, which the API server passes on as it is, where it has to translate each frame of a WebSocket. A proxy may
-// refuse SPDY in any words, so every failure before the first byte leads to a WebSocket.
+// execInBulk runs an exec that transfers a lot of data. It prefers SPDY, which the API server proxies unchanged, whereas it must translate
+// each WebSocket frame. A proxy may reject SPDY with any error, so every failure before the first byte falls back to WebSocket.
 func (p pod) execInBulk(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
 	second, first, err := p.executors("exec", query)
 	if err != nil {
@@ -53,7 +53,7 @@ func (p pod) execInBulk(ctx context.Context, query url.Values, s remotecommand.S
 	return second.StreamWithContext(ctx, s)
 }
 
-// A watchedReader knows whether anybody has begun to read.
+// A watchedReader records whether Read has been called.
 type watchedReader struct {
 	from io.Reader
 	read atomic.Bool

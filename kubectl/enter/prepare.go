@@ -15,28 +15,28 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// A Need is a project's service, which the command run wants in the project's environment.
+// A Need describes a project's service that the command run requires in the project's environment.
 type Need struct {
 	Files   project.Files
 	Service string
-	// Build builds its image anew, even if the environment has the service.
+	// Build rebuilds the service's image, even if the environment already has the service.
 	Build bool
-	// NoDeps leaves the services that it depends on as they are.
+	// NoDeps leaves the service's dependencies unchanged.
 	NoDeps bool
 }
 
-// Provide meets a need, and returns the environment as it then is.
+// Provide adds or updates the required service, and returns the resulting environment.
 type Provide func(context.Context, change.Writer, Need) (*steading.Environment, error)
 
-// A preparation is what comes before a one-off command.
+// A preparation holds the steps that precede a one-off command.
 type preparation struct {
 	Need
 	provide Provide
 	define  Define
 }
 
-// run returns the environment once it has the service, and the services that it depends on run. The subject may lack its environment.
-// The definition is nil if the command runs with the environment's own settings.
+// run returns the environment once it has the service and the service's dependencies are running. The subject's environment may be nil. The
+// definition is nil if the command runs with the environment's own settings.
 func (p preparation) run(ctx context.Context, w change.Writer, s project.Subject) (_ *steading.Environment, _ *Definition, err error) {
 	if p.Build && (!s.InFolder || len(s.Rest) == 0) {
 		return nil, nil, errors.New("--build is for a service of the project in this folder: name only the service")

@@ -10,14 +10,15 @@ import (
 )
 
 const (
-	// quietAfterStop is the pause after which a connection is a new one, and no reconnection.
+	// quietAfterStop is the idle time after which a connection counts as new instead of as a reconnection.
 	quietAfterStop = 15 * time.Minute
-	// heardWithin is two of the agent's heartbeats: a connection that was heard this shortly before a stop was cut by it.
+	// heardWithin is two agent heartbeat intervals. A connection that was active within this time before a stop was closed by that stop.
 	heardWithin = 30 * time.Second
 )
 
-// A contact is a file whose time says when this computer last had or wanted a connection to an environment. It tells an editor that
-// only reconnects, which would otherwise undo every stop, from a person who comes back. Without the file, all are such persons.
+// A contact is a file whose modification time records when this computer last had or attempted a connection to an environment. It
+// distinguishes an editor's automatic reconnection, which would otherwise undo every stop, from a returning user. Without the file, every
+// connection counts as a returning user.
 type contact string
 
 func contactWith(e *steading.Environment) contact {

@@ -18,15 +18,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
-// RestartOptions say how [Restart] goes about it.
+// RestartOptions configure [Restart].
 type RestartOptions struct {
-	// Services by their names or aliases.
+	// Services are the names or aliases of the services to restart.
 	Services []string
-	// Wait until they and those that restart with them run again, or for a one-off service until it has completed.
+	// Wait waits until the services, and those that restart with them, are running again. For a one-off service, it waits for completion.
 	Wait bool
-	// Timeout ends the wait. Zero is no limit.
+	// Timeout limits the wait. Zero means no limit.
 	Timeout time.Duration
-	// DryRun only has the API server check the request.
+	// DryRun only validates the request on the API server.
 	DryRun   bool
 	Progress io.Writer
 }
@@ -115,8 +115,8 @@ func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
 	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.Env.Name)
 }
 
-// awaitPod waits until a container has a pod that is the expected one, and is done. It fails if that pod does, or a service that
-// the pod waits for.
+// awaitPod waits until a container has a pod that satisfies both expected and done. It fails if that pod fails, or if a service that the
+// pod waits for fails.
 func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
 	slow := time.AfterFunc(client.ProviderTimeout, func() {
 		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.Name())

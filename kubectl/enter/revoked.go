@@ -10,23 +10,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// recheck is how long a connection outlives its user's access.
+// recheck is the interval between access checks, and so the longest time that a connection outlives its user's access.
 const recheck = time.Minute
 
 var errRevoked = errors.New("your access has ended")
 
-// whileAllowed runs a stream, and ends it once the caller could no longer open it. The platform does so when a Tenant or a claim
-// changes. This adds the member who has left a group at the identity provider, which only a new request shows.
+// whileAllowed runs a stream, and closes it once the caller is no longer allowed to open it. The platform already does that when a Tenant
+// or a claim changes. This check covers a member who was removed from a group at the identity provider, which only a new request reveals.
 func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream func(context.Context) error) error {
 	if len(v.Env.Spec.Invited()) == 0 {
 		return stream(ctx)
 	}
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
-	opened := *v // Waking replaces the visit's environment.
+	opened := *v // Copy v, because starting the environment replaces v.Env.
 	go func() {
 		for client.Sleep(ctx, every) {
-			// An API server that does not answer ends nobody's work.
+			// An unreachable API server must not interrupt the user's work.
 			if allowed, err := opened.mayEnter(ctx); err == nil && !allowed {
 				end(errRevoked)
 			}
@@ -39,7 +39,7 @@ func (v *visit) whileAllowed(ctx context.Context, every time.Duration, stream fu
 	return err
 }
 
-// mayEnter foresees the platform's answer to a new connection, without the writes of an AccessRequest.
+// mayEnter predicts whether the platform would allow a new connection, without the writes that an AccessRequest needs.
 func (v *visit) mayEnter(ctx context.Context) (bool, error) {
 	if v.OnPlatform() {
 		if allowed, err := v.MayExec(ctx); allowed || err != nil {

@@ -29,7 +29,7 @@ import (
 )
 
 const (
-	// steadyAfter is how long a container that has crashed has to run before a command is trusted to it.
+	// steadyAfter is how long a container must have run since a crash before it is used for a command.
 	steadyAfter = 30 * time.Second
 	// holdTimeout is how long the pod for a command may take to start.
 	holdTimeout = 10 * time.Minute
@@ -129,7 +129,7 @@ So this also works before the first up, and for a service behind a profile.`,
 	return cmd
 }
 
-// subjectOfRun takes a lone argument for the project's service, even if an environment has that name, since run needs a service.
+// subjectOfRun treats a single argument as the project's service, even if an environment has that name, because run requires a service.
 func subjectOfRun(cmd *cobra.Command, c *client.Client, files *project.Files, args []string) (project.Subject, error) {
 	if len(args) == 1 && !strings.Contains(args[0], "/") {
 		if p, err := files.Read(cmd.Context()); err == nil && p.Has(args[0]) {
@@ -213,7 +213,8 @@ func (o *oneOff) commandLine() []string {
 	return withSettings(service.OneOff{Env: o.Env}, withSettings(settings, o.command))
 }
 
-// takesCommands reports whether a container will stay while a command runs in it. Held is what the claim asks of it.
+// takesCommands reports whether a container will keep running while a command runs in it. The argument held is the value of the claim's
+// hold annotation for the container.
 func (p pod) takesCommands(container string, spec steading.Container, held string) bool {
 	status := p.status(container)
 	switch {
@@ -226,7 +227,7 @@ func (p pod) takesCommands(container string, spec steading.Container, held strin
 	}
 }
 
-// complete adds the entrypoint and the command that the caller has left to the service.
+// complete fills in the entrypoint and the command from the service, unless the caller has specified them.
 func (o *oneOff) complete(ctx context.Context, n *namespace, spec steading.Container, commandIsEntrypoint bool) error {
 	if o.ownEntrypoint {
 		return nil
@@ -255,7 +256,7 @@ func (o *oneOff) complete(ctx context.Context, n *namespace, spec steading.Conta
 	return nil
 }
 
-// An image is the part of the platform's facts that a one-off command needs.
+// An image holds the fields of the platform's image facts annotation that a one-off command needs.
 type image struct {
 	Digest     string   `json:"digest"`
 	Entrypoint []string `json:"entrypoint"`
@@ -281,7 +282,7 @@ func (n *namespace) imageOf(ctx context.Context, spec steading.Container) (i ima
 	return i, nil
 }
 
-// hold has a service's pod replaced by one whose command waits, and returns that pod.
+// hold requests a replacement pod for a service, whose own command does not start yet, and returns that pod.
 func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	since := time.Now().UTC().Format(time.RFC3339Nano)
 	if err := n.annotate(ctx, map[string]*string{names.AnnotationHoldOf(name): &since}, false); err != nil {
@@ -300,7 +301,7 @@ func (n *namespace) hold(ctx context.Context, name string) (pod, error) {
 	return p, err
 }
 
-// release has the pod of a hold replaced, also after an interrupt.
+// release removes the hold, so that the held pod is replaced. It does so even if ctx is canceled.
 func (n *namespace) release(ctx context.Context, name string) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), client.ProviderTimeout)
 	defer cancel()
@@ -309,7 +310,7 @@ func (n *namespace) release(ctx context.Context, name string) {
 	}
 }
 
-// inPod is a namespace in which commands go to the agent of one pod, even if that runs once.
+// inPod is a namespace that sends commands to the agent of one specific pod, even if that pod belongs to a one-off service.
 type inPod struct {
 	*namespace
 	chosen pod

@@ -66,8 +66,8 @@ func sshCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// visitHost reads [ENVIRONMENT] [SERVICE], where the environment may be a host's name. OpenSSH's proxy runs in any folder, and so
-// never means the project there.
+// visitHost parses [ENVIRONMENT] [SERVICE], where the environment may be an SSH hostname. OpenSSH's ProxyCommand runs in any directory, so
+// with proxy the project in the working directory is ignored.
 func (ch *choice) visitHost(cmd *cobra.Command, c *client.Client, args []string, proxy bool) (*visit, error) {
 	if proxy || len(args) > 0 && strings.Contains(args[0], ".") {
 		host := sshconfig.HostOf(args[0])
@@ -98,7 +98,7 @@ func (v *visit) host(suffix string) string {
 	return strings.TrimPrefix(v.Service+"."+v.Tenant+"."+v.Env.Name+"."+suffix, ".")
 }
 
-// proxy is ssh's ProxyCommand. Its standard error is a terminal when a person has run ssh.
+// proxy implements ssh's ProxyCommand. Its standard error is a terminal when a user runs ssh interactively.
 func (v *visit) proxy(cmd *cobra.Command) error {
 	last := contactWith(v.Env)
 	if asleep(v.Env) && !terminal.Is(v.Progress) && last.reconnects(v.Env.Status.Schedule.Since.Time, time.Now()) {
@@ -130,7 +130,7 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	if _, err := v.SelectedService(); err != nil {
 		return err
 	}
-	// Whoever runs this command is no editor that reconnects, also without a terminal.
+	// This command is never an editor's automatic reconnection, even without a terminal.
 	if asleep(v.Env) || v.Env.Status.Power != steading.PowerRunning {
 		if _, err := v.arrive(cmd.Context(), true); err != nil {
 			return err
@@ -140,7 +140,7 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	return runInFront(context.WithoutCancel(cmd.Context()), cmd, command)
 }
 
-// sshHosts returns the settings that make ssh run this program with the caller's login of now.
+// sshHosts returns the settings that make ssh run this binary with the caller's current credentials.
 func sshHosts(cmd *cobra.Command, c *client.Client, suffix string, forceRelay bool) (sshconfig.Hosts, error) {
 	h := sshconfig.Hosts{Suffix: suffix, System: runtime.GOOS}
 	if _, err := c.Config(); err != nil {
@@ -150,7 +150,7 @@ func sshHosts(cmd *cobra.Command, c *client.Client, suffix string, forceRelay bo
 	if err != nil {
 		return h, err
 	}
-	flags := slices.DeleteFunc(login.flags, func(f string) bool { // A host's name says its tenant.
+	flags := slices.DeleteFunc(login.flags, func(f string) bool { // The hostname includes the tenant.
 		return strings.HasPrefix(f, "--namespace=") || strings.HasPrefix(f, "--all-namespaces=") || strings.HasPrefix(f, "--kubeconfig=")
 	})
 	files := slices.DeleteFunc(login.files, func(file string) bool {

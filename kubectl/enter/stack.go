@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/localport"
 )
 
-// A Stack is one login to the services of an environment, for a command that does several things there.
+// A Stack is an authenticated connection to an environment's services, for a command that performs several operations on them.
 type Stack struct {
 	namespace
 
@@ -49,10 +49,10 @@ func OpenStack(ctx context.Context, c *client.Client, e *steading.Environment, s
 	return &Stack{namespace: *n}, nil
 }
 
-// Lacks reports whether an error says that something does not run yet, or not any more.
+// Lacks reports whether err means that a pod or container is not running yet, or no longer running.
 func Lacks(err error) bool { return errors.As(err, new(client.MissingError)) }
 
-// Simulated reports whether an error says that the cluster only simulates pods.
+// Simulated reports whether err means that the cluster only simulates pods.
 func Simulated(err error) bool { return errors.Is(err, client.ErrSimulated) }
 
 func (s *Stack) of(service string) *namespace {
@@ -61,8 +61,8 @@ func (s *Stack) of(service string) *namespace {
 	return &namespace{&one}
 }
 
-// DropStreams ends the streams of the logs and the forwarded connections, for a caller who knows that the network has failed. The logs go
-// on where they have ended, and the ports take new connections.
+// DropStreams closes the log streams and the forwarded connections. Call it after detecting a network failure. The logs resume where they
+// stopped, and the ports accept new connections.
 func (s *Stack) DropStreams() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -103,7 +103,8 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 	return p.converse(ctx, names.SyncContainer, p.syncCommand(ctx)), nil
 }
 
-// converse runs a command, and returns its input and output. Their error is what the command has complained of.
+// converse runs a command, and returns a connection to its input and output. If the command fails, the connection's error contains its
+// standard error.
 func (p pod) converse(ctx context.Context, container string, command []string) io.ReadWriteCloser {
 	ctx, cancel := context.WithCancel(ctx)
 	input, toAgent := io.Pipe()
@@ -113,7 +114,7 @@ func (p pod) converse(ctx context.Context, container string, command []string) i
 		said := &beginning{}
 		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
-		if errors.As(err, new(exec.CodeExitError)) { // Such an error would end the plugin silently, with the agent's exit code.
+		if errors.As(err, new(exec.CodeExitError)) { // A CodeExitError would make the plugin exit silently with the agent's code.
 			err = errors.New(cmp.Or(strings.TrimSpace(said.text), err.Error()))
 		}
 		err = cmp.Or(err, errors.New("the connection has ended"))
@@ -132,7 +133,7 @@ func (s *Stack) Exec(ctx context.Context, service string, command []string, out 
 	return s.of(service).exec(ctx, query, remotecommand.StreamOptions{Stdout: out, Stderr: out})
 }
 
-// Forward puts a service's port on 127.0.0.1 until ctx ends. It takes a free port if local is zero or taken.
+// Forward forwards a port on 127.0.0.1 to a service's port until ctx is done. It picks a free port if local is zero or in use.
 func (s *Stack) Forward(ctx context.Context, service string, port, local uint16) (net.Addr, error) {
 	carry, err := s.lastingPort(ctx, service, strconv.Itoa(int(port)))
 	if err != nil && !Lacks(err) {
@@ -153,7 +154,8 @@ func (s *Stack) Forward(ctx context.Context, service string, port, local uint16)
 	return l.Addr(), nil
 }
 
-// lastingPort is port with a new carrier after each call of DropStreams, since a carrier may keep one tunnel for all its connections.
+// lastingPort is like the method port, but creates a new carrier after each call of DropStreams, because a carrier may use one tunnel for
+// all its connections.
 func (s *Stack) lastingPort(ctx context.Context, service, port string) (localport.Carrier, error) {
 	var mu sync.Mutex
 	valid, release := s.untilDropped(ctx)

@@ -18,9 +18,9 @@ import (
 
 const (
 	longestToken = 24 * time.Hour
-	// guestLife is what provider-runtime grants to those who are no owners.
+	// guestLife is the ticket lifetime that provider-runtime grants to users who are not owners.
 	guestLife = 10 * time.Minute
-	// linkSession is how long a link keeps a browser signed in: a working day, since the next link takes a terminal.
+	// linkSession is how long a link keeps a browser signed in. It is a working day, because getting a new link requires a terminal.
 	linkSession = 8 * time.Hour
 )
 
@@ -60,7 +60,7 @@ func tokenCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// behindLogin returns the service that open's argument names, and whether that service is exposed behind a login.
+// behindLogin returns the service that open's argument names, and whether that service is exposed at a URL that requires sign-in.
 func (v *visit) behindLogin(target string) (service string, ok bool) {
 	if !v.Env.Status.Access.NeedsLogin() || v.Env.Status.URL == "" {
 		return "", false
@@ -77,7 +77,7 @@ func (v *visit) behindLogin(target string) (service string, ok bool) {
 	return service, slices.ContainsFunc(exposed, named)
 }
 
-// signIn prints a link that signs a browser in at a service's address.
+// signIn prints a link that signs a browser in at a service's URL.
 func (v *visit) signIn(cmd *cobra.Command, service string) error {
 	if asleep(v.Env) { // The gate's page waits for the start.
 		if err := v.wake(cmd.Context()); err != nil {

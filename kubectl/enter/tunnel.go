@@ -12,13 +12,13 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// A noTunnelError says why the runtime's agent carries no connections. Nothing was read from the connection.
+// A noTunnelError explains why the runtime's agent cannot forward connections. Nothing has been read from the connection.
 type noTunnelError struct{ error }
 
-// A tunnel carries connections through the runtime's agent. Port-forward dials from the node's side of a pod's network, and so reaches
-// no program under gVisor or Kata.
+// A tunnel forwards connections through the runtime's agent. Port-forward dials from the node's side of a pod's network, and so cannot
+// reach a process under gVisor or Kata.
 type tunnel struct {
-	// connect's client outlives the connection that needed it.
+	// connect returns an SSH client that outlives the forwarded connection that triggered it.
 	connect func() (runtime pod, _ *ssh.Client, _ error)
 
 	mu      sync.Mutex
@@ -54,7 +54,7 @@ func (t *tunnel) open() (pod, *ssh.Client, error) {
 	}
 	t.runtime, t.client = runtime, client
 	go func() {
-		_ = client.Wait() // The next connection learns why.
+		_ = client.Wait() // The next connection reports the cause.
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.client = nil
@@ -62,7 +62,7 @@ func (t *tunnel) open() (pod, *ssh.Client, error) {
 	return runtime, client, nil
 }
 
-// carry reaches the runtime at its loopback, and a component at its pod's address.
+// carry forwards a connection to the runtime's loopback interface, or to a component's pod IP address.
 func (t *tunnel) carry(ctx context.Context, to pod, port string, conn io.ReadWriter) error {
 	runtime, client, err := t.open()
 	if err != nil {

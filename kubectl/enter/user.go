@@ -11,13 +11,13 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 )
 
-// addUserFlag adds compose's -u. Its long name there, --user, is kubectl's for a user of the kubeconfig.
+// addUserFlag adds docker compose's -u. Its long name is --container-user, because kubectl uses --user for a kubeconfig user.
 func (ch *choice) addUserFlag(cmd *cobra.Command) {
 	cmd.Flags().StringVarP(&ch.user, "container-user", "u", "", "`USER[:GROUP]` of the image who runs the command, by name or number (default: the service's)")
 }
 
-// asUser returns a command line of the agent that runs as another user. Without its variable, the agent does not go on to become the
-// container's own user.
+// asUser returns an agent command line that runs as another user. It clears the agent's user variable, so that the agent does not then
+// switch to the container's own user.
 func asUser(user string, command []string) []string {
 	if user == "" {
 		return command
@@ -43,7 +43,7 @@ func withoutValues(line []string) []string {
 	return withSettings(o, line[3:])
 }
 
-// explainUser turns the last words of an agent that was to become a user into an error.
+// explainUser converts the output of an agent that failed to switch users into an error.
 func explainUser(user, said string) error {
 	switch {
 	case strings.Contains(said, "does not know user"):

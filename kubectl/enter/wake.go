@@ -17,7 +17,7 @@ import (
 // startTimeout is as long as kubectl steading start waits.
 const startTimeout = 10 * time.Minute
 
-// asleep reports whether only hours or idleness keep an environment from running.
+// asleep reports whether an environment is stopped only because it is idle or outside its hours.
 func asleep(e *steading.Environment) bool {
 	return e.Spec.State == steading.StateRunning && e.DeletionTimestamp == nil && power.Asleep(e)
 }
@@ -34,7 +34,8 @@ func starting(e *steading.Environment, woken bool) bool {
 	}
 }
 
-// arrive returns the runtime's door. It does not wait for a ready check, since people also come to see why that fails.
+// arrive returns the runtime's SSH endpoint, starting the environment first if wake is set. It does not wait for the ready check, because
+// users also connect to find out why that check fails.
 func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 	p, err := v.place(ctx)
 	if err != nil {
@@ -77,7 +78,8 @@ func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
 	return d, err
 }
 
-// wake never writes spec.state, so what a person or git has stopped stays stopped.
+// wake requests the start of an environment that is idle or outside its hours. It never writes spec.state, so an environment that was
+// stopped by a user or through git stays stopped.
 func (v *visit) wake(ctx context.Context) error {
 	why := "outside its hours"
 	if v.Env.Status.Schedule.Is(steading.ScheduleIdle) {

@@ -25,13 +25,13 @@ import (
 
 var workloads = schema.GroupVersionResource{Group: "engine.steading.dev", Version: "v1alpha1", Resource: "workloads"}
 
-// forEnvironments are the flags of logs, exec and cp that mean nothing for one container on a machine.
+// forEnvironments lists the flags of logs, exec and cp that do not apply to a Workload, which is a single container on a machine.
 var forEnvironments = []string{"component", "container", "service", "previous", "timestamps", "rolled-back", "hook", "user", "workdir", "env", "back"}
 
 // A workload is an operator's container on a machine.
 type workload struct{ *client.Relay }
 
-// workloadNamed reads workload/NAME. A tenant may be called workload, and then its environments come first.
+// workloadNamed parses workload/NAME. If a tenant is named workload, its environments take precedence.
 func workloadNamed(ctx context.Context, c *client.Client, args []string) (name string, ok bool) {
 	if len(args) != 1 {
 		return "", false

@@ -1,7 +1,7 @@
-// Package files copies files and folders between this computer and an environment, over SFTP.
+// Package files copies files and directories between the local machine and an environment, over SFTP.
 //
-// It keeps permissions, times and links. A file arrives whole or not at all. The other side is not trusted: nothing is written outside
-// the destination, or through a link below it.
+// It preserves permissions, modification times and symlinks. Each file is written atomically. The other side is not trusted: nothing is
+// written outside the destination, or through a symlink below it.
 package files
 
 import (
@@ -25,23 +25,23 @@ import (
 )
 
 const (
-	// atOnce is how many files travel together, since each waits for several answers.
+	// atOnce is the number of files that are copied concurrently, since each file needs several round trips.
 	atOnce = 16
-	// maxNamed is how many failures an error names.
+	// maxNamed is the maximum number of failures that an error lists.
 	maxNamed = 10
 )
 
-// A Job is one copy. As for docker cp, a source goes into the destination if that is a folder, and otherwise gets its name. A source
-// that ends in /. stands for what the folder holds.
+// A Job describes one copy operation. As with docker cp, a source is copied into the destination if the destination is a directory, and is
+// otherwise copied under the destination's name. A source that ends in /. means the contents of the directory.
 type Job struct {
 	From, To    Side
 	Sources     []string
 	Destination string
-	// Progress gets that of a long copy, and a summary.
+	// Progress receives the progress of a long copy, and a summary.
 	Progress io.Writer
 }
 
-// Run copies. It goes on past what cannot be read, and names that in its error. It stops at what cannot be written.
+// Run performs the copy. It skips sources that cannot be read, and lists them in the returned error. It stops at the first write error.
 func (j Job) Run(ctx context.Context) error {
 	p, err := j.plan(ctx)
 	if err != nil {
@@ -87,7 +87,8 @@ type copying struct {
 	skipped []error
 }
 
-// all makes the folders first. Files and links are then renamed into place, which replaces no folder and follows no link.
+// all copies the items, and creates the directories first. Files and symlinks are then renamed into place, because a rename neither
+// replaces a directory nor follows a symlink.
 func (c *copying) all(ctx context.Context, items []item) error {
 	var made []item
 	for _, it := range items {
@@ -141,7 +142,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 		if err != nil {
 			return c.skip(it, err)
 		}
-		// A lost connection can read as the end of the file. It then fails the closing.
+		// A lost connection can look like EOF to the reader. In that case, Close returns an error.
 		closeSource := sync.OnceValue(source.Close)
 		defer closeSource() //nolint:errcheck // After another error.
 		write = func(name string) error { return cmp.Or(c.file(ctx, source, name, it), closeSource()) }
@@ -159,7 +160,7 @@ func (c *copying) entry(ctx context.Context, it item) error {
 	return nil
 }
 
-// skip notes a source that is closed to the user, or gone. Other errors end the copy.
+// skip records a source that the user may not read or that no longer exists. It returns any other error, which aborts the copy.
 func (c *copying) skip(it item, cause error) error {
 	err := fmt.Errorf("cannot read %s: %w", it.from, Cause(cause))
 	if !errors.Is(cause, fs.ErrPermission) && !errors.Is(cause, fs.ErrNotExist) {
@@ -200,7 +201,7 @@ func (c *copying) file(ctx context.Context, source io.Reader, name string, it it
 		c.progress.Bytes.Add(int64(n))
 		return ctx.Err()
 	}}
-	// Only these two ways keep many requests under way.
+	// Only these two calls keep many SFTP requests in flight.
 	if remote, ok := f.(*sftp.File); ok {
 		_, err = remote.ReadFromWithConcurrency(counted, int(min(1+it.info.Size()>>15, 64)))
 	} else {
@@ -216,7 +217,7 @@ func (c *copying) setAttributes(name string, of item) error {
 	return cmp.Or(c.To.Chtimes(name, of.info.ModTime(), of.info.ModTime()), c.To.Chmod(name, c.From.permissions(of.from, of.info)))
 }
 
-// A meter counts what is read or written through it.
+// A meter counts the bytes that are read or written through it.
 type meter struct {
 	from  io.Reader
 	to    io.Writer
@@ -233,10 +234,10 @@ func (m meter) Write(p []byte) (int, error) {
 	return n, cmp.Or(m.count(n), err)
 }
 
-// sftpFailure matches how the library quotes the other side's error.
+// sftpFailure matches the format in which the sftp library quotes the server's error.
 var sftpFailure = regexp.MustCompile(`^sftp: ".*: (.*)" \(SSH_FX_\w+\)$`)
 
-// Cause drops the path from an error, where it would be repeated or be that of a partial file.
+// Cause returns err without its path, which would either be repeated in the message or name a temporary file.
 func Cause(err error) error {
 	if m := sftpFailure.FindStringSubmatch(err.Error()); m != nil {
 		return errors.New(m[1])

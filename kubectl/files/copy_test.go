@@ -27,7 +27,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// serve returns this computer's files through the server that the agent has.
+// serve serves the local file system through the agent's SFTP server.
 func serve(t *testing.T) Remote {
 	t.Helper()
 	near, far := net.Pipe()
@@ -101,7 +101,7 @@ type cutting struct {
 	cut func()
 }
 
-// cutOnWrite is a destination whose first bytes end the connection to the source.
+// cutOnWrite is a destination that closes the connection to the source on the first write.
 type cutOnWrite struct {
 	Local
 	cut func()
@@ -131,7 +131,7 @@ func TestACutDownloadLeavesNoFile(t *testing.T) {
 	}
 }
 
-// A faulty side lists a name that leads elsewhere, and has files that never end.
+// faulty is a Side that lists a name that escapes its directory, and whose files are endless.
 type faulty struct {
 	Local
 	opened func()

@@ -11,7 +11,8 @@ import (
 
 var privateKey = regexp.MustCompile(`^-----BEGIN [A-Z ]*PRIVATE KEY-----`)
 
-// permissions goes by a file's beginning on Windows. Go reports 0666 for each file there, with which no script runs and ssh refuses a key.
+// permissions returns the mode for a copy of the file. On Windows it infers the mode from the file's first bytes, because Go reports 0666
+// for every file there. With that mode scripts do not run and ssh rejects a private key.
 func (l Local) permissions(name string, info fs.FileInfo) fs.FileMode {
 	switch {
 	case l.System != "windows":
@@ -25,7 +26,7 @@ func (l Local) permissions(name string, info fs.FileInfo) fs.FileMode {
 	}
 }
 
-// beginningOf returns nothing for a file that cannot be read.
+// beginningOf returns the first 64 bytes of a file, or nil if the file cannot be read.
 func beginningOf(name string) []byte {
 	f, err := os.Open(name) //nolint:gosec // The user names it.
 	if err != nil {

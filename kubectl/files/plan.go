@@ -17,10 +17,10 @@ type item struct {
 	inPlace bool
 }
 
-// A plan lists folders before what they hold.
+// A plan lists the items to copy, with each directory before its contents.
 type plan struct {
 	items []item
-	// skipped says what cannot be copied.
+	// skipped contains an error for each item that cannot be copied.
 	skipped []error
 }
 
@@ -43,7 +43,7 @@ func (j Job) plan(ctx context.Context) (*plan, error) {
 	return p, nil
 }
 
-// top decides where a source goes. Like cp, it follows a link that the user names.
+// top returns the item for a source, including its destination path. Like cp, it follows a symlink that the user names.
 func (j Job) top(source string, intoFolder bool) (item, error) {
 	info, err := j.From.Stat(source)
 	if errors.Is(err, fs.ErrNotExist) && strings.ContainsAny(source, "*?") {
@@ -55,7 +55,7 @@ func (j Job) top(source string, intoFolder bool) (item, error) {
 	top := item{from: source, to: j.Destination, info: info}
 	_, base := j.From.split(j.From.Join(source))
 	if _, last := j.From.split(strings.TrimRight(strings.TrimRight(source, "/"), string(os.PathSeparator))); last == "." || last == ".." || last == "" {
-		base = "" // What the folder holds.
+		base = "" // Copy the directory's contents.
 	}
 	parent, named := j.To.split(j.Destination)
 	if !intoFolder && named != "" && parent != "" {

@@ -27,16 +27,16 @@ type Side interface {
 	Remove(name string) error
 
 	split(name string) (dir, base string)
-	// holds reports whether a name from the other side means one entry of a folder here.
+	// holds reports whether a name received from the other side is valid as a single directory entry on this side.
 	holds(base string) bool
 	open(name string) (io.ReadCloser, error)
-	// permissions returns those that a copy gets.
+	// permissions returns the mode to set on a copy of the file.
 	permissions(name string, info fs.FileInfo) fs.FileMode
 	// create opens a file for writing. With os.O_EXCL, only its owner can read it.
 	create(name string, flags int) (io.WriteCloser, error)
 }
 
-// Remote is the files of an environment.
+// Remote is the file system of an environment.
 type Remote struct{ *sftp.Client }
 
 func (Remote) split(name string) (dir, base string) { return path.Split(name) }
@@ -52,24 +52,24 @@ func (Remote) permissions(_ string, info fs.FileInfo) fs.FileMode { return info.
 func (r Remote) create(name string, flags int) (io.WriteCloser, error) {
 	f, err := r.OpenFile(name, os.O_WRONLY|flags)
 	if err == nil && flags&os.O_EXCL != 0 {
-		_ = f.Chmod(0o600) // A file system without permissions fails at the file's own.
+		_ = f.Chmod(0o600) // If chmod is unsupported, setting the final mode fails later.
 	}
 	return f, err
 }
 
-// Local is the files of this computer.
+// Local is the file system of the local machine.
 type Local struct {
-	// System is the computer's, as in runtime.GOOS.
+	// System is the local operating system, as in runtime.GOOS.
 	System string
 }
 
 // Join joins the parts of a path.
 func (Local) Join(elem ...string) string { return filepath.Join(elem...) }
 
-// Stat follows a link.
+// Stat returns information about a file, and follows symlinks.
 func (Local) Stat(name string) (fs.FileInfo, error) { return os.Stat(name) }
 
-// Lstat does not follow a link.
+// Lstat returns information about a file, without following symlinks.
 func (Local) Lstat(name string) (fs.FileInfo, error) { return os.Lstat(name) }
 
 // ReadDir lists a folder.
@@ -88,21 +88,21 @@ func (Local) ReadLink(name string) (string, error) {
 	return filepath.ToSlash(target), err
 }
 
-// Mkdir makes a folder.
+// Mkdir creates a directory.
 func (Local) Mkdir(name string) error { return os.Mkdir(name, 0o700) }
 
-// Symlink makes a link.
+// Symlink creates a symlink.
 func (Local) Symlink(target, name string) error { return os.Symlink(target, name) }
 
 // Chmod sets permissions.
 func (Local) Chmod(name string, mode fs.FileMode) error { return os.Chmod(name, mode) }
 
-// Chtimes sets times.
+// Chtimes sets the access and modification times.
 func (Local) Chtimes(name string, accessed, modified time.Time) error {
 	return os.Chtimes(name, accessed, modified)
 }
 
-// PosixRename replaces a file by another.
+// PosixRename renames a file, and replaces the destination if it exists.
 func (Local) PosixRename(from, to string) error { return os.Rename(from, to) }
 
 // Remove removes a file.

@@ -10,18 +10,20 @@ import (
 )
 
 var (
-	// runName matches the files that docker would find by itself, also if they are new.
+	// runName matches the names of files that docker discovers automatically, even if they are new.
 	runName = regexp.MustCompile(`^((docker-)?compose([.-].*)?[.]ya?ml|(.*[.])?(docker|container)file([.].*)?|.*[.]env)$`)
-	// windowsProgram matches what Windows runs or loads, whatever its mode. Windows drops the dots and spaces at the end of a name.
+	// windowsProgram matches the extensions of files that Windows runs or loads regardless of their mode. Windows ignores trailing dots and
+	// spaces in a name.
 	windowsProgram = regexp.MustCompile(`[.](bat|cmd|com|cpl|dll|exe|hta|jse|lnk|msc|msi|pif|ps1|psd1|psm1|reg|scf|scr|url|vbe|vbs|wsf|wsh)[. ]*$`)
 	// composeText matches a file that a compose file may include or extend.
 	composeText = regexp.MustCompile(`(?m)^["']?(services|include|volumes|secrets|configs)["']?\s*:`)
 )
 
-// isActedOn reports whether a change could make this computer run or send something. Some file systems ignore case.
+// isActedOn reports whether applying a change could cause the local machine to run code or send data. It ignores case, as some file systems
+// do.
 func (f *Folder) isActedOn(in *Incoming) bool {
 	below, base := filepath.ToSlash(in.Local[len(f.Root):]), strings.ToLower(filepath.Base(in.Local))
-	if in.Size == 0 && (base == ".keep" || base == ".gitkeep") { // It only keeps its folder in git.
+	if in.Size == 0 && (base == ".keep" || base == ".gitkeep") { // An empty placeholder for git is harmless.
 		below = below[:len(below)-len(base)]
 	}
 	runsHere := in.here.Mode&0o111 != 0

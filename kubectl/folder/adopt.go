@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// adopt records what has come back, so that the next edit here is no conflict, and ends the round. It records only what a scan would
-// send: any other file would count as deleted here.
+// adopt adds the fetched files to the volume's record, so that the next local edit is not a conflict, and commits the round. It records
+// only the files that a scan would send, because any other file would be treated as deleted locally.
 func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming, removedFolders []string) error {
 	t, err := f.Scan(ctx)
 	if err != nil {
@@ -22,7 +22,7 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming,
 			continue
 		}
 		for above := path.Dir(in.Path); in.Kind != 0 && t.files[above].Kind == filesync.Folder && c.Record[above].Kind == 0; above = path.Dir(above) {
-			c.PutFolder(above) // It is there, so it is only recorded.
+			c.PutFolder(above) // The directory exists, so this only records it.
 		}
 		e := filesync.Entry{Kind: in.Kind, Mode: scanned.Mode, Size: in.Size, Sum: in.Sum}
 		if c.Extended {
@@ -43,12 +43,12 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming,
 	return err
 }
 
-// adoptBySending is for the agent of v0.4.0, which records only what it is sent. It gets the file as it has it at this moment, which
-// changes the file's time and nothing else. A file that has changed again, and a deletion, are left to the next round.
+// adoptBySending records a fetched file with the v0.4.0 agent, which records only files that it receives. It sends the file's current
+// remote content back, which changes only the modification time. Deletions, and files that have changed again, are left for the next round.
 func (f *Folder) adoptBySending(c *filesync.Client, name string, fetched filesync.Entry) error {
 	content := &limited{}
 	now, err := c.Get(name, content)
-	now.Sum, _ = filesync.SumOf(bytes.NewReader(content.held.Bytes())) // Memory can be read.
+	now.Sum, _ = filesync.SumOf(bytes.NewReader(content.held.Bytes())) // Reading from memory cannot fail.
 	if err != nil || fetched.Kind == 0 || !now.SameContent(fetched) {
 		return err
 	}

@@ -11,10 +11,11 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// maxFetched bounds a file that comes back, which is held in memory. So are all files of the question, up to maxAsked.
+// maxFetched is the maximum size of a fetched file, which is held in memory. All files in the confirmation prompt are also held in memory,
+// up to a total of maxAsked.
 const maxFetched, maxAsked = 64 << 20, 256 << 20
 
-// Reasons for which a change does not come back.
+// Reasons why a remote change is not applied locally.
 var (
 	ErrActedOn      = errors.New("this computer would act on it")
 	ErrDeletion     = errors.New("nothing is deleted here without a question")
@@ -26,32 +27,35 @@ var (
 	ErrChangedAgain = errors.New("it has changed again in the environment")
 )
 
-// BackOptions say what may come back of deletions, and of the files that the computer would act on. With the zero value none does.
+// BackOptions control the fetching of changes that need confirmation: deletions, and files that could cause the local machine to run code
+// or send data. With the zero value, no such change is applied.
 type BackOptions struct {
-	// Offers reports whether such a change is part of the question.
+	// Offers reports whether to include such a change in the confirmation prompt.
 	Offers func(Change) bool
-	// Agree shows them to the user, and asks. It is called at most once.
+	// Agree shows the offered changes to the user and returns whether the user confirmed them. It is called at most once.
 	Agree func([]*Incoming) (bool, error)
-	// Copies leaves the record alone, for an environment that another checkout syncs. That one would delete the recorded files there.
+	// Copies leaves the volume's record unchanged. Set it for an environment that is synced from another checkout, which would otherwise
+	// delete the newly recorded files from the environment.
 	Copies bool
 }
 
-// An Incoming change is on its way to this computer. Its kind is zero for a deletion.
+// An Incoming is a remote change that is being fetched. Its Kind is zero for a deletion.
 type Incoming struct {
 	Change
-	// Here and Inside are its contents during the question. A link's content is its target.
+	// Here and Inside are the local and remote contents, which are set during the confirmation prompt. The content of a symlink is its
+	// target.
 	Here, Inside []byte
-	// Refused says why it has not come back, or is nil.
+	// Refused is the reason why the change was not applied, or nil.
 	Refused error
 
-	// here is what the computer had when the change was judged.
+	// here is the state of the local file when the change was evaluated.
 	here filesync.Entry
-	// asked is true for a part of the question, and settled if the computer had the change already.
+	// asked is true if the change is part of the confirmation prompt. settled is true if the local file already matches the change.
 	asked, settled bool
 }
 
-// Fetch makes the changes in the project's folder, and returns each with its outcome. No file of the environment changes by that, now or
-// with the next round.
+// Fetch applies remote changes to the project directory, and returns each change with its result. It causes no file in the environment to
+// change, either now or in the next round.
 func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change, o BackOptions) ([]*Incoming, error) {
 	if _, err := f.Scan(ctx); err != nil {
 		return nil, err
@@ -64,13 +68,13 @@ func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change
 	if err != nil {
 		return nil, err
 	}
-	if _, err := c.Commit(nil); err != nil { // No lock is held while a person reads a diff.
+	if _, err := c.Commit(nil); err != nil { // Release the lock while the user reads the diff.
 		return nil, err
 	}
 	if err := ask(asked, o); err != nil {
 		return nil, err
 	}
-	// Files and record change in one round, so that a watch never sends the one without the other.
+	// Update the files and the record in the same round, so that a concurrent watch never sees only one of them updated.
 	if err := c.Begin(); err != nil {
 		return nil, err
 	}
@@ -89,7 +93,8 @@ func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change
 	return slices.DeleteFunc(all, func(in *Incoming) bool { return in.settled && in.Kind == 0 }), nil
 }
 
-// incoming puts each .gitignore first, and the files of a removed folder in its place. The removed folders come innermost first.
+// incoming returns the changes to fetch, with .gitignore files first. It expands each removed directory to the files that it contained, and
+// returns the removed directories separately, innermost first.
 func (f *Folder) incoming(record map[string]filesync.Entry, changes []Change) (all []*Incoming, goneFolders []string) {
 	var removed []string
 	for _, change := range changes {
@@ -116,7 +121,7 @@ func (f *Folder) incoming(record map[string]filesync.Entry, changes []Change) (a
 	return all, goneFolders
 }
 
-// prepareQuestion judges the changes that need the user's agreement, and returns those that can come back with it.
+// prepareQuestion evaluates the changes that need the user's confirmation, and returns those that can be applied once they are confirmed.
 func (f *Folder) prepareQuestion(ctx context.Context, c *filesync.Client, all []*Incoming, o BackOptions) (asked []*Incoming, _ error) {
 	room := int64(maxAsked)
 	for _, in := range all {
@@ -151,7 +156,7 @@ func ask(asked []*Incoming, o BackOptions) error {
 	return err
 }
 
-// look reads what the computer has at a change's path.
+// look reads the local file at a change's path into in, or sets in.Refused.
 func (f *Folder) look(in *Incoming) {
 	switch {
 	case in.Size > maxFetched:
@@ -163,7 +168,7 @@ func (f *Folder) look(in *Incoming) {
 	}
 }
 
-// needsAgreement returns why, or nil.
+// needsAgreement returns the reason why a change needs the user's confirmation, or nil.
 func (f *Folder) needsAgreement(in *Incoming) error {
 	switch {
 	case in.Kind == 0:
@@ -175,7 +180,7 @@ func (f *Folder) needsAgreement(in *Incoming) error {
 	}
 }
 
-// get reads a change as it is now. The error is the connection's.
+// get downloads the current remote content of a change. It returns only connection errors.
 func get(c *filesync.Client, in *Incoming) error {
 	content := &limited{}
 	e, err := c.Get(in.Path, content)
@@ -184,14 +189,14 @@ func get(c *filesync.Client, in *Incoming) error {
 		return err
 	}
 	in.Entry, in.Inside = e, content.held.Bytes()
-	in.Sum, _ = filesync.SumOf(bytes.NewReader(in.Inside)) // Memory can be read.
+	in.Sum, _ = filesync.SumOf(bytes.NewReader(in.Inside)) // Reading from memory cannot fail.
 	if e.Kind == filesync.File {
 		in.Size = int64(len(in.Inside))
 	}
 	return err
 }
 
-// judge compares both sides with what was sent.
+// judge compares the local file with the remote file and with the version that was last sent, and sets settled and Refused.
 func (in *Incoming) judge(sent filesync.Entry) {
 	in.settled = in.here.Kind == in.Kind && bytes.Equal(in.Here, in.Inside)
 	if in.Refused == nil && !in.settled && !in.here.SameContent(sent) {
@@ -216,7 +221,7 @@ func (f *Folder) writeAll(ctx context.Context, c *filesync.Client, all []*Incomi
 	return nil
 }
 
-// write notes a refusal in the change. The error is the connection's.
+// write applies a change locally, or sets in.Refused. It returns only connection errors.
 func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	before := in.here
 	f.look(in)
@@ -224,7 +229,7 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	case in.Refused != nil:
 	case in.asked && in.here != before:
 		in.Refused = ErrEditedHere
-	case !in.asked: // Otherwise exactly what the user has seen is written.
+	case !in.asked: // A confirmed change is written exactly as it was shown.
 		if err := get(c, in); err != nil {
 			return err
 		}
@@ -243,7 +248,8 @@ func (f *Folder) write(c *filesync.Client, in *Incoming) error {
 	return nil //nolint:nilerr // A refusal is the change's outcome, and the others go on.
 }
 
-// removeEmptied deletes the removed folders whose files have just been deleted, and returns them. One that still has a file stays.
+// removeEmptied deletes the remotely removed directories whose local files have just been deleted, and returns them. A directory that still
+// contains a file is kept.
 func (f *Folder) removeEmptied(folders []string, all []*Incoming) (removed []string) {
 	for _, name := range folders {
 		emptied := slices.ContainsFunc(all, func(in *Incoming) bool { return in.asked && in.Refused == nil && filesync.Within(in.Path, name) })
@@ -258,7 +264,7 @@ func (f *Folder) removeEmptied(folders []string, all []*Incoming) (removed []str
 	return removed
 }
 
-// limited does not trust the size that the other side has stated.
+// limited is a buffer of at most maxFetched bytes. The size that the remote side reports is not trusted.
 type limited struct{ held bytes.Buffer }
 
 func (l *limited) Write(p []byte) (int, error) {

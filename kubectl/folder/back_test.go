@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// withEachAgent also runs a test with only the requests that the agent of v0.4.0 knows.
+// withEachAgent runs a test twice: with the current protocol, and with only the requests that the v0.4.0 agent supports.
 func withEachAgent(t *testing.T, files map[string]string, test func(*testing.T, *world)) {
 	for name, extended := range map[string]bool{"this agent": true, "the agent of v0.4.0": false} {
 		t.Run(name, func(t *testing.T) {

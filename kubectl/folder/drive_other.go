@@ -2,5 +2,6 @@
 
 package folder
 
-// missesEvents is true on macOS, where a watcher holds every file open, and on Windows, where it keeps folders from being renamed.
+// missesEvents returns true, so that changes are polled. A watcher holds every file open on macOS, and prevents directories from being
+// renamed on Windows.
 func missesEvents(string) bool { return true }

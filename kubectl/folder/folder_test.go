@@ -240,7 +240,7 @@ func TestServicesStartOnlyAfterTheWholeFirstCopyAndRestartForTheirOwnFiles(t *te
 	w.connect(-1)
 	must(t, w.client.Begin())
 	w.client.PutFolder("project/api")
-	_, err := w.client.Inside(nil) // The folder is there, and the round is not over.
+	_, err := w.client.Inside(nil) // The directory exists, and the round is still open.
 	must(t, err)
 	w.connect(-1)
 	want(t, "after a cut", filesync.Arrived(w.volume, "project/api"), false)

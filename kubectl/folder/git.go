@@ -14,22 +14,23 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// A repository is what git says of a working tree. Paths are absolute. A nil one ignores nothing, and tracks nothing.
+// A repository caches git's information about a working tree. Paths are absolute. A nil repository ignores and tracks nothing.
 type repository struct {
 	dir string
-	// composes is true where git composes accents, which a folder may list decomposed. The maps then have composed paths.
+	// composes is true if git precomposes Unicode characters that a directory listing may return decomposed. The keys of the maps are then
+	// in composed form (NFC).
 	composes bool
-	// ignored has the outermost paths that git ignores.
+	// ignored contains the outermost paths that git ignores.
 	ignored map[string]bool
-	// modes has the executables and links of the index. It is nil where the files can tell.
+	// modes contains the executables and symlinks in the git index. It is nil if the modes of the file system are reliable.
 	modes map[string]fs.FileMode
-	// tracked has the paths that git was asked about, and the tracked ones below them.
+	// tracked caches the result for each path that git was queried for, and for the tracked paths below it.
 	tracked map[string]bool
 }
 
-// openRepository reads no list of ignored paths yet.
+// openRepository reads a repository's settings and, if needed, its file modes. It does not list the ignored paths.
 func openRepository(ctx context.Context, dir string, withModes bool) (*repository, error) {
-	// Git fails if neither is set. If it cannot work here at all, the first question about a file says so.
+	// Git fails if neither key is set, so ignore the error. If git does not work here at all, the first query about a file reports that.
 	settings, _ := git(ctx, dir, nil, "config", "-z", "--type=bool", "--get-regexp", `^core\.(filemode|precomposeunicode)$`)
 	last := map[string]string{}
 	for _, setting := range settings {
@@ -66,7 +67,8 @@ func (r *repository) listIgnored(ctx context.Context) (map[string]bool, error) {
 	for _, name := range listed {
 		ignored[r.keyOf(filepath.Join(r.dir, name))] = true
 	}
-	// Git also lists a folder that merely has nothing else so far, and then its files too.
+	// Git also lists a directory that is not itself ignored but contains only ignored files, along with those files. Remove such
+	// directories.
 	for _, name := range listed {
 		for above := path.Dir(strings.TrimSuffix(name, "/")); above != "."; above = path.Dir(above) {
 			delete(ignored, r.keyOf(filepath.Join(r.dir, above)))
@@ -77,7 +79,7 @@ func (r *repository) listIgnored(ctx context.Context) (map[string]bool, error) {
 
 func (r *repository) ignores(local string) bool { return r != nil && r.ignored[r.keyOf(local)] }
 
-// tracks reports whether the index has a file, or a file below a folder. Git is asked once for each path.
+// tracks reports whether the git index contains the path, or any file below it. It queries git once for each path.
 func (r *repository) tracks(ctx context.Context, local string) (bool, error) {
 	if r == nil {
 		return false, nil
@@ -99,7 +101,7 @@ func (r *repository) tracks(ctx context.Context, local string) (bool, error) {
 	return r.tracked[key], nil
 }
 
-// repositoryOf returns the innermost working tree that has a path, or "".
+// repositoryOf returns the innermost working tree that contains a path, or "".
 func (p *Plan) repositoryOf(local string) string {
 	for dir := filepath.Dir(local); inside(p.Root, dir); dir = filepath.Dir(dir) {
 		if isRepository(dir) {
@@ -117,12 +119,12 @@ func isRepository(dir string) bool {
 	return err == nil
 }
 
-// wouldIgnore returns those of the paths that git would ignore if they were here. The path of a folder ends in a separator.
+// wouldIgnore returns the paths that git would ignore if they existed locally. The path of a directory must end in a separator.
 func (p *Plan) wouldIgnore(ctx context.Context, locals []string) (map[string]bool, error) {
 	byRepository, ignored := map[string][]string{}, map[string]bool{}
 	for _, local := range locals {
 		if dir := p.repositoryOf(filepath.Clean(local)); dir != "" {
-			byRepository[dir] = append(byRepository[dir], "."+filepath.ToSlash(local[len(dir):])) // The dot keeps a colon from being magic.
+			byRepository[dir] = append(byRepository[dir], "."+filepath.ToSlash(local[len(dir):])) // The dot prevents pathspec magic after a colon.
 		}
 	}
 	for dir, names := range byRepository {
@@ -139,13 +141,13 @@ func (p *Plan) wouldIgnore(ctx context.Context, locals []string) (map[string]boo
 
 func checkIgnore(ctx context.Context, dir string, names []string, flags ...string) ([]string, error) {
 	listed, err := git(ctx, dir, names, append([]string{"check-ignore", "-z", "--stdin"}, flags...)...)
-	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 { // It ignores none.
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok && exit.ExitCode() == 1 { // No path is ignored.
 		return nil, nil
 	}
 	return listed, err
 }
 
-// git takes and returns names that end in a zero byte.
+// git runs a git command in dir. The names in its input and output are NUL-terminated.
 func git(ctx context.Context, dir string, input []string, args ...string) ([]string, error) {
 	cmd, said := exec.CommandContext(ctx, "git", args...), &strings.Builder{} //nolint:gosec // Fixed arguments.
 	cmd.Dir, cmd.Stderr = dir, said

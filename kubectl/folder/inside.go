@@ -13,22 +13,22 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Change is a file or link that a program in the environment has made, changed or removed.
+// A Change is a file or symlink that a process in the environment has created, modified or removed.
 type Change struct {
 	filesync.Change
-	// Local is its path on this computer.
+	// Local is the path on the local machine.
 	Local string
-	// New was never sent.
+	// New is true if the path was never sent.
 	New bool
-	// hiddenBy is the path on the volume of a .gitignore that hides it there, and has not come back yet.
+	// hiddenBy is the volume path of a .gitignore that ignores this file in the environment and has not been fetched yet.
 	hiddenBy string
 }
 
-// Within reports whether the change is at or below a path of this computer.
+// Within reports whether the change is at or below a local path.
 func (c Change) Within(local string) bool { return inside(local, c.Local) }
 
-// Inside returns the changes that this computer's git would track, by their paths. It leaves out the folders that a new .gitignore
-// hides. Named are paths of this computer that count even if git would ignore them, unless they name the whole project.
+// Inside returns the changes in the environment that the local git would track, sorted by path. It omits directories that a new .gitignore
+// ignores. The local paths in named are included even if git would ignore them, unless they name the whole project.
 func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string) ([]Change, error) {
 	if err := c.Begin(); err != nil {
 		return nil, err
@@ -45,7 +45,7 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 			folders = append(folders, s.To)
 		}
 	}
-	// Folders are opened level by level, so that one which git ignores is never listed.
+	// List directories level by level, so that a directory that git ignores is never listed.
 	for len(folders) > 0 && len(all) < filesync.MaxFiles {
 		found, err := c.Inside(folders)
 		if err != nil {
@@ -73,12 +73,13 @@ func (f *Folder) Inside(ctx context.Context, c *filesync.Client, named []string)
 	return slices.CompactFunc(all, func(a, b Change) bool { return a.Path == b.Path }), err
 }
 
-// isFetchedKey reports whether the computer has a new key already. A key is never recorded, and would otherwise count as new for ever.
+// isFetchedKey reports whether a new remote key file already exists locally with the same content. Key files are never recorded, so the
+// file would otherwise always be reported as new.
 func isFetchedKey(c *filesync.Client, change Change) (bool, error) {
 	if !change.New || change.Kind != filesync.File || !mayBeKey(change.Path) {
 		return false, nil
 	}
-	here, _, _ := readLocal(change.Local) // One that cannot be read differs.
+	here, _, _ := readLocal(change.Local) // An unreadable file counts as different.
 	if here.Kind != filesync.File {
 		return false, nil
 	}
@@ -86,7 +87,7 @@ func isFetchedKey(c *filesync.Client, change Change) (bool, error) {
 	return sum == here.Sum, err
 }
 
-// candidates leaves out what never comes back, whatever git says of it.
+// candidates filters out the changes that are never fetched, regardless of git's ignore rules.
 func (f *Folder) candidates(c *filesync.Client, found []filesync.Change, named []string) (changes []Change) {
 	for _, one := range found {
 		s := f.sourceOf(one.Path)
@@ -110,7 +111,7 @@ func (f *Folder) tracked(ctx context.Context, c *filesync.Client, changes []Chan
 	var asked []string
 	for _, change := range changes {
 		switch {
-		case f.behindLink(change.Local): // Git refuses to judge it.
+		case f.behindLink(change.Local): // git check-ignore rejects such a path.
 		case change.Kind == filesync.Folder && !isLink(change.Local):
 			asked = append(asked, change.Local+string(filepath.Separator))
 		default:
@@ -137,12 +138,13 @@ func (f *Folder) tracked(ctx context.Context, c *filesync.Client, changes []Chan
 	return kept, err
 }
 
-// isPortable is false for a name that would mean another path on this computer.
+// isPortable reports whether a volume path is safe to use locally. It returns false for a name that would resolve to a different path on
+// this operating system.
 func isPortable(name string) bool {
 	return filepath.IsLocal(filepath.FromSlash(name)) && (filepath.Separator == '/' || !strings.ContainsAny(name, `\:`))
 }
 
-// isGits also knows the spellings of .git that macOS and Windows take.
+// isGits reports whether a path has a .git element, including the alternative spellings that macOS and Windows accept.
 func isGits(name string) bool {
 	for part := range strings.SplitSeq(name, "/") {
 		visible := strings.Map(func(r rune) rune {
@@ -158,7 +160,7 @@ func isGits(name string) bool {
 	return false
 }
 
-// behindLink reports whether a folder on the way to a path is a link.
+// behindLink reports whether a parent directory of a path, below Root, is a symlink.
 func (p *Plan) behindLink(local string) bool {
 	for dir := filepath.Dir(local); len(dir) > len(p.Root); dir = filepath.Dir(dir) {
 		if isLink(dir) {

@@ -18,17 +18,17 @@ var (
 	pemKey      = regexp.MustCompile(`(?m)^-----BEGIN [A-Z ]*PRIVATE KEY-----`)
 )
 
-// mayHoldKey reports whether only a file's content tells if it is a key.
+// mayHoldKey reports whether a file with this name has to be read to determine whether it is a key.
 func mayHoldKey(name string) bool {
 	return slices.Contains([]string{".key", ".pem", ".agekey"}, filepath.Ext(name)) || name == "key.txt" || name == "keys.txt"
 }
 
-// mayBeKey reports whether a path of the volume may be left out as a key.
+// mayBeKey reports whether a volume path might be excluded as a key file.
 func mayBeKey(name string) bool {
 	return mayHoldKey(filepath.Base(name)) || slices.ContainsFunc(strings.Split(name, "/"), isKey)
 }
 
-// keyText returns the content of a file that may hold a key, and nothing for any other.
+// keyText returns the content of a file that may contain a key, and nil for any other file.
 func keyText(local string, info fs.FileInfo) []byte {
 	if !info.Mode().IsRegular() || info.Size() > maxKeyFile || !mayHoldKey(info.Name()) {
 		return nil
@@ -37,7 +37,8 @@ func keyText(local string, info fs.FileInfo) []byte {
 	return text
 }
 
-// noteSentKey names a private key that git does not track. It is sent all the same, since a development server may need its certificate.
+// noteSentKey adds a private key that git does not track to the tree's SentKeys. The key is still sent, since a development server may need
+// its certificate.
 func (w walk) noteSentKey(ctx context.Context, at spot) error {
 	if w.selection != nil || at.ignored || slices.Contains(w.Settings, at.local) {
 		return nil

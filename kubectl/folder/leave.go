@@ -10,7 +10,7 @@ import (
 	"github.com/moby/patternmatcher"
 )
 
-// A Reason says why a path is not sent. It completes "left out".
+// A Reason explains why a path is not sent. In messages it follows the words "left out".
 type Reason string
 
 // Reasons to leave a path out.
@@ -25,7 +25,7 @@ const (
 	Unreadable Reason = "since it cannot be read"
 )
 
-// Reasons lists them in the order in which they are shown.
+// Reasons returns all reasons in display order.
 func Reasons() []Reason {
 	return []Reason{Git, Hidden, Database, Listed, Key, Ignored, Special, Unreadable}
 }
@@ -36,7 +36,7 @@ var (
 		".git-credentials", ".vault-token", ".terraformrc", "kubeconfig", "id_rsa", "id_dsa", "id_ecdsa", "id_ed25519",
 	}
 	keySuffixes = []string{".tfstate", ".tfstate.backup", ".tfvars", ".kubeconfig"}
-	// databaseFiles are in the folders of PostgreSQL, MySQL and MongoDB.
+	// databaseFiles identify the data directories of PostgreSQL, MySQL and MongoDB.
 	databaseFiles = []string{"PG_VERSION", "ibdata1", "WiredTiger"}
 )
 
@@ -48,7 +48,7 @@ func isDatabase(entries []fs.FileInfo) bool {
 	return slices.ContainsFunc(entries, func(e fs.FileInfo) bool { return slices.Contains(databaseFiles, e.Name()) })
 }
 
-// reasonFor says why a path below a source is left out whatever git says of it, or is empty.
+// reasonFor returns the reason why a path below a source is excluded regardless of git, or "".
 func (p *Plan) reasonFor(s *Source, local, name string) Reason {
 	switch {
 	case strings.HasSuffix(name, "/.git"):
@@ -64,12 +64,12 @@ func (p *Plan) reasonFor(s *Source, local, name string) Reason {
 	}
 }
 
-// makesExceptions reports whether something below a listed folder may be sent all the same.
+// makesExceptions reports whether the ignore patterns have negations, so that a path below an ignored directory may still be sent.
 func (p *Plan) makesExceptions(s *Source) bool {
 	return p.Ignore != nil && p.Ignore.Exclusions() || s.Ignore != nil && s.Ignore.Exclusions()
 }
 
-// matching is held because a matcher compiles its patterns at their first use.
+// matching serializes matches, because a matcher compiles its patterns on first use.
 var matching sync.Mutex
 
 func matches(m *patternmatcher.PatternMatcher, name string) bool {

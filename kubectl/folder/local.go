@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// readLocal returns zero for a path that is missing.
+// readLocal returns the entry and content of a local file, or zero values if the path does not exist.
 func readLocal(local string) (e filesync.Entry, content []byte, _ error) {
 	info, err := os.Lstat(local)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -30,11 +30,11 @@ func readLocal(local string) (e filesync.Entry, content []byte, _ error) {
 	default:
 		err = ErrEditedHere
 	}
-	e.Sum, _ = filesync.SumOf(bytes.NewReader(content)) // Memory can be read.
+	e.Sum, _ = filesync.SumOf(bytes.NewReader(content)) // Reading from memory cannot fail.
 	return e, content, err
 }
 
-// replace writes the file whole or not at all. The root refuses whatever leads out of the project.
+// replace writes a file atomically. It uses an os.Root, which rejects paths that escape the project.
 func (f *Folder) replace(change Change, here filesync.Entry, content []byte) error {
 	root, err := os.OpenRoot(f.Root)
 	if err != nil {

@@ -9,10 +9,12 @@ import (
 	"strings"
 )
 
-// scriptExtensions are those of the files that a sync opens to see whether they are programs. Opening all is slow on Windows.
+// scriptExtensions are the extensions of the files that a sync opens to check whether they are executables. Opening every file is slow on
+// Windows.
 var scriptExtensions = []string{"", ".sh", ".bash", ".py", ".rb", ".pl"}
 
-// modeOf lets every user write. MySQL would ignore its settings then.
+// modeOf returns the mode of a file on the volume. Files are world-writable, except in read-only sources and for .cnf files, because MySQL
+// ignores a world-writable configuration file.
 func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
 	mode := fs.FileMode(0o666)
 	if s.ReadOnly || strings.HasSuffix(name, ".cnf") {
@@ -24,13 +26,14 @@ func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
 	return mode
 }
 
-// guessesMode reports whether a file's own mode means nothing. No file is executable on Windows, and every file of a Windows drive is so
-// under WSL, where git has core.fileMode off.
+// guessesMode reports whether the mode from the file system is unreliable. On Windows no file is executable. Under WSL every file on a
+// Windows drive is executable, and git has core.fileMode turned off.
 func (w walk) guessesMode(at spot, own fs.FileMode) bool {
 	return w.modesFromGit || at.git != nil && at.git.modes != nil && own&0o100 != 0
 }
 
-// guessMode asks git, and then the file's first bytes: a script that was added on Windows is no executable in git.
+// guessMode infers a file's mode from the git index, and then from the file's first bytes, because git does not mark a script that was
+// added on Windows as executable.
 func (w walk) guessMode(at spot, now stamp) fs.FileMode {
 	if at.git != nil && at.git.modes[at.git.keyOf(at.local)] != 0 {
 		return at.git.modes[at.git.keyOf(at.local)]
@@ -49,7 +52,7 @@ func (w walk) guessMode(at spot, now stamp) fs.FileMode {
 	return 0o644
 }
 
-// BeginsAsProgram reports whether a file is a script or a Linux program, for a computer whose modes cannot tell.
+// BeginsAsProgram reports whether a file starts with a shebang or an ELF header. It is used where file modes are unreliable.
 func BeginsAsProgram(local string) bool {
 	f, err := os.Open(local) //nolint:gosec // A file of the caller's project.
 	if err != nil {

@@ -15,38 +15,39 @@ import (
 )
 
 const (
-	// An editor's save is several events. They count once they pause, or have gone on for long.
+	// Saving in an editor produces several events. They are batched until there is a pause, or until the batch reaches a maximum duration.
 	pauseOfEvents, longestBurst = 15 * time.Millisecond, 300 * time.Millisecond
-	// Scans without an event take at most a part of the time. With events they only make up for lost ones, as on a shared folder.
+	// The interval between periodic scans is at least a multiple of the scan's duration. If events are available, periodic scans only catch
+	// lost events, as on a shared folder.
 	pollEvery, pollFactor       = 250 * time.Millisecond, 4
 	recheckEvery, recheckFactor = 3 * time.Second, 30
-	// maxEvents is how many paths are looked at one by one. For more, a scan is as quick.
+	// maxEvents is the maximum number of paths that are checked individually. For more paths, a full scan is just as fast.
 	maxEvents = 1000
-	// maxYields is how often in a row a routine scan gives way to an edit.
+	// maxYields is the number of consecutive times that an edit can interrupt a periodic scan.
 	maxYields = 3
 )
 
-// A Notifier says where to look, and when to scan. An event only names a path, so none can be misread. Scans go on regularly, so an
-// event that is lost only delays a file.
+// A Notifier reports which paths to check and when to scan. Only the path of an event is used, so an event cannot be misinterpreted. Scans
+// also run periodically, so a lost event only delays a file.
 type Notifier struct {
-	// watcher is nil where the computer is polled.
+	// watcher is nil if the file system is polled.
 	watcher *fsnotify.Watcher
-	// aliases are folders that are watched under another name, as after a bind mount.
+	// aliases are directories that are already watched under another path, for example because of a bind mount.
 	aliases map[string]bool
-	// due is the time of the next scan, and yields counts the scans that have begun since the last one ended.
+	// due is the time of the next scan. yields counts the scans that have started since a scan last completed.
 	due    time.Time
 	yields int
 }
 
-// A Notice says what may differ from the last scan. The zero value says that nothing does.
+// A Notice describes what may have changed since the last scan. The zero value means that nothing has changed.
 type Notice struct {
-	// Paths of this computer have had events.
+	// Paths are the local paths that had events.
 	Paths []string
-	// Scan asks for a scan. A routine one may give way to an edit.
+	// Scan requests a full scan. Routine marks a periodic scan, which an edit may interrupt.
 	Scan, Routine bool
 }
 
-// NewNotifier polls where the project's folder gives no events.
+// NewNotifier returns a Notifier for the project at root. It polls if the directory does not deliver file events.
 func NewNotifier(root string) *Notifier {
 	n := &Notifier{}
 	if !missesEvents(root) {
@@ -56,10 +57,10 @@ func NewNotifier(root string) *Notifier {
 }
 
 func (n *Notifier) open() {
-	n.watcher, _ = fsnotify.NewBufferedWatcher(1024) // Without one it polls.
+	n.watcher, _ = fsnotify.NewBufferedWatcher(1024) // On failure, fall back to polling.
 }
 
-// Close ends the events.
+// Close stops watching for events.
 func (n *Notifier) Close() {
 	if n.watcher != nil {
 		_ = n.watcher.Close()
@@ -67,11 +68,11 @@ func (n *Notifier) Close() {
 	}
 }
 
-// Scanned watches what the folders' last scans have found, and plans the next ones by how long those took.
+// Scanned adds watches for the directories that the last scans found, and schedules the next scan based on how long those scans took.
 func (n *Notifier) Scanned(took time.Duration, folders ...*Folder) {
 	n.yields = 0
 	switch {
-	case n.watchNew(folders): // Files may have come between the scan and the watch.
+	case n.watchNew(folders): // Files may have been created before the watch was added.
 		n.due = time.Now()
 	case n.watcher == nil:
 		n.due = time.Now().Add(max(pollEvery, pollFactor*took))
@@ -80,7 +81,7 @@ func (n *Notifier) Scanned(took time.Duration, folders ...*Folder) {
 	}
 }
 
-// Wait returns after events, when a scan is due, or with nothing after the timeout.
+// Wait blocks until events arrive or a scan is due. After the timeout it returns the zero Notice.
 func (n *Notifier) Wait(ctx context.Context, timeout time.Duration) Notice {
 	var (
 		events <-chan fsnotify.Event
@@ -119,15 +120,15 @@ func (n *Notifier) collect(ctx context.Context, first fsnotify.Event) Notice {
 		case <-limit:
 		case <-time.After(pauseOfEvents):
 		}
-		if len(paths) > maxEvents || len(n.aliases) > 0 || time.Since(n.due) > time.Minute { // Endless events put off no scan.
+		if len(paths) > maxEvents || len(n.aliases) > 0 || time.Since(n.due) > time.Minute { // Constant events must not starve scans.
 			return Notice{Scan: true}
 		}
 		return Notice{Paths: slices.Collect(maps.Keys(paths))}
 	}
 }
 
-// UntilEvent returns a context for a routine scan, which ends at an event, so that the edit need not wait. A scan that has given way too
-// often runs to its end.
+// UntilEvent returns a context for a periodic scan. The context is canceled when an event arrives, so that the edit is not delayed. After
+// too many interruptions, the scan runs to completion.
 func (n *Notifier) UntilEvent(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	n.yields++
@@ -137,18 +138,19 @@ func (n *Notifier) UntilEvent(ctx context.Context) (context.Context, context.Can
 	events := n.watcher.Events
 	go func() {
 		defer cancel()
-		for len(events) == 0 && ctx.Err() == nil { // The event stays for Wait.
+		for len(events) == 0 && ctx.Err() == nil { // Leave the event in the channel for Wait.
 			time.Sleep(pauseOfEvents / 3)
 		}
 	}()
 	return ctx, cancel
 }
 
-// watchNew reports whether there was a folder to add.
+// watchNew adds watches for new directories, and reports whether it added any.
 func (n *Notifier) watchNew(folders []*Folder) bool {
 	all := foldersOf(folders)
 	added := n.add(n.unwatched(all))
-	// The folders below one that was renamed keep their watches under the old names, and those may be given to new folders.
+	// After a directory is renamed, its subdirectories stay watched under their old paths, which new directories may reuse. Recreate the
+	// watcher.
 	if len(n.unwatched(added)) > 0 {
 		n.Close()
 		n.open()
@@ -173,7 +175,7 @@ func (n *Notifier) unwatched(dirs []string) []string {
 	return slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool { return watched[dir] || n.aliases[dir] })
 }
 
-// add returns the folders that it has added. It goes over to polling when the kernel allows no more watches.
+// add watches directories and returns those that it added. It switches to polling when the kernel allows no more watches.
 func (n *Notifier) add(dirs []string) (added []string) {
 	for _, dir := range dirs {
 		if n.watcher == nil {
@@ -189,7 +191,8 @@ func (n *Notifier) add(dirs []string) (added []string) {
 	return added
 }
 
-// foldersOf returns what was scanned, and the folders of single files, which editors replace.
+// foldersOf returns the directories to watch: the scanned directories, and the parent of each single-file source, because editors save by
+// replacing the file.
 func foldersOf(folders []*Folder) (all []string) {
 	for _, f := range folders {
 		if f.last == nil {

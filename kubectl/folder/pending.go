@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// maxIgnoreFile bounds a .gitignore that is read before it has come back.
+// maxIgnoreFile is the maximum size of a remote .gitignore that is read before it has been fetched.
 const maxIgnoreFile = 1 << 20
 
 func isIgnoreFile(c Change) bool { return c.Kind == filesync.File && path.Base(c.Path) == ".gitignore" }
 
-// pendingIgnores are the .gitignore files that programs have made or changed in the environment. Git reads them in a scratch repository,
-// which has the paths of the volume.
+// pendingIgnores holds the .gitignore files that were created or modified in the environment. Git evaluates them in a temporary repository
+// with the same layout as the volume.
 type pendingIgnores struct{ dir string }
 
 func (p *pendingIgnores) close() {
@@ -27,7 +27,8 @@ func (p *pendingIgnores) close() {
 	}
 }
 
-// add takes those among the changes. Without git nothing is committed from here, so it takes none.
+// add copies the .gitignore files among the changes to the temporary repository. It does nothing if git is not installed, since nothing can
+// then be committed from this machine.
 func (p *pendingIgnores) add(ctx context.Context, c *filesync.Client, changes []Change) error {
 	for _, change := range changes {
 		if !isIgnoreFile(change) || change.Size > maxIgnoreFile || !hasGit() {
@@ -68,7 +69,7 @@ func (p *pendingIgnores) write(ctx context.Context, name string, content []byte)
 	return errors.Join(root.MkdirAll(filepath.Dir(name), 0o700), root.WriteFile(name, content, 0o600), root.Close())
 }
 
-// hiding returns the .gitignore that would hide each new path, by the paths of the volume.
+// hiding maps each new path to the .gitignore that would ignore it. Both are volume paths.
 func (p *pendingIgnores) hiding(ctx context.Context, changes []Change) (map[string]string, error) {
 	var names []string
 	for _, change := range changes {
@@ -87,7 +88,7 @@ func (p *pendingIgnores) hiding(ctx context.Context, changes []Change) (map[stri
 	fields, err := checkIgnore(ctx, p.dir, names, "--verbose", "--no-index")
 	for ; len(fields) >= 4; fields = fields[4:] {
 		source, pattern, name := fields[0], fields[2], fields[3]
-		// A pattern such as log/* also matches "log/", and hides only what is in that folder.
+		// A pattern such as log/* also matches "log/", but ignores only the contents of that directory.
 		onlyContent := strings.HasSuffix(name, "/") && strings.HasSuffix(pattern, "*") && p.spares(ctx, name)
 		if path.Base(source) == ".gitignore" && filepath.IsLocal(source) && !strings.HasPrefix(pattern, "!") && !onlyContent {
 			by[path.Clean(name)] = source
@@ -96,7 +97,7 @@ func (p *pendingIgnores) hiding(ctx context.Context, changes []Change) (map[stri
 	return by, err
 }
 
-// spares reports whether a folder's own name is not ignored.
+// spares reports whether the directory itself, as opposed to its contents, is not ignored.
 func (p *pendingIgnores) spares(ctx context.Context, folder string) bool {
 	listed, err := checkIgnore(ctx, p.dir, []string{strings.TrimSuffix(folder, "/")}, "--no-index")
 	return err == nil && len(listed) == 0

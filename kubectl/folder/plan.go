@@ -10,38 +10,38 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Plan says which files of this computer go where on the volume. Paths of the computer are absolute, and have no link in them.
+// A Plan maps local files to paths on the volume. Local paths are absolute and contain no symlinks.
 type Plan struct {
-	// Root is the repository's folder, or else the project's. Nothing outside it is read or written.
+	// Root is the root of the repository, or else of the project. Nothing outside it is read or written.
 	Root string
-	// Dir is the folder in which the paths of messages and of Ignore begin.
+	// Dir is the directory that paths in messages and the patterns of Ignore are relative to.
 	Dir     string
 	Sources []Source
-	// Places have to exist on the volume. They are never removed, and a file among them is written in place.
+	// Places are the mounted paths, which must exist on the volume. They are never removed, and those that are files are written in place.
 	Places []filesync.Place
-	// Ignore matches what the user has listed. It may be nil.
+	// Ignore matches the user's ignore patterns. It may be nil.
 	Ignore *patternmatcher.PatternMatcher
-	// Databases are folders that stay on this computer.
+	// Databases are database directories, which are not sent.
 	Databases []string
 	// Settings are files that the compose file names, such as .env. They are sent even if git ignores them.
 	Settings []string
-	// Read are the files that the computer acts on when it runs the project.
+	// Read lists the files that the local machine interprets when it runs the project.
 	Read []string
 	// Definitions are the compose files and env files, by their paths on the volume. They are sent, but their changes do not restart the
 	// services that mount a folder above them.
 	Definitions []string
-	// SendIgnored also sends what git ignores.
+	// SendIgnored also sends the files that git ignores.
 	SendIgnored bool
 }
 
-// A Source is a file or folder of the computer, and its path on the volume.
+// A Source is a local file or directory, and its path on the volume.
 type Source struct {
 	Local, To string
-	// ReadOnly files need not be writable for every user.
+	// ReadOnly is true if the files do not need to be world-writable.
 	ReadOnly bool
-	// Named is sent even if git ignores all of it.
+	// Named is true if the source is sent even when git ignores all of it.
 	Named bool
-	// OverImage lies among an image's files, so nothing comes back from there.
+	// OverImage is true if the source overlays an image's files. Changes are never fetched from such a source.
 	OverImage bool
 	// Hidden are the paths of the volume that other mounts cover.
 	Hidden []string
@@ -49,7 +49,7 @@ type Source struct {
 	Ignore, Include *patternmatcher.PatternMatcher
 }
 
-// Add adds a source. What several services mount is scanned once, and has all that any of them sees.
+// Add adds a source. A path that several services mount is scanned once, and includes every file that is visible to any of them.
 func (p *Plan) Add(s Source) {
 	i := slices.IndexFunc(p.Sources, func(o Source) bool { return o.Local == s.Local && o.To == s.To && !o.OverImage })
 	if i < 0 {
@@ -64,7 +64,7 @@ func (p *Plan) Add(s Source) {
 	})
 }
 
-// AddPlace adds a place, unless the plan has it.
+// AddPlace adds a mounted path, unless the plan already contains it.
 func (p *Plan) AddPlace(place filesync.Place) {
 	if !p.isPlace(place.Path) {
 		p.Places = append(p.Places, place)
@@ -75,12 +75,12 @@ func (p *Plan) isPlace(name string) bool {
 	return slices.ContainsFunc(p.Places, func(place filesync.Place) bool { return place.Path == name })
 }
 
-// holdsPlace reports whether removing a path would take a mount away from a running container.
+// holdsPlace reports whether a path is or contains a mounted path, so that removing it would break a mount of a running container.
 func (p *Plan) holdsPlace(name string) bool {
 	return slices.ContainsFunc(p.Places, func(place filesync.Place) bool { return filesync.Within(place.Path, name) })
 }
 
-// sourceOf returns the innermost source of a path of the volume, or nil.
+// sourceOf returns the innermost source that contains a volume path, or nil.
 func (p *Plan) sourceOf(name string) (found *Source) {
 	for i, s := range p.Sources {
 		if filesync.Within(name, s.To) && (found == nil || len(s.To) > len(found.To)) {
@@ -90,7 +90,7 @@ func (p *Plan) sourceOf(name string) (found *Source) {
 	return found
 }
 
-// Has reports whether a path of the volume belongs to the source, by its place and its patterns.
+// Has reports whether a volume path is within the source and is selected by its Ignore and Include patterns.
 func (s *Source) Has(name string) bool {
 	if name == s.To || !filesync.Within(name, s.To) {
 		return name == s.To
@@ -103,7 +103,7 @@ func (s *Source) localOf(name string) string {
 	return filepath.Join(s.Local, filepath.FromSlash(name[len(s.To):]))
 }
 
-// Shown returns a path of the volume as people know it.
+// Shown converts a volume path to the relative local path that is displayed to the user.
 func (p *Plan) Shown(name string) string {
 	if s := p.sourceOf(name); s != nil {
 		return p.shown(s.localOf(name))
@@ -122,7 +122,7 @@ func withinAny(name string, folders []string) bool {
 	return slices.ContainsFunc(folders, func(folder string) bool { return filesync.Within(name, folder) })
 }
 
-// inside reports whether a path of this computer is a folder or below it.
+// inside reports whether a local path is equal to folder or below it.
 func inside(folder, local string) bool {
 	return local == folder || strings.HasPrefix(local, strings.TrimSuffix(folder, string(filepath.Separator))+string(filepath.Separator))
 }

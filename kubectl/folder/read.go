@@ -16,17 +16,17 @@ import (
 
 var errChanging = errors.New("it keeps changing")
 
-// A reading is an open file that fails at its end if it was written meanwhile.
+// A reading is an open file that returns an error at EOF if it was modified while it was read.
 type reading struct {
 	file  *os.File
 	stamp stamp
-	// settled is whether the stamp will vouch for the content.
+	// settled is true if any later write will change the stamp, so that the checksum can be cached.
 	settled bool
-	// count gets the bytes. It may be nil.
+	// count accumulates the number of bytes read. It may be nil.
 	count *atomic.Int64
 }
 
-// open refuses a link that has taken the file's place since the scan, and does not wait for a pipe.
+// open opens a scanned file. It rejects a symlink that has replaced the file since the scan, and does not block on a pipe.
 func open(f file) (*reading, error) {
 	opened, err := os.OpenFile(f.local, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
@@ -59,7 +59,7 @@ func (r *reading) Read(p []byte) (int, error) {
 
 func (r *reading) close() { _ = r.file.Close() }
 
-// target returns that of a link.
+// target returns the target of a symlink.
 func (f file) target() (string, error) {
 	if f.linkAsText {
 		text, err := os.ReadFile(f.local)
@@ -69,7 +69,7 @@ func (f file) target() (string, error) {
 	return filepath.ToSlash(target), err
 }
 
-// sumAll returns the sums of files, side by side. That of a file which cannot be read is zero.
+// sumAll computes the checksums of files concurrently. The checksum of an unreadable file is zero.
 func (s *sums) sumAll(ctx context.Context, files []file) []filesync.Sum {
 	all := make([]filesync.Sum, len(files))
 	var (

@@ -16,27 +16,29 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Folder is a plan, and what its scans have learned. It is for one goroutine, but [Folder.Inside] may run during a scan.
+// A Folder is a plan together with the cached results of its scans. It is not safe for concurrent use, except that [Folder.Inside] may run
+// during a scan.
 type Folder struct {
 	*Plan
-	// modesFromGit is for a computer whose files have no executable bit, and are no links.
+	// modesFromGit is true if the local file system has no executable bit and no symlinks, so that modes are read from git.
 	modesFromGit bool
-	// selection is nil unless the files travel once, outside of a sync.
+	// selection is set only for a one-time upload outside of a sync.
 	selection *Selection
 
 	repositories map[string]*repository
 	last         *Tree
 	sums         *sums
-	// compared is the record with which all files were last compared.
+	// compared is the version of the record that all files were last compared with.
 	compared recordVersion
 }
 
-// New reads nothing yet.
+// New returns a Folder for a plan. It does not read any files.
 func New(p *Plan) *Folder {
 	return &Folder{Plan: p, modesFromGit: runtime.GOOS == "windows", sums: newSums(p.Root)}
 }
 
-// Scan lists what is to be sent. It reads no file's content, and asks git again only after a file has come, gone or may ignore others.
+// Scan lists the files to send, without reading their contents. It queries git again only if a file was added or removed, or a .gitignore
+// has changed.
 func (f *Folder) Scan(ctx context.Context) (*Tree, error) {
 	if f.last != nil {
 		if t, err := f.scan(ctx); err == nil && sameForGit(t, f.last) {
@@ -60,7 +62,8 @@ func (f *Folder) Scan(ctx context.Context) (*Tree, error) {
 	}
 }
 
-// ignoresMore reports whether git ignores more by now. It is asked only if files have just been written.
+// ignoresMore reports whether git now ignores paths that it did not ignore when the scan started. It queries git only if a file was written
+// very recently.
 func (f *Folder) ignoresMore(ctx context.Context, t *Tree) bool {
 	young := false
 	for _, file := range t.files {
@@ -102,15 +105,15 @@ type walk struct {
 	tree   *Tree
 }
 
-// A spot is a path during a walk.
+// A spot is the current path of a walk, with the state inherited from its parents.
 type spot struct {
 	local, name string
-	// git is nil outside a repository. Ignored is whether git ignores the path or a folder above it.
+	// git is nil outside a repository. ignored is true if git ignores the path or one of its parents.
 	git     *repository
 	ignored bool
-	// listed is a folder that is only searched for exceptions.
+	// listed is true for a directory that the user's patterns ignore, and that is only searched for negated patterns.
 	listed bool
-	// key is a key, or lies in a folder of keys. Only what git tracks is sent from there.
+	// key is true for a key file, or a path in a directory of keys. Such a path is sent only if git tracks it.
 	key bool
 }
 
@@ -191,7 +194,7 @@ func (f *Folder) repository(ctx context.Context, dir string) (*repository, error
 	return r, err
 }
 
-// mayIgnored reports whether an outermost path that git ignores is sent, and notes it either way.
+// mayIgnored reports whether to send an outermost path that git ignores, and notes the decision in the tree.
 func (w walk) mayIgnored(at spot) bool {
 	switch {
 	case slices.Contains(w.Settings, at.local):
@@ -268,7 +271,7 @@ func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 	return w.visit(ctx, at, e)
 }
 
-// reasonAt adds the keys to [Plan.reasonFor].
+// reasonAt extends [Plan.reasonFor] with the rule that excludes key files.
 func (w walk) reasonAt(ctx context.Context, at spot) (Reason, error) {
 	why := w.reasonFor(w.source, at.local, at.name)
 	if why != "" || !at.key || slices.Contains(w.Settings, at.local) {

@@ -18,14 +18,15 @@ var oddNames = []string{
 	"a", "b", "A", "src", "a b", "-rf", "ü", "u\u0308", "\xff\xfe", "new\nline", `back\slash`, ":colon", "*", "$(x)", "a.", " ", strings.Repeat("n", 255),
 }
 
-// madeInside begins what programs in the environment write. No two of their files are equal.
+// madeInside is the prefix of the content that processes in the environment write. Each such file has unique content.
 const madeInside = "made inside "
 
-// A day is a developer and a program that both write at random.
+// A day simulates a developer and a process in the environment that both write files at random.
 type day struct {
 	*world
 	*rand.Rand
-	// made are the contents that programs have written, and shadowed has the files that they have changed, as they were here.
+	// made lists the contents that were written in the environment. shadowed holds the local versions of the files that were modified
+	// there.
 	made     []string
 	shadowed map[string]string
 }
@@ -44,7 +45,7 @@ func TestAfterRandomEditsAndCutsTheTreesAreEqualAndNothingMadeInsideIsGone(t *te
 					d.connect(-1)
 					d.edit()
 				}
-				if d.IntN(5) == 0 { // As another computer, or the next command.
+				if d.IntN(5) == 0 { // Simulate another machine, or the next command.
 					d.Folder = New(d.Plan)
 					d.connect(-1)
 				}
@@ -64,7 +65,7 @@ func (d *day) commit() {
 	d.git("commit", "--quiet", "--allow-empty", "--message", "edits")
 }
 
-// pick returns one of a tree's paths whose content is wanted, or "".
+// pick returns a path below dir whose content satisfies wanted, or "".
 func (d *day) pick(dir string, wanted func(content string) bool) string {
 	all := read(d.t, dir)
 	maps.DeleteFunc(all, func(_, content string) bool { return !wanted(content) })
@@ -78,7 +79,7 @@ func isFolder(content string) bool { return content == "/" }
 
 func isPlain(content string) bool { return content != "/" && !strings.HasPrefix(content, "-> ") }
 
-// somePath may exist or not.
+// somePath returns a random path, which may or may not exist.
 func (d *day) somePath(dir string) string {
 	parent := ""
 	if d.IntN(3) > 0 {
@@ -104,7 +105,7 @@ func (d *day) edit() {
 			must(d.t, os.RemoveAll(at))
 		case kind == 7:
 			if from := d.pick(d.here, func(string) bool { return true }); from != "" {
-				_ = os.Rename(filepath.Join(d.here, from), at) // Not into itself.
+				_ = os.Rename(filepath.Join(d.here, from), at) // Moving a directory into itself fails.
 			}
 		case kind == 8 && d.IntN(2) == 0:
 			d.commit()

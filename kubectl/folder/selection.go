@@ -17,35 +17,36 @@ import (
 // ErrTooMany means that a folder has more than [Selection.Max] files and folders.
 var ErrTooMany = errors.New("it has too many files")
 
-// A Selection is a file or folder that travels once, in the Secret or in a layer of an image. The scan of the sync chooses its files,
-// so what stays at home for one way stays there for all.
+// A Selection is a file or directory that is uploaded once, in the Secret or in an image layer. Its files are chosen by the same scan as
+// for a sync, so all upload methods exclude the same files.
 type Selection struct {
 	Local string
-	// Without are paths below Local, with slashes.
+	// Without lists the paths to exclude, relative to Local and with forward slashes.
 	Without []string
-	// WithIgnored also takes what git ignores, except for keys. A folder of which git ignores everything is always taken so.
+	// WithIgnored also includes the files that git ignores, except for keys. It is implied for a directory whose entire content git
+	// ignores.
 	WithIgnored bool
-	// WithoutEnv takes each file .env for a key.
+	// WithoutEnv treats every .env file as a key file.
 	WithoutEnv bool
-	// Max bounds the files and folders. Zero is no limit.
+	// Max is the maximum number of files and directories. Zero means no limit.
 	Max int
 }
 
-// A Selected file is also a folder or a link.
+// Selected is a file, directory or symlink of a [Selection].
 type Selected struct {
-	// Local is its path on this computer. Name is below the selection, with slashes, and empty for the selection itself.
+	// Local is the local path. Name is the path relative to the selection, with forward slashes, and is empty for the selection itself.
 	Local, Name string
 	Kind        filesync.Kind
 	Executable  bool
-	// Target is that of a link.
+	// Target is the target of a symlink.
 	Target string
 }
 
-// selectionRoot stands where a sync has a path of the volume.
+// selectionRoot is the placeholder that a selection uses instead of a volume path.
 const selectionRoot = "selection"
 
-// List returns the files in the order of [filepath.WalkDir], and the names of the keys that stay behind. It fails if git cannot tell
-// what it has to, or a folder cannot be read.
+// List returns the files in the order of [filepath.WalkDir], and the names of the excluded key files. It fails if a required git query
+// fails, or a directory cannot be read.
 func (s Selection) List(ctx context.Context) (files []Selected, keys []string, _ error) {
 	f, err := s.folder(ctx)
 	if err != nil {
@@ -93,7 +94,7 @@ func (s Selection) folder(ctx context.Context) (*Folder, error) {
 	return &Folder{Plan: plan, modesFromGit: runtime.GOOS == "windows", selection: &s}, err
 }
 
-// IgnoresAll reports whether git ignores a folder, or any file that could be in it.
+// IgnoresAll reports whether git ignores a directory, or every file that could be in it.
 func IgnoresAll(ctx context.Context, dir string) (bool, error) {
 	dir, err := filepath.EvalSymlinks(dir)
 	if err != nil {
@@ -103,7 +104,8 @@ func IgnoresAll(ctx context.Context, dir string) (bool, error) {
 	return len(ignored) > 0, err
 }
 
-// RootOf returns the folder with .git at or above dir, or else dir. A home that is itself kept in git does not count.
+// RootOf returns the nearest directory at or above dir that contains .git. If there is none, it returns dir, or the parent of a
+// .devcontainer directory. A home directory that is itself a git repository does not count.
 func RootOf(dir string) string {
 	home, _ := os.UserHomeDir()
 	for at := dir; at != home && at != filepath.Dir(at); at = filepath.Dir(at) {

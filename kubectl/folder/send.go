@@ -16,30 +16,31 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// SendOptions may be zero.
+// SendOptions configure [Folder.Send]. The zero value is valid.
 type SendOptions struct {
-	// Progress gets that of a long transfer.
+	// Progress receives the progress of a long transfer.
 	Progress io.Writer
-	// Again are paths of the volume that are sent, with all below them, although they have not changed here.
+	// Again lists volume paths to send recursively even if they have not changed locally.
 	Again []string
-	// Only are the paths that [Folder.Update] has changed since the last round. The others are not compared, unless somebody else has
-	// written to the record. Default: all are.
+	// Only lists the paths that [Folder.Update] has changed since the last round. Other paths are not compared, unless another client has
+	// written to the record. By default, all paths are compared.
 	Only []string
 }
 
-// A Result is what a round has done. Paths are those of the volume.
+// A Result describes one sync round. Its paths are volume paths.
 type Result struct {
 	filesync.Commit
-	// Sent and Removed are files and links. Bytes were in those that were sent.
+	// Sent and Removed list files and symlinks. Bytes is the total size of those that were sent.
 	Sent, Removed []string
 	Bytes         int64
 	// Failed are the files that could not be sent, each with the cause.
 	Failed map[string]error
-	// Tree is the one that was sent. It is a newer one if files were fetched since the scan.
+	// Tree is the tree that was sent. It comes from a new scan if files were fetched after the original scan.
 	Tree *Tree
 }
 
-// A recordVersion changes with each connection, and whenever somebody else has written to the record.
+// A recordVersion identifies a state of the volume's record. It changes with each connection, and whenever another client has written to
+// the record.
 type recordVersion struct {
 	client *filesync.Client
 	reads  int
@@ -50,18 +51,18 @@ func (r Result) Touched(s Source) bool {
 	return slices.ContainsFunc(r.Sent, s.Has) || slices.ContainsFunc(r.Removed, s.Has)
 }
 
-// Spared returns those of the changes from before the round that it has not replaced.
+// Spared filters remote changes that were found before the round, and returns those that the round has not overwritten.
 func (r Result) Spared(changes []Change) []Change {
 	replaced := map[string]bool{}
 	for _, name := range slices.Concat(r.Sent, r.Removed) {
-		for ; name != "." && !replaced[name]; name = path.Dir(name) { // A folder that was removed there is back too.
+		for ; name != "." && !replaced[name]; name = path.Dir(name) { // Remotely removed parents were recreated too.
 			replaced[name] = true
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return replaced[c.Path] })
 }
 
-// Send makes the volume follow a tree, in one round. It compares checksums, not modification times.
+// Send updates the volume to match a tree, in one round. It compares checksums, not modification times.
 func (f *Folder) Send(ctx context.Context, c *filesync.Client, t *Tree, o SendOptions) (Result, error) {
 	r := Result{Failed: map[string]error{}, Tree: t}
 	begun := make(chan error)
@@ -97,8 +98,8 @@ func (f *Folder) Send(ctx context.Context, c *filesync.Client, t *Tree, o SendOp
 	return r, err
 }
 
-// fetchedSince reports whether the record may be newer than the tree, since another command has fetched files after the scan. That
-// command writes them during its round, so a scan in this round has them all.
+// fetchedSince reports whether the record may be newer than the tree because another command fetched files after the scan. That command
+// writes the files during its own round, so a scan during this round finds all of them.
 func (f *Folder) fetchedSince(t *Tree, record map[string]filesync.Entry, gone, differing []string) bool {
 	return slices.ContainsFunc(gone, f.isHere) || slices.ContainsFunc(differing, func(name string) bool {
 		if !record[name].Adopted() {
@@ -114,7 +115,7 @@ func (f *Folder) isHere(name string) bool {
 	return err == nil
 }
 
-// Unsent returns the files and links that Send would send or remove. The client has had a round.
+// Unsent returns the files and symlinks that Send would send or remove. The client must have completed a round.
 func (f *Folder) Unsent(ctx context.Context, c *filesync.Client, t *Tree) []string {
 	f.sums.load()
 	return slices.DeleteFunc(append(f.differing(ctx, c.Record, t, SendOptions{}), f.gone(c.Record, t, nil)...), func(name string) bool {
@@ -122,7 +123,7 @@ func (f *Folder) Unsent(ctx context.Context, c *filesync.Client, t *Tree) []stri
 	})
 }
 
-// among returns the entries of a map that have one of the names, or all without names.
+// among iterates over the entries of a map that have one of the given names, or over all entries if names is nil.
 func among[V any](all map[string]V, names []string) iter.Seq2[string, V] {
 	if names == nil {
 		return maps.All(all)
@@ -136,7 +137,8 @@ func among[V any](all map[string]V, names []string) iter.Seq2[string, V] {
 	return maps.All(some)
 }
 
-// gone leaves alone what the plan has no source for, such as the files of a service under another profile.
+// gone returns the recorded paths that are no longer in the tree. It skips paths that belong to no source of the plan, such as the files of
+// a service in another profile.
 func (f *Folder) gone(record map[string]filesync.Entry, t *Tree, only []string) (names []string) {
 	for name := range among(record, only) {
 		if _, stays := t.files[name]; !stays && f.sourceOf(name) != nil && !f.holdsPlace(name) && !withinAny(name, t.unread) {
@@ -153,7 +155,7 @@ func (f *Folder) remove(c *filesync.Client, gone []string, r *Result) {
 		switch {
 		case !f.isHere(name):
 			c.Remove(name)
-		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // It was made there, so it is not this computer's to take back.
+		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // Created in the environment, so do not delete it there.
 			c.Adopt(name, filesync.Entry{})
 			continue
 		default:
@@ -216,7 +218,7 @@ func (f *Folder) putAll(ctx context.Context, c *filesync.Client, names []string,
 	return nil
 }
 
-// put returns an error only if the connection has failed.
+// put sends one file, directory or symlink, and notes the result in r. It returns an error only if the connection has failed.
 func (f *Folder) put(c *filesync.Client, name string, here file, p *terminal.Meter, r *Result) error {
 	var failed error
 	switch here.Kind {
@@ -241,13 +243,13 @@ func (f *Folder) put(c *filesync.Client, name string, here file, p *terminal.Met
 	case failed == nil:
 		r.Sent = append(r.Sent, name)
 		r.Bytes += c.Record[name].Size
-	case !errors.Is(failed, fs.ErrNotExist): // The next scan sees what has gone.
+	case !errors.Is(failed, fs.ErrNotExist): // The next scan detects the deletion.
 		r.Failed[name] = failed
 	}
 	return nil
 }
 
-// putFile returns the file's error, and the connection's.
+// putFile sends a file. Its first result is an error in reading the file, and its second is a connection error.
 func (f *Folder) putFile(c *filesync.Client, name string, here file, p *terminal.Meter) (failed, _ error) {
 	content, failed := open(here)
 	if failed != nil {

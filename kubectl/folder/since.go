@@ -7,13 +7,13 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A snapshot reads at most so many files and bytes. The others are told apart by their sizes and modes.
+// These limit the number of files and bytes that a snapshot checksums. Any further files are compared by size and mode.
 const maxSnapshotFiles, maxSnapshotBytes = 100, 8 << 20
 
-// A Snapshot has the changes in the environment at one moment, by their paths.
+// A Snapshot holds the changes in the environment at one point in time, keyed by path.
 type Snapshot map[string]filesync.Entry
 
-// Snapshot notes what programs have changed so far, so that [Folder.Since] can tell what a command adds.
+// Snapshot captures the current changes in the environment, so that [Folder.Since] can determine which changes a command adds.
 func (f *Folder) Snapshot(ctx context.Context, c *filesync.Client) (Snapshot, error) {
 	changes, err := f.Inside(ctx, c, nil)
 	if err != nil || len(changes) == 0 {
@@ -38,7 +38,7 @@ func (f *Folder) Snapshot(ctx context.Context, c *filesync.Client) (Snapshot, er
 	return before, err
 }
 
-// Since returns the changes that are not as in a snapshot.
+// Since returns the changes in the environment that are new or different since a snapshot.
 func (f *Folder) Since(ctx context.Context, c *filesync.Client, before Snapshot) (since []Change, _ error) {
 	changes, err := f.Inside(ctx, c, nil)
 	if err != nil || len(before) == 0 {

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// A stamp changes whenever a file's content may have. Its fields are exported for gob.
+// A stamp is the file metadata that changes whenever the content may have changed. Its fields are exported for gob.
 type stamp struct {
 	Size, Modified int64
-	// Changed is the time that only the kernel sets, or zero if the computer has none.
+	// Changed is the ctime, which only the kernel sets, or zero if the operating system has none.
 	Changed int64
 	Inode   uint64
 }
@@ -19,7 +19,8 @@ func stampOf(info fs.FileInfo) stamp {
 	return s
 }
 
-// settled reports whether a further write would change the stamp. The clocks of some file systems tick every two seconds.
+// settled reports whether the stamp is old enough that any further write would change it. Some file systems have a timestamp resolution of
+// two seconds.
 func (s stamp) settled() bool {
 	return time.Since(time.Unix(0, max(s.Modified, s.Changed))) > 2*time.Second
 }

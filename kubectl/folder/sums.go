@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// sums spare reading files that have not been touched, as git's index does. Without their file, all files are read.
+// sums caches checksums, like git's index, so that unmodified files are not read again. If the cache file is missing, all files are read.
 type sums struct {
 	file  string
 	known map[string]stampedSum
-	// added counts those that the file lacks.
+	// added counts the entries that have not been saved to the cache file.
 	added int
 }
 
@@ -41,7 +41,7 @@ func (s *sums) load() {
 	}
 	s.known = map[string]stampedSum{}
 	if f, err := os.Open(s.file); err == nil {
-		_ = gob.NewDecoder(bufio.NewReader(f)).Decode(&s.known) // Any part of it is true.
+		_ = gob.NewDecoder(bufio.NewReader(f)).Decode(&s.known) // A partially decoded cache is still valid.
 		_ = f.Close()
 	}
 }
@@ -51,14 +51,14 @@ func (s *sums) get(f file) (filesync.Sum, bool) {
 	return known.Sum, found && known.Stamp == f.stamp
 }
 
-// set takes a sum whose stamp was settled before the file was read.
+// set caches a checksum. The stamp must have been settled before the file was read.
 func (s *sums) set(local string, at stamp, sum filesync.Sum) {
 	s.known[local] = stampedSum{at, sum}
 	s.added++
 }
 
-// save keeps the sums of a tree's files, once that is worth the time. A program can set a time back, so a stamp without the kernel's
-// time holds only for this process.
+// save writes the checksums of a tree's files to the cache file, once enough have been added to be worth the time. A process can reset a
+// modification time, so stamps without a ctime are not saved and are valid only within this process.
 func (s *sums) save(t *Tree) {
 	if s.file == "" || s.added <= len(t.files)/100 {
 		return

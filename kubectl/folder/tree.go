@@ -11,38 +11,39 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A Tree is what one scan has found.
+// A Tree is the result of one scan.
 type Tree struct {
-	// Bytes is the room that the files take on a volume.
+	// Bytes is the disk space that the files use on a volume.
 	Bytes int64
-	// Left are the outermost paths that are not sent, and Ignored those that are sent although git ignores them. Both are as they are shown.
+	// Left lists the outermost paths that are not sent. Ignored lists those that are sent although git ignores them. Both contain display
+	// paths.
 	Left    map[Reason][]string
 	Ignored []string
-	// SentKeys are private keys that are sent although git does not track them, as they are shown.
+	// SentKeys lists the display paths of private keys that are sent although git does not track them.
 	SentKeys []string
 
-	// files and left are by their paths on the volume.
+	// files and left are keyed by volume path.
 	files map[string]file
 	left  map[string]Reason
-	// unread are paths of the volume of which nothing is known, so nothing below them is removed.
+	// unread lists the volume paths of unreadable directories. Their content is unknown, so nothing below them is removed.
 	unread []string
 }
 
 // HasFolder reports whether the tree has a folder at a path of the volume.
 func (t *Tree) HasFolder(name string) bool { return t.files[name].Kind == filesync.Folder }
 
-// A file is also a folder or a link. Its sum is zero until it is needed.
+// A file is a scanned file, directory or symlink. Its checksum is zero until it is needed.
 type file struct {
 	filesync.Entry
 	local string
 	stamp stamp
-	// linkAsText is a link that git has checked out as a file with its target.
+	// linkAsText is true for a symlink that git has checked out as a regular file containing the target.
 	linkAsText bool
-	// guessed is true if its mode is not the file system's.
+	// guessed is true if the mode was inferred instead of read from the file system.
 	guessed bool
 }
 
-// Changed reports whether anything at or below a path of the volume was written, made or removed since an earlier scan.
+// Changed reports whether anything at or below a volume path was modified, created or removed since an earlier scan.
 func (t *Tree) Changed(before *Tree, below string) bool {
 	for _, pair := range [][2]*Tree{{t, before}, {before, t}} {
 		for name, f := range pair[0].files {
@@ -64,7 +65,7 @@ func (t *Tree) leavesOut(name string) bool {
 	return false
 }
 
-// largest names the three folders with the most of something, such as bytes.
+// largest returns a description of the three top-level entries with the highest total of amountOf, such as bytes.
 func (t *Tree) largest(p *Plan, amountOf func(file) int64, format func(int64) string) string {
 	amounts := map[string]int64{}
 	for _, f := range t.files {
@@ -81,12 +82,12 @@ func (t *Tree) largest(p *Plan, amountOf func(file) int64, format func(int64) st
 	return strings.Join(names, ", ")
 }
 
-// Largest names the three folders or files that take the most room.
+// Largest returns a description of the three directories or files that use the most space.
 func (t *Tree) Largest(p *Plan) string {
 	return t.largest(p, func(f file) int64 { return roomOf(f.Size) }, terminal.Bytes)
 }
 
-// roomOf counts whole blocks, as common file systems do.
+// roomOf returns the disk space that a file uses, rounded up to whole blocks as on common file systems.
 func roomOf(size int64) int64 {
 	const block = 4096
 	return (max(size, 1) + block - 1) / block * block

@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// Update brings the tree of the last scan up to date at some paths of this computer, and returns the paths of the volume that have
-// changed. Its cost does not depend on the project's size. It changes nothing and returns false if only a scan can tell: for a folder,
-// a .gitignore, and a new file that may have to stay behind.
+// Update refreshes the given local paths in the tree of the last scan, and returns the volume paths that have changed. Its cost does not
+// depend on the project's size. It changes nothing and returns false if a full scan is needed: for a directory, a .gitignore, or a new file
+// that may have to be excluded.
 func (f *Folder) Update(ctx context.Context, locals []string) (changed []string, ok bool) {
 	if f.last == nil {
 		return nil, false
@@ -39,7 +39,8 @@ func (f *Folder) Update(ctx context.Context, locals []string) (changed []string,
 	return changed, true
 }
 
-// update notes what a path is now, or the zero file if it has gone. It reports whether that is all there is to know.
+// update stores the current state of a path in the tree, or the zero file if the path was deleted. It returns false if a full scan is
+// needed.
 func (w walk) update(local string) bool {
 	at := spot{local: local, name: w.source.To + filepath.ToSlash(local[len(w.source.Local):]), git: w.repositories[w.repositoryOf(local)]}
 	was, known := w.last.files[at.name]
@@ -63,7 +64,7 @@ func (w walk) update(local string) bool {
 	}
 }
 
-// sendsNew reports whether a scan would surely send those of the edits that the last one has not seen.
+// sendsNew reports whether a full scan would certainly send all the files in edits that are new since the last scan.
 func (f *Folder) sendsNew(ctx context.Context, edits *Tree) bool {
 	var locals []string
 	for name, now := range edits.files {
@@ -79,7 +80,7 @@ func (f *Folder) sendsNew(ctx context.Context, edits *Tree) bool {
 	return err == nil && len(ignored) == 0 && len(f.last.files)+len(locals) <= filesync.MaxFiles
 }
 
-// set takes the zero file for one that has gone.
+// set stores a file in the tree. The zero file removes the entry.
 func (t *Tree) set(name string, now file) {
 	if was, known := t.files[name]; known {
 		t.Bytes -= roomOf(was.Size)

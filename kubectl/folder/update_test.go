@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// update sends what has changed at some paths, which must need no scan.
+// update sends the changes at the given paths, which must not require a full scan.
 func (w *world) update(names ...string) Result {
 	w.t.Helper()
 	var locals []string
@@ -78,7 +78,7 @@ func TestAnUpdateFindsWhatAScanFinds(t *testing.T) {
 				touched = append(touched, filepath.Join(w.here, above))
 			}
 		}
-		if _, ok := w.Update(t.Context(), touched); !ok || len(w.last.Left[Database]) > 0 { // A database's folder has no watch.
+		if _, ok := w.Update(t.Context(), touched); !ok || len(w.last.Left[Database]) > 0 { // Database directories are not watched.
 			w.scan()
 			continue
 		}
@@ -99,9 +99,9 @@ func TestAnEditInANewFolderEndsTheWait(t *testing.T) {
 	n := NewNotifier(w.here)
 	defer n.Close()
 	for i, c := range []struct{ written, noticed string }{{"a", "a"}, {"new/b", "new"}, {"new/b", "new/b"}} {
-		for range 2 { // The first adds watches.
+		for range 2 { // The first iteration adds the watches.
 			w.scan()
-			n.Scanned(time.Hour, w.Folder) // With so slow a scan, only an event ends the wait.
+			n.Scanned(time.Hour, w.Folder) // No scan is due, so only an event ends the wait.
 		}
 		write(t, w.here, map[string]string{c.written: strconv.Itoa(i)})
 		for notice := (Notice{}); !slices.Contains(notice.Paths, filepath.Join(w.here, c.noticed)); {

@@ -16,11 +16,11 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A world is a repository on a computer, and a volume with the real agent's server.
+// A world is a test fixture with a local repository, and a volume that the real agent's server serves.
 type world struct {
 	*Folder
 	t testing.TB
-	// here is the repository, and there its copy.
+	// here is the local repository, and there is its copy on the volume.
 	here, volume, there string
 	client              *filesync.Client
 	hangUp              func()
@@ -33,7 +33,7 @@ func must(t testing.TB, err error) {
 	}
 }
 
-// newWorld mounts the whole repository, which has the files.
+// newWorld creates a repository with the given files, and mounts all of it.
 func newWorld(t testing.TB, files map[string]string) *world {
 	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
@@ -57,7 +57,7 @@ func (w *world) git(args ...string) {
 	}
 }
 
-// write takes "-> target" for a link, and "#!" for the beginning of an executable.
+// write creates files in dir. The content "-> target" creates a symlink, and content that starts with "#!" creates an executable.
 func write(t testing.TB, dir string, files map[string]string) {
 	t.Helper()
 	for name, content := range files {
@@ -74,7 +74,7 @@ func write(t testing.TB, dir string, files map[string]string) {
 	}
 }
 
-// read returns the files and links as write takes them, with "+x " before an executable, and folders as "/".
+// read returns the files and symlinks in the format that write accepts, with "+x " before an executable, and "/" for a directory.
 func read(t testing.TB, dir string) map[string]string {
 	t.Helper()
 	all := map[string]string{}
@@ -105,7 +105,7 @@ func read(t testing.TB, dir string) map[string]string {
 	return all
 }
 
-// A cutting writer ends the connection after so many bytes, unless that is negative.
+// cutting is a writer that closes the connection after a given number of bytes, unless that number is negative.
 type cutting struct {
 	*io.PipeWriter
 	left int
@@ -170,7 +170,7 @@ func (w *world) inside() (names []string, changes []Change) {
 	return names, changes
 }
 
-// fetch brings back what git would track or is named, and returns why each change was refused.
+// fetch fetches the changes that git would track or that are named, and returns the reason why each change was rejected.
 func (w *world) fetch(o BackOptions, named ...string) map[string]error {
 	w.t.Helper()
 	for i, name := range named {
@@ -187,7 +187,7 @@ func (w *world) fetch(o BackOptions, named ...string) map[string]error {
 	return outcomes
 }
 
-// answering offers everything, and calls answer for the question.
+// answering returns options that offer every change, and call answer for the confirmation prompt.
 func answering(answer func(asked []*Incoming) bool) BackOptions {
 	return BackOptions{Offers: func(Change) bool { return true }, Agree: func(asked []*Incoming) (bool, error) { return answer(asked), nil }}
 }

@@ -10,16 +10,16 @@ import (
 	"strings"
 )
 
-// maxPages of 100 comments are searched.
+// maxPages is the maximum number of pages to search, at 100 comments per page.
 const maxPages = 100
 
-// A Comment is one that is edited, and never repeated.
+// A Comment is a pull request comment that is updated in place instead of being posted again.
 type Comment struct {
-	// Key tells it from the token's other comments. Readers do not see it.
+	// Key distinguishes the comment from other comments by the same user. It is invisible to readers.
 	Key string
 	// Text is Markdown.
 	Text string
-	// OnlyEdit leaves a pull request alone that has no such comment yet.
+	// OnlyEdit updates an existing comment, but does not create one.
 	OnlyEdit bool
 }
 
@@ -28,7 +28,7 @@ func (c Comment) marker() string { return "<!-- " + c.Key + " -->\n" }
 type storedComment struct {
 	ID   int64  `json:"id"`
 	Body string `json:"body"`
-	// GitLab has Author, and the others User.
+	// GitLab sets Author, and the other forges set User.
 	User   user `json:"user"`
 	Author user `json:"author"`
 }
@@ -42,7 +42,7 @@ type commentBody struct {
 	Body string `json:"body"`
 }
 
-// SetComment writes the comment. If two jobs have each added one, the first stays.
+// SetComment creates or updates the comment. If two jobs have each created one, it keeps the first and deletes the rest.
 func (p *PullRequest) SetComment(ctx context.Context, c Comment) error {
 	if err := p.setComment(ctx, c); err != nil {
 		return fmt.Errorf("cannot comment on %s: %w", p.URL(), err)
@@ -71,7 +71,8 @@ func (p *PullRequest) setComment(ctx context.Context, c Comment) error {
 	return err
 }
 
-// addComment returns the token's comments afterwards. It takes one back that the next job would not know for its own.
+// addComment posts a comment, and then returns all of the token's comments with the marker. It deletes the new comment and fails if a later
+// job could not recognize the comment as its own.
 func (p *PullRequest) addComment(ctx context.Context, marker string, body commentBody) ([]storedComment, error) {
 	var added storedComment
 	if _, err := p.send(ctx, http.MethodPost, p.path(p.dialect.comments, p.Number), body, &added); err != nil {
@@ -88,8 +89,8 @@ func (p *PullRequest) addComment(ctx context.Context, marker string, body commen
 	return p.ownComments(ctx, marker)
 }
 
-// ownComments returns those of the token that begin with a marker, oldest first. Anybody can write the marker, and would otherwise own a
-// comment whose link reviewers trust.
+// ownComments returns the comments that begin with marker and were written by the token's user, oldest first. The author is checked because
+// anybody can post the marker, and would otherwise control a comment whose link reviewers trust.
 func (p *PullRequest) ownComments(ctx context.Context, marker string) ([]storedComment, error) {
 	isOwn, err := p.recognizer(ctx)
 	if err != nil {
@@ -115,12 +116,12 @@ func (p *PullRequest) ownComments(ctx context.Context, marker string) ([]storedC
 	return nil, errors.New("it has too many comments")
 }
 
-// recognizer tells whether a user is the token's.
+// recognizer returns a function that reports whether a user is the one that the token authenticates as.
 func (p *PullRequest) recognizer(ctx context.Context) (func(user) bool, error) {
 	var me user
 	_, err := p.send(ctx, http.MethodGet, "/user", nil, &me)
 	if p.dialect != gitLab && hasStatus(err, http.StatusForbidden) {
-		// A job's own token may not ask. It writes as a bot on GitHub, and as the user -2 on Gitea and Forgejo.
+		// A job's built-in token may not query /user. It posts as a bot on GitHub, and as the user with ID -2 on Gitea and Forgejo.
 		return func(u user) bool { return u.Type == "Bot" || u.ID == -2 }, nil
 	}
 	return func(u user) bool { return u.ID == me.ID }, err

@@ -21,7 +21,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
 
-// The makers' own packages. GitLab's OpenAPI description is in no registry, so its client stands for it.
+// The vendors' own packages. GitLab's OpenAPI description is not in any registry, so its Go client is used instead.
 const (
 	gitHubDescription = "@octokit/openapi@23.0.2"
 	gitLabClient      = "gitlab.com/gitlab-org/api/client-go/v3@v3.40.0"
@@ -40,7 +40,7 @@ func output(t *testing.T, dir, program string, args ...string) []byte {
 	return out
 }
 
-// An openAPI is a description as JSON.
+// An openAPI is an OpenAPI description, decoded from JSON.
 type openAPI struct{ root any }
 
 // at follows keys and references, and returns nil for what is absent.
@@ -55,7 +55,7 @@ func (d openAPI) at(node any, keys ...string) any {
 	return d.at(object[keys[0]], keys[1:]...)
 }
 
-// undescribed returns the fields of a value that its schema lacks.
+// undescribed returns the fields of a value that are missing from its schema.
 func (d openAPI) undescribed(schema, value any) (all []string) {
 	switch v := value.(type) {
 	case []any:

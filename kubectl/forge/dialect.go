@@ -6,21 +6,23 @@ import (
 	"strings"
 )
 
-// A dialect is how a kind of forge differs from the others.
+// A dialect describes the API differences of one kind of forge.
 type dialect struct {
-	// address matches the path of a pull request's URL, in which page stands before the number.
+	// address matches the path of a pull request's URL. page is the path segment before the number.
 	address *regexp.Regexp
 	page    string
 	apiPath string
-	// tokens are the variables that may have the token, and rights completes "a token that".
+	// tokens are the environment variables that may contain the token. rights describes the required permissions, and follows "a token
+	// that" in messages.
 	tokens []string
 	rights string
-	// hidden ends the error about a missing token, if the forge may hide one that is set.
+	// hidden is appended to the error about a missing token, if the forge can hide a configured variable from the job.
 	hidden string
 
-	// The paths are below the repository's. They take the pull request's number, and comment also takes a comment's ID.
+	// These are format strings for API paths relative to the repository. They take the pull request's number, and comment also takes a
+	// comment's ID.
 	pull, comments, comment string
-	// edit is the method that changes a comment.
+	// edit is the HTTP method that updates a comment.
 	edit   string
 	states map[Outcome]string
 }
@@ -33,7 +35,7 @@ var (
 		tokens: []string{"GITHUB_TOKEN", "GH_TOKEN"}, rights: "has the permissions contents: read, pull-requests: write and statuses: write",
 		pull: "/pulls/%d", comments: "/issues/%d/comments", comment: "/issues/comments/%[2]d", edit: http.MethodPatch, states: hubStates,
 	}
-	// gitea is also Forgejo.
+	// gitea is also used for Forgejo.
 	gitea = &dialect{
 		address: hubAddress, page: "pulls", apiPath: "/api/v1",
 		tokens: []string{"GITEA_TOKEN", "FORGEJO_TOKEN", "GITHUB_TOKEN"}, rights: "is the job's own, or has the scopes write:repository, write:issue and read:user",
@@ -54,7 +56,7 @@ type hubPull struct {
 	State  string  `json:"state"`
 	Head   hubSide `json:"head"`
 	Base   hubSide `json:"base"`
-	// Flow is set for a pull request that Forgejo got without a branch, which every reader can push.
+	// Flow is nonzero for a Forgejo pull request that was pushed without a branch, which any user with read access can do.
 	Flow int `json:"flow"`
 }
 
@@ -68,7 +70,7 @@ type hubSide struct {
 }
 
 func (p hubPull) state() State {
-	// Gitea names the pull request's own ref in place of a branch that never was, or was deleted.
+	// Gitea reports the pull request's own ref if the branch never existed or was deleted.
 	branchless := p.Flow != 0 || p.Head.Ref == "" || strings.HasPrefix(p.Head.Ref, "refs/pull/")
 	s := State{Head: p.Head.SHA, Closed: p.State == "closed", Fork: p.Head.Repo.ID != p.Base.Repo.ID || branchless}
 	if !branchless {

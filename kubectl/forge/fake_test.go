@@ -19,8 +19,8 @@ const (
 	head      = "0123456789abcdef0123456789abcdef01234567"
 )
 
-// A fakeForge is GitHub or GitLab with the pull request 7 of acme/shop, as their makers describe them. The long test holds its exchanges
-// against those descriptions. Gitea is tested for real, in test/forge.
+// A fakeForge is a fake GitHub or GitLab server with pull request 7 of acme/shop, modeled on the vendors' API descriptions. The long test
+// validates its exchanges against those descriptions. A real Gitea is tested in test/forge.
 type fakeForge struct {
 	*httptest.Server
 	lab bool
@@ -29,7 +29,7 @@ type fakeForge struct {
 	comments  map[int]fakeComment
 	statuses  []string
 	exchanges []exchange
-	// beforeComment runs when one is about to be added. Optional.
+	// beforeComment is an optional hook that runs before a comment is added.
 	beforeComment func()
 }
 
@@ -38,7 +38,7 @@ type fakeComment struct {
 	body   string
 }
 
-// An exchange is a request with its answer. Route is its path with {} for each parameter.
+// An exchange is a request and its response. route is the request's path, with {} for each parameter.
 type exchange struct {
 	method, route string
 	query         []string
@@ -107,7 +107,7 @@ func (f *fakeForge) handle(mux *http.ServeMux, method, api, route string, answer
 }
 
 func (f *fakeForge) user(r request) string {
-	if !f.lab { // As for a job's token.
+	if !f.lab { // Behave as for a job's built-in token.
 		r.WriteHeader(http.StatusForbidden)
 		return ""
 	}
@@ -179,7 +179,7 @@ func (f *fakeForge) status(r request) string {
 	return "{}"
 }
 
-// variables takes NAME=VALUE, separated by white space.
+// variables returns a getenv function for NAME=VALUE pairs that are separated by white space.
 func variables(text string) func(string) string {
 	all := map[string]string{}
 	for entry := range strings.FieldsSeq(text) {

@@ -69,7 +69,7 @@ func FuzzAnAddressNamesItself(f *testing.F) {
 	})
 }
 
-// useAll sends each kind of request. A stranger has written the marker first, and another job adds its comment at the same time.
+// useAll sends each kind of request. Another user has already posted the marker, and another job adds its comment concurrently.
 func useAll(t *testing.T, f *fakeForge, p *PullRequest) {
 	t.Helper()
 	if s, err := p.State(t.Context()); err != nil || s != (State{Head: head, Branch: "b", Closed: true, Fork: true}) {

@@ -1,6 +1,6 @@
-// Package forge finds the pull request of a CI job, and reads and writes it on Forgejo, Gitea, GitHub or GitLab.
+// Package forge finds the pull request of a CI job, and reads and updates it on Forgejo, Gitea, GitHub or GitLab.
 //
-// It needs seven requests of each, so it uses none of their large client libraries.
+// It needs only seven API requests per forge, so it does not use their large client libraries.
 package forge
 
 import (
@@ -18,17 +18,18 @@ import (
 // A Job is one run of CI for a pull request.
 type Job struct {
 	*PullRequest
-	// Commit is the one that the job was started for. Empty: the newest.
+	// Commit is the commit that triggered the job. Empty means the newest commit.
 	Commit string
-	// Log is the address of the job's output, or empty.
+	// Log is the URL of the job's log, or empty.
 	Log string
-	// Stops is true if the job is to remove the preview, even of an open pull request.
+	// Stops is true if the job must remove the preview, even if the pull request is open.
 	Stops bool
-	// ObeysOutput is true if the runner takes some lines of the job's output for commands.
+	// ObeysOutput is true if the runner interprets certain lines of the job's output as workflow commands.
 	ObeysOutput bool
 }
 
-// FindJob reads the variables of CI. The address names the pull request where they do not, and is otherwise empty.
+// FindJob detects the current job from the CI environment variables. If they do not identify a pull request, pass its URL as address.
+// Otherwise address is empty.
 func FindJob(address string, getenv func(string) string) (j Job, err error) {
 	switch {
 	case address != "":
@@ -56,7 +57,7 @@ func FindJob(address string, getenv func(string) string) (j Job, err error) {
 // IsToken reports whether a variable's value contains the job's token.
 func (j Job) IsToken(value string) bool { return j.token != "" && strings.Contains(value, j.token) }
 
-// actionsJob serves Forgejo and Gitea too, whose runners set GitHub's variables.
+// actionsJob returns the job of a GitHub Actions run. It also handles Forgejo and Gitea, whose runners set GitHub's variables.
 func actionsJob(getenv func(string) string) (Job, error) {
 	var event struct {
 		PullRequest hubPull `json:"pull_request"`
@@ -92,10 +93,10 @@ func gitLabJob(getenv func(string) string) (Job, error) {
 	p := &PullRequest{
 		Repository: getenv("CI_MERGE_REQUEST_PROJECT_PATH"), Number: number, dialect: gitLab, server: getenv("CI_SERVER_URL"), api: getenv("CI_API_V4_URL"),
 	}
-	// A pipeline for merged results runs on a commit of its own.
+	// A merged results pipeline runs on a separate merge commit, so prefer the commit of the source branch.
 	commit := cmp.Or(getenv("CI_MERGE_REQUEST_SOURCE_BRANCH_SHA"), getenv("CI_COMMIT_SHA"))
 	if commit == getenv("CI_COMMIT_SHA") {
-		p.pipeline.id, _ = strconv.ParseInt(getenv("CI_PIPELINE_ID"), 10, 64) // Without one, GitLab chooses.
+		p.pipeline.id, _ = strconv.ParseInt(getenv("CI_PIPELINE_ID"), 10, 64) // Without an ID, GitLab chooses the pipeline.
 		p.pipeline.commit = commit
 	}
 	return Job{PullRequest: p, Commit: commit, Log: getenv("CI_JOB_URL"), Stops: getenv("CI_ENVIRONMENT_ACTION") == "stop"}, nil
@@ -106,14 +107,14 @@ var (
 	labAddress = regexp.MustCompile(`^()/([\w.-]+(?:/[\w.-]+)+)/(-/merge_requests)/([1-9][0-9]{0,8})(?:/[a-z]*)?$`)
 )
 
-// parseAddress tells the forges apart by how they write a pull request's URL.
+// parseAddress parses the URL of a pull request, and identifies the kind of forge from the URL's path.
 func parseAddress(address string) (*PullRequest, error) {
 	u, err := url.Parse(address)
 	if err == nil && u.Host != "" && u.User == nil && (u.Scheme == "https" || u.Scheme == "http") {
 		for _, d := range []*dialect{gitLab, gitHub, gitea} {
 			if m := d.address.FindStringSubmatch(u.Path); m != nil && m[3] == d.page {
 				p := &PullRequest{Repository: m[2], dialect: d, server: u.Scheme + "://" + u.Host + m[1]}
-				p.Number, _ = strconv.Atoi(m[4]) // It has matched.
+				p.Number, _ = strconv.Atoi(m[4]) // The regexp matched only digits.
 				p.api = p.server + d.apiPath
 				if p.server == "https://github.com" {
 					p.api = "https://api.github.com"
@@ -122,6 +123,6 @@ func parseAddress(address string) (*PullRequest, error) {
 			}
 		}
 	}
-	// The address is not quoted, since it may have a password.
+	// Do not include the URL in the error, since it may contain a password.
 	return nil, errors.New("give the pull request's URL as your browser shows it, such as https://github.com/acme/shop/pull/7")
 }

@@ -17,13 +17,13 @@ import (
 	"time"
 )
 
-// This file is a client for the downloads of Git LFS's batch API. The program git-lfs is not used, because most job images do not have
-// it, and because it takes its server from the repository's .lfsconfig.
+// This file implements downloads through the Git LFS batch API. It does not run git-lfs, because most job images do not include it, and
+// because git-lfs reads its server from the repository's .lfsconfig.
 
 const (
 	// MaxLFSPointer is the size in bytes of the largest pointer file.
 	MaxLFSPointer = 1024
-	// LFSBatch is how many objects a forge accepts in one request.
+	// LFSBatch is the number of objects that a forge accepts in one request.
 	LFSBatch = 100
 
 	lfsMediaType    = "application/vnd.git-lfs+json"
@@ -46,11 +46,11 @@ func ParseLFSPointer(content []byte) (LFSObject, bool) {
 	if m == nil {
 		return LFSObject{}, false
 	}
-	size, _ := strconv.ParseInt(string(m[2]), 10, 64) // It has matched.
+	size, _ := strconv.ParseInt(string(m[2]), 10, 64) // The regexp matched only digits.
 	return LFSObject{OID: string(m[1]), Size: size}, true
 }
 
-// An LFSDownload is the forge's answer about one object.
+// An LFSDownload is the forge's batch response for one object.
 type LFSDownload struct {
 	object LFSObject
 	answer lfsAnswer
@@ -143,7 +143,7 @@ func (r Remote) receive(request *http.Request, timeout time.Duration, read func(
 		return nil
 	}
 	response, err := client.Do(request)                    //nolint:gosec // G704: the forge chooses the URL, not the pull request.
-	if failure, ok := errors.AsType[*url.Error](err); ok { // The URL may have a signature, and the error goes into a comment.
+	if failure, ok := errors.AsType[*url.Error](err); ok { // The URL may contain a signature, and the error is posted in a comment.
 		err = failure.Err
 	}
 	if err != nil {

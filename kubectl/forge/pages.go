@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Pages are the web pages of a pull request's repository. They need no token.
+// Pages builds the web URLs of a pull request's repository. It needs no token.
 type Pages struct{ of *PullRequest }
 
 // PagesOf parses the URL of a pull request.
@@ -31,7 +31,8 @@ var (
 	branchPages = map[*dialect]string{gitHub: "tree", gitea: "src/branch", gitLab: "-/tree"}
 )
 
-// below returns "" for a name that is empty, or that a browser would resolve to a page outside the repository.
+// below returns the URL of a page in the repository. It returns "" if name is empty, or if a browser would resolve it to a page outside the
+// repository.
 func (p Pages) below(page, name string) string {
 	if name == "" || strings.Contains(name, "..") {
 		return ""

@@ -7,32 +7,32 @@ import (
 	"regexp"
 )
 
-// A PullRequest is one on a forge, with a token for it. GitLab calls it a merge request.
+// A PullRequest identifies a pull request on a forge, and holds the token to access it. GitLab calls it a merge request.
 type PullRequest struct {
 	// Repository is OWNER/NAME, and on GitLab may have further groups.
 	Repository string
 	Number     int
-	// Client defaults to one that trusts this computer's certificates.
+	// Client is the HTTP client. The default trusts the system's certificates.
 	Client *http.Client
 
 	dialect            *dialect
 	server, api, token string
-	// pipeline is the one of GitLab to which a commit's status belongs.
+	// pipeline is the GitLab pipeline that a commit status is attached to.
 	pipeline struct {
 		id     int64
 		commit string
 	}
 }
 
-// URL is the pull request's page.
+// URL returns the web URL of the pull request.
 func (p *PullRequest) URL() string { return p.URLOf(p.Number) }
 
-// URLOf is the page of any pull request of the same repository.
+// URLOf returns the web URL of another pull request in the same repository.
 func (p *PullRequest) URLOf(number int) string {
 	return fmt.Sprintf("%s/%s/%s/%d", p.server, p.Repository, p.dialect.page, number)
 }
 
-// State is what a pull request is like at one moment.
+// State is a snapshot of a pull request's state.
 type State struct {
 	// Head is its newest commit.
 	Head string
@@ -40,13 +40,13 @@ type State struct {
 	Branch string
 	// Closed is also true once it is merged.
 	Closed bool
-	// Fork is true if its author needed no right to push to the repository. It may be wrong once the pull request is closed.
+	// Fork is true if the author did not need permission to push to the repository. It may be wrong once the pull request is closed.
 	Fork bool
 }
 
 var commitID = regexp.MustCompile(`^[0-9a-f]{40,64}$`)
 
-// State asks the forge.
+// State fetches the current state of the pull request from the forge.
 func (p *PullRequest) State(ctx context.Context) (State, error) {
 	var answer interface{ state() State } = &hubPull{}
 	if p.dialect == gitLab {
@@ -62,7 +62,7 @@ func (p *PullRequest) State(ctx context.Context) (State, error) {
 	return s, nil
 }
 
-// An Outcome is how a check of a commit stands.
+// An Outcome is the state of a commit status.
 type Outcome int
 
 // The outcomes.
@@ -73,7 +73,7 @@ const (
 	Canceled
 )
 
-// A Status is a line among the checks of a commit. It replaces an earlier one of the same name.
+// A Status is a commit status, which is shown among the commit's checks. It replaces an earlier status of the same name.
 type Status struct {
 	Name, Description, URL string
 	Outcome                Outcome

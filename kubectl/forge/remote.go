@@ -17,15 +17,15 @@ type Remote struct {
 	client                    *http.Client
 }
 
-// Remote is the repository that the pull request is for, which also has the commits of forks.
+// Remote returns the pull request's base repository, which also contains the commits from forks.
 func (p *PullRequest) Remote() Remote {
 	return Remote{server: p.server, repository: p.Repository, token: p.token, client: cmp.Or(p.Client, http.DefaultClient)}
 }
 
-// URL is the one that git fetches from.
+// URL returns the URL that git fetches from.
 func (r Remote) URL() string { return r.server + "/" + r.repository + ".git" }
 
-// Authorization is the value of that HTTP header, with the token.
+// Authorization returns the value of the HTTP Authorization header, which contains the token.
 func (r Remote) Authorization() string {
 	return "Basic " + base64.StdEncoding.EncodeToString([]byte("x-access-token:"+r.token))
 }
@@ -34,7 +34,7 @@ func (r Remote) Authorization() string {
 var ErrOtherForge = errors.New("its URL is not that of a repository on this forge")
 
 var (
-	// repositoryPath has no element that consists of dots only.
+	// repositoryPath matches a repository path in which no element consists only of dots.
 	repositoryPath = regexp.MustCompile(`^\.?\w[\w.-]*(/\.?\w[\w.-]*)+$`)
 	// scpAddress is git's short form for SSH, such as git@github.com:acme/lib.git.
 	scpAddress = regexp.MustCompile(`^(?:[^@/:]+@)?([^@/:]+):([^/].*)$`)

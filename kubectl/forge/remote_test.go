@@ -9,7 +9,7 @@ import (
 
 var shop = Remote{server: "https://git.example.com/forge", repository: "acme/shop"}
 
-// submoduleURLs has the repository that each URL names, or "".
+// submoduleURLs maps each URL to the repository that it names, or to "".
 var submoduleURLs = map[string]string{
 	"../lib.git":      "acme/lib",
 	"../../other/lib": "other/lib",

@@ -19,14 +19,14 @@ import (
 
 const (
 	requestTimeout = time.Minute
-	// maxAnswer has room for a page of the longest comments.
+	// maxAnswer is the maximum size of a response. It is large enough for a full page of comments of maximum length.
 	maxAnswer = 128 << 20
 )
 
-// attempts outlast the restart of a forge.
+// attempts is the retry backoff, which is long enough to cover a restart of the forge.
 var attempts = wait.Backoff{Steps: 5, Duration: time.Second, Factor: 2.5}
 
-// A refusalError is an answer other than a success.
+// A refusalError is an HTTP response with a status other than success.
 type refusalError struct {
 	status  int
 	message string
@@ -39,7 +39,7 @@ func hasStatus(err error, status int) bool {
 	return ok && refusal.status == status
 }
 
-// path returns one below the repository's in the API.
+// path returns an API path below the repository's path.
 func (p *PullRequest) path(format string, args ...any) string {
 	if p.dialect == gitLab {
 		return "/projects/" + url.PathEscape(p.Repository) + fmt.Sprintf(format, args...)
@@ -47,7 +47,8 @@ func (p *PullRequest) path(format string, args ...any) string {
 	return "/repos/" + p.Repository + fmt.Sprintf(format, args...)
 }
 
-// send tries again while the forge fails, unless that could add something twice. Body and answer are JSON, and may be nil.
+// send sends a request, and retries on server errors unless a retry could create a duplicate. body and answer are encoded as JSON, and may
+// be nil.
 func (p *PullRequest) send(ctx context.Context, method, path string, body, answer any) (header http.Header, _ error) {
 	passes := func(err error) bool {
 		return ctx.Err() == nil && (cannotConnect(err) || method != http.MethodPost && failedInTransit(err))
@@ -92,7 +93,7 @@ func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, a
 	r.Header.Set("User-Agent", "kubectl-steading")
 	client := *cmp.Or(p.Client, http.DefaultClient)
 	client.Timeout = requestTimeout
-	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // It would turn a write into a read.
+	client.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse } // A redirect would turn a write into a GET.
 	response, err := client.Do(r)
 	if err != nil {
 		return nil, err

@@ -11,7 +11,8 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Add gives the plugin the flags that have no effect, and a refusal for each command that it lacks. The help shows none of them.
+// Add registers the docker compose flags that are accepted but have no effect, and a stub that returns an error for each unimplemented
+// command. All of them are hidden from the help.
 func Add(root *cobra.Command) {
 	for _, r := range Table() {
 		i := slices.IndexFunc(root.Commands(), func(cmd *cobra.Command) bool { return cmd.Name() == r.Command })
@@ -36,7 +37,7 @@ func (r Row) accept(flags *pflag.FlagSet) {
 		return
 	}
 	for _, f := range r.Flags {
-		if flags.Lookup(f.Long) != nil { // The command shares the flag with others, for which it has an effect.
+		if flags.Lookup(f.Long) != nil { // The flag is shared with other commands, where it has an effect.
 			continue
 		}
 		if f.TakesValue {
@@ -74,7 +75,8 @@ func ExplainFlag(cmd *cobra.Command, err error) string {
 	return err.Error() + "\n" + r.Advice
 }
 
-// Hint returns the table's advice if a command has failed for a word that means something else to docker compose, or else "".
+// Hint returns the table's advice if a command failed because the command or one of its flags has a different meaning in docker compose.
+// Otherwise it returns "".
 func Hint(cmd *cobra.Command, err error) (advice string) {
 	command, ofCompose := first(cmd.Name())
 	if !ofCompose || strings.Contains(err.Error(), command.Advice) && command.Verdict == Refused {

@@ -1,5 +1,5 @@
-// Package habits answers the commands and flags of docker compose that the plugin does not implement. It reads them from the table in
-// docs/reference/compose.md, so the page cannot differ from what the plugin says.
+// Package habits handles the commands and flags of docker compose that the plugin does not implement. It reads them from the table in
+// docs/reference/compose.md, so the documentation and the plugin's messages cannot diverge.
 package habits
 
 import (
@@ -10,28 +10,28 @@ import (
 	"github.com/steading-dev/steading/docs"
 )
 
-// A Verdict says what becomes of a command or a flag.
+// A Verdict is the level of support for a command or a flag.
 type Verdict string
 
-// Verdicts, as the table writes them.
+// The levels of support, as they are written in the table.
 const (
 	Works Verdict = "works"
-	// NoEffect is accepted, since the plugin does that anyway or has no need of it.
+	// NoEffect means that the flag is accepted and ignored, since the plugin already behaves that way or does not need it.
 	NoEffect Verdict = "no effect"
-	// Differs works with other values or in fewer places, or means something else.
+	// Differs means that the command or flag accepts other values, works in fewer places, or has another meaning.
 	Differs Verdict = "differs"
 	Refused Verdict = "refused"
 )
 
-// Any stands in the place of a command, for the flags that docker compose takes before all of them.
+// Any is the command name in the rows for docker compose's global flags.
 const Any = "any"
 
-// A Row has one verdict for some flags of a command. A command's first row is also about the command itself.
+// A Row gives the level of support for some flags of a command. A command's first row also applies to the command itself.
 type Row struct {
 	Command string
 	Flags   []Flag
 	Verdict Verdict
-	// Advice says what to do here, in plain text.
+	// Advice tells the user what to do with this plugin, in plain text.
 	Advice string
 }
 
@@ -41,7 +41,7 @@ type Flag struct {
 	TakesValue  bool
 }
 
-// Table returns the rows of the page.
+// Table returns the rows of the table in docs/reference/compose.md.
 var Table = sync.OnceValue(func() []Row { return parse(docs.ComposeCommands) })
 
 func parse(page string) (rows []Row) {
@@ -88,7 +88,7 @@ func first(command string) (Row, bool) {
 	return Row{}, false
 }
 
-// rowOf returns the row with a flag of a command, by either name, or the zero value.
+// rowOf returns the row that contains a command's flag, given its short or long name, or the zero value.
 func rowOf(command, flag string) Row {
 	for _, r := range Table() {
 		if flag != "" && r.Command == command && slices.ContainsFunc(r.Flags, func(f Flag) bool { return f.Long == flag || f.Short == flag }) {

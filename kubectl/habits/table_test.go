@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
-// wantInTable takes a line for each command, with its name and the names of its flags.
+// wantInTable checks the table against offered, which has one line per command with its name and the names of its flags.
 func wantInTable(t *testing.T, offered []string) {
 	t.Helper()
 	listed := map[string][]string{}

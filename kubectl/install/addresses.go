@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Addresses say where environments get their host names. An empty field keeps what is installed, or else is looked for.
+// Addresses configure how environments get their hostnames. An empty field keeps the installed value, or else is detected from the cluster.
 type Addresses struct {
 	Zone, IngressClass string
 	// Gateway is NAMESPACE/NAME.
@@ -56,7 +56,7 @@ func (a Addresses) given() bool {
 	return a.Zone+a.IngressClass+a.Gateway != "" || len(a.Targets) > 0 || a.Port != 0
 }
 
-// choose completes the exposure of the platform's cluster, if it has a zone.
+// choose fills in the exposure settings of the platform's cluster, if a zone is configured.
 func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	if s.PlatformCluster.Exposure == nil && !a.given() {
 		return nil
@@ -124,7 +124,7 @@ func (a Addresses) chooseController(in *steading.ContextIngress, at *cluster) er
 	return fmt.Errorf("choose what serves the addresses: %s", strings.Join(offers, " or "))
 }
 
-// tunings are the annotations of routes, for controllers whose defaults get in the way.
+// tunings are route annotations for ingress controllers whose defaults are unsuitable.
 var tunings = map[string]map[string]string{
 	"k8s.io/ingress-nginx": {"nginx.ingress.kubernetes.io/proxy-body-size": "0"},
 }
@@ -142,7 +142,7 @@ func (at *cluster) onlyController() (class, gateway string) {
 	return "", ""
 }
 
-// gateway returns nil if there is none of that name.
+// gateway returns the referenced Gateway, or nil if it does not exist.
 func (at *cluster) gateway(ref *steading.GatewayReference) *gateway {
 	if i := slices.IndexFunc(at.gateways, func(g gateway) bool { return ref != nil && g.Namespace == ref.Namespace && g.Name == ref.Name }); i >= 0 {
 		return &at.gateways[i]
@@ -150,7 +150,8 @@ func (at *cluster) gateway(ref *steading.GatewayReference) *gateway {
 	return nil
 }
 
-// addressesOf a controller. Nothing ties an IngressClass to its load balancer, so this goes by the name of the Service.
+// addressesOf returns the IP addresses or hostname of an ingress controller. Nothing links an IngressClass to its load balancer, so the
+// Service is matched by name.
 func (at *cluster) addressesOf(in steading.ContextIngress) (found []string) {
 	if g := at.gateway(in.GatewayRef); g != nil {
 		for _, a := range g.Status.Addresses {
@@ -168,11 +169,11 @@ func (at *cluster) addressesOf(in steading.ContextIngress) (found []string) {
 		}
 		found = append(found, a.IP)
 	}
-	const most = 16 // The settings take no more. k3s lists each node.
+	const most = 16 // The limit of the settings. k3s lists every node.
 	return found[:min(len(found), most)]
 }
 
-// through names what serves the routes, or is empty.
+// through returns the kind and name of the Gateway or IngressClass that serves the routes, or "".
 func through(in steading.ContextIngress) string {
 	switch {
 	case in.GatewayRef != nil:

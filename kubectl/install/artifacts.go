@@ -25,24 +25,25 @@ var components = []string{"postgres"}
 
 // An artifact is an image, a package or a chart that the cluster will pull.
 type artifact struct {
-	// ref has no tag if any version will do.
+	// ref is the OCI reference. It has no tag if any version is acceptable.
 	ref string
 	// namespace and secrets name the pull Secrets that the cluster will use.
 	namespace string
 	secrets   []string
-	// byNodes is true for an image whose pods get none of the platform's pull Secrets, because tenants could read the credential.
+	// byNodes is true for an image that nodes must pull with their own credentials. Its pods get none of the platform's pull Secrets,
+	// because tenants could read them.
 	byNodes bool
 	// optional is true if the platform works without the artifact.
 	optional bool
 }
 
-// A renderedRelease has the manifests that Helm will apply.
+// A renderedRelease holds the manifests that Helm will apply.
 type renderedRelease struct {
 	namespace string
 	manifests []byte
 }
 
-// render has Helm fetch the charts and validate the values, so that a mistake in them leaves the cluster as it is.
+// render runs Helm to fetch the charts and validate the values, so that a mistake is found before the cluster is changed.
 func (o *Install) render(ctx context.Context, p *plan) (all []renderedRelease, _ error) {
 	for _, r := range p.releases {
 		if !r.Due() {
@@ -57,7 +58,7 @@ func (o *Install) render(ctx context.Context, p *plan) (all []renderedRelease, _
 	return all, nil
 }
 
-// A renderedObject has the fields of a workload, and of the ConfigMap of the chart's hook.
+// A renderedObject holds the relevant fields of a workload, or of the ConfigMap of the chart's hook.
 type renderedObject struct {
 	Kind     string            `json:"kind"`
 	Metadata metav1.ObjectMeta `json:"metadata"`
@@ -121,7 +122,7 @@ func (o renderedObject) images(namespace string) (all []artifact, _ error) {
 	return all, nil
 }
 
-// A setupPlan repeats a part of the plan of the chart's hook, whose package would make the plugin larger.
+// A setupPlan duplicates part of the plan type of the chart's hook, because importing that package would make the plugin larger.
 type setupPlan struct {
 	Packages []struct {
 		Source string `json:"source"`
@@ -134,7 +135,7 @@ type setupPlan struct {
 	} `json:"settings"`
 }
 
-// plannedSettings are those of provider-runtime, or of provider-backup if they have UnitImage.
+// plannedSettings holds the settings of provider-runtime, or those of provider-backup if UnitImage is set.
 type plannedSettings struct {
 	runtimev1.ProviderConfigSpec
 	UnitImage string `json:"unitImage"`
@@ -181,9 +182,10 @@ func plannedArtifacts(text, setupImage string) (all []artifact, _ error) {
 	return all, nil
 }
 
-// gateArtifacts returns the gate's image as the platform's cluster pulls it, and as tenants' clusters do if that differs.
+// gateArtifacts returns the gate's image as an artifact that the platform's cluster pulls. If that pull uses Secrets, it adds a second
+// artifact for tenants' clusters, which pull without them.
 func gateArtifacts(image, version string, pullSecrets []string) []artifact {
-	if older(version, "0.6.0-0") { // Its provider gives the gate no pull Secret.
+	if older(version, "0.6.0-0") { // Those versions give the gate no pull Secret.
 		return []artifact{{ref: image, byNodes: true}}
 	}
 	all := []artifact{{ref: image, namespace: names.SystemNamespace, secrets: pullSecrets}}

@@ -15,7 +15,7 @@ import (
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
 
-// Backups name the bucket. Its credential comes from the variables of the AWS CLI.
+// Backups specify the backup bucket. Its credential is read from the environment variables of the AWS CLI.
 type Backups struct {
 	// Bucket is a URL: https://SERVER/BUCKET, and optionally a folder.
 	Bucket, Region string
@@ -47,9 +47,9 @@ func (b Backups) choose(s *backupSettings, at *cluster) error {
 	return nil
 }
 
-// secrets returns those that the bucket needs. Keys that exist are never replaced, since backups are encrypted to them.
+// secrets returns the missing Secrets that the bucket needs. Existing keys are never replaced, since backups are encrypted with them.
 func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _ error) {
-	if b.Bucket == "" { // Secrets that only the values name are the operator's to bring, as after a disaster.
+	if b.Bucket == "" { // The operator supplies Secrets that only the values name, as in disaster recovery.
 		return nil, nil
 	}
 	if at.secret(s.KeysSecretRef.Name) == nil {
@@ -61,7 +61,7 @@ func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _
 	}
 	name, id, key := s.Destination.CredentialsSecretRef.Name, os.Getenv("AWS_ACCESS_KEY_ID"), os.Getenv("AWS_SECRET_ACCESS_KEY")
 	switch {
-	case name == "", at.secret(name) != nil: // The variables may be the caller's own, for the cluster.
+	case name == "", at.secret(name) != nil: // The variables may be the caller's credentials for the cluster.
 		return all, nil
 	case id == "" || key == "":
 		return nil, errors.New("the bucket needs a credential: set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")
@@ -71,7 +71,7 @@ func (b Backups) secrets(s backupSettings, at *cluster) (all []*corev1.Secret, _
 	return append(all, newSecret(name, map[string][]byte{"accessKeyID": []byte(id), "secretAccessKey": []byte(key)})), nil
 }
 
-// nightlyBackups are those of a tenant on a platform with a bucket.
+// nightlyBackups returns the default backup settings of a tenant on a platform that has a bucket.
 func nightlyBackups() *steading.TenantBackup {
 	return &steading.TenantBackup{Schedule: "0 3 * * *", KeepDeleted: "30d"}
 }

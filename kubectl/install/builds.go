@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/internal/pullsecret"
 )
 
-// These follow a tenant's name in the names of its Secrets for builds.
+// These suffixes are appended to a tenant's name to form the names of its build Secrets.
 const pullSuffix, pushSuffix = "-pull", "-push"
 
-// buildLogins are the registry credentials of a tenant. Every build can read those in pull.
+// buildLogins holds the registry credentials of a tenant. Every build can read the pull credentials.
 type buildLogins struct{ pull, push pullsecret.Logins }
 
-// buildLogins returns the credentials that the Secrets of the existing tenant have.
+// buildLogins returns the credentials in the Secrets of the existing tenant.
 func (t Team) buildLogins(at *cluster) (l buildLogins) {
 	read := func(ref *steading.LocalSecretReference) pullsecret.Logins {
 		if ref == nil || at.secret(ref.Name) == nil {
@@ -37,7 +37,8 @@ func (t Team) buildLogins(at *cluster) (l buildLogins) {
 	return l
 }
 
-// secrets returns the Secrets for the files that the flags name, and the credentials that the tenant has with them.
+// secrets returns the Secrets for the files of --pull-config and --push-config, and the credentials that the tenant will have once they are
+// applied.
 func (t Team) secrets(at *cluster) (all []*corev1.Secret, l buildLogins, _ error) {
 	l = t.buildLogins(at)
 	if t.PullConfig != "" {
@@ -115,7 +116,7 @@ func (t Team) describeBuilds(at *cluster) string {
 		return "on people's computers; --builds REGISTRY/PATH moves them into the cluster"
 	}
 	text := "in the cluster, to " + prefix
-	_, l, _ := t.secrets(at) // The plan's steps have reported any error.
+	_, l, _ := t.secrets(at) // Building the steps has already reported any error.
 	hosts := l.pull.Hosts()
 	if len(hosts) > 0 {
 		text += ". Every build can read the pull credentials for " + strings.Join(hosts, ", ")

@@ -22,20 +22,20 @@ const (
 
 var checkNames = []string{checkImages, checkDNS, checkStorage}
 
-// Checks find the problems that would otherwise end an installation in a timeout. They run on the user's computer, so a cluster with
-// its own mirrors, credentials or DNS may have to skip one.
+// Checks configure the preflight checks, which find problems that would otherwise cause the installation to time out. The checks run on the
+// user's machine, so one may have to be skipped for a cluster with its own mirrors, credentials or DNS.
 type Checks struct {
-	// Skip has values of --skip-check.
+	// Skip lists the values of --skip-check.
 	Skip []string
-	// Resolver and Transport reach DNS and registries. Nil selects Go's defaults.
+	// Resolver and Transport are used for DNS and registry requests. Nil selects Go's defaults.
 	Resolver  *net.Resolver
 	Transport http.RoundTripper
 }
 
-// A problem is the result of a check that did not pass. Its message has the cause and the remedy.
+// A problem is the result of a failed check. Its message states the cause and the remedy.
 type problem struct {
 	message string
-	// uncertain is true if the installation may well succeed. The problem is then only a warning.
+	// uncertain is true if the installation may still succeed. The problem is then only a warning.
 	uncertain bool
 }
 

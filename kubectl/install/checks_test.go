@@ -35,7 +35,7 @@ import (
 
 const (
 	refused = "error: the installation would not succeed, so nothing was changed"
-	// asks is how a run without a terminal ends after its checks.
+	// asks is the error that a run without a terminal prints once its checks have passed.
 	asks = "pass --yes to go ahead"
 )
 
@@ -75,7 +75,7 @@ func TestTheZoneIsCheckedBeforeAnyChange(t *testing.T) {
 	}
 }
 
-// newEKS has a default class whose driver is not installed.
+// newEKS is a cluster with a default StorageClass whose driver is not installed.
 var newEKS = answers{
 	storageList: "items: [{metadata: {name: gp2, annotations: {storageclass.kubernetes.io/is-default-class: 'true'}}, provisioner: kubernetes.io/aws-ebs}]",
 
@@ -99,7 +99,7 @@ func TestOnlyAPlatformThatHasWorkedGetsWarnings(t *testing.T) {
 	failed.want(t, "install --dry-run", refused)
 }
 
-// A testRegistry has all artifacts of the chart in the source tree. Reading a private one needs the password.
+// A testRegistry serves all artifacts of the chart in the source tree. Reading a private artifact requires the password.
 type testRegistry struct {
 	host string
 	refs []string
@@ -146,7 +146,8 @@ func (r testRegistry) config(password string) string {
 	return fmt.Sprintf(`{"auths": {%q: {"username": "you", "password": %q}, "other.example.com": {"username": "you", "password": "other"}}}`, r.host, password)
 }
 
-// install returns a command line for the registry, and puts a fake helm on the PATH. It prints what Helm's library renders for that line.
+// install returns an install command line for the registry, and puts a fake helm on the PATH. The fake prints the manifests that Helm's
+// library renders for that command line.
 func (r testRegistry) install(t *testing.T, flags string) string {
 	t.Helper()
 	if runtime.GOOS == "windows" {
@@ -176,7 +177,7 @@ func (r testRegistry) install(t *testing.T, flags string) string {
 
 func TestEveryPrivateArtifactIsListed(t *testing.T) {
 	r := newRegistry(t, func(string) bool { return true })
-	// The user's own login must not hide that the cluster has none.
+	// The user's own docker login must not hide that the cluster has no credential.
 	home := t.TempDir()
 	must(t, os.WriteFile(filepath.Join(home, "config.json"), []byte(r.config(registryPassword)), 0o600))
 	t.Setenv("DOCKER_CONFIG", home)

@@ -40,7 +40,8 @@ const (
 
 const readyTenant = "{metadata: {name: acme}, status: {conditions: [{type: Ready, status: 'True'}]}}"
 
-// answers of an API server that takes no writes, as YAML by path, or by path and label selector. test/install asks a real cluster.
+// answers holds the responses of a read-only fake API server as YAML, keyed by path, or by path and label selector. test/install uses a
+// real cluster.
 type answers map[string]string
 
 // k3s is a new server with 4 CPUs and 8 GB.
@@ -69,7 +70,7 @@ func (a answers) with(more ...answers) answers {
 	return all
 }
 
-// serve starts the API server, and returns its client. Line names the caller in failures.
+// serve starts the API server, and returns a client for it. line identifies the caller in failure messages.
 func (a answers) serve(t *testing.T, line string) *client.Client {
 	t.Helper()
 	server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -97,7 +98,7 @@ func (a answers) serve(t *testing.T, line string) *client.Client {
 	return client.For(&rest.Config{Host: server.URL, TLSClientConfig: rest.TLSClientConfig{Insecure: true}}, "")
 }
 
-// run returns all output of a command line of the plugin v0.5.0, followed by its error.
+// run runs a command line as plugin version v0.5.0, and returns all its output followed by its error.
 func (a answers) run(t *testing.T, line string) string {
 	t.Helper()
 	c := a.serve(t, line)
@@ -114,7 +115,8 @@ func (a answers) run(t *testing.T, line string) string {
 	return out.String()
 }
 
-// want expects phrases in the output of a command line, or after a "!" their absence. Runs of spaces count as one.
+// want checks that the output of a command line contains each phrase, or does not contain it if the phrase starts with "!". Consecutive
+// spaces count as one.
 func (a answers) want(t *testing.T, line string, phrases ...string) {
 	t.Helper()
 	out := a.run(t, line)
@@ -126,14 +128,14 @@ func (a answers) want(t *testing.T, line string, phrases ...string) {
 	}
 }
 
-// A revision is one as Helm records it.
+// A revision is a revision of a Helm release.
 type revision struct {
 	version, values string
 	status          release.Status
 	brought, tested bool
 }
 
-// list returns its Secret as Helm's own code writes it.
+// list returns a list with the revision's Secret, written by Helm's own code.
 func (r revision) list(t *testing.T) string {
 	t.Helper()
 	record := &release.Release{Name: "r", Version: 1, Info: &release.Info{Status: release.StatusDeployed}, Chart: &chart.Chart{Metadata: &chart.Metadata{Version: r.version}}}

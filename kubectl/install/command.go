@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command install.
+// Command returns the install command.
 func Command(c *client.Client) *cobra.Command { return (&Install{Caller: c}).command() }
 
 func (o *Install) command() *cobra.Command {
@@ -107,7 +107,7 @@ func (o *Install) sourceFlags(f *pflag.FlagSet) {
 	f.StringArrayVar(&o.Source.CrossplaneValues, "crossplane-values", nil, "File with values of Crossplane's chart")
 }
 
-// UninstallCommand returns the command uninstall.
+// UninstallCommand returns the uninstall command.
 func UninstallCommand(c *client.Client) *cobra.Command {
 	o := &Uninstall{Caller: c}
 	cmd := &cobra.Command{
@@ -139,8 +139,8 @@ func runFlags(f *pflag.FlagSet, dryRun, yes *bool, h *helm.Program) {
 	f.DurationVar(&h.Timeout, "timeout", 15*time.Minute, "How long each wait may take")
 }
 
-// helmVariables direct Helm at the plugin's cluster, as the plugin's user. They name the context even if no flag does, since the
-// current one may change in the minutes that this takes.
+// helmVariables returns the environment variables that make Helm use the same cluster and user as the plugin. They name the context even
+// without --context, since the current context may change during the minutes that the command takes.
 func helmVariables(f *pflag.FlagSet, c *client.Client) (env []string, _ error) {
 	for _, name := range []string{"cluster", "user", "client-certificate", "client-key", "username", "password", "proxy-url", "as-uid"} {
 		if f.Changed(name) {

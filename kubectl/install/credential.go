@@ -57,7 +57,8 @@ func (s *Source) pullSecrets(namespace string) []*corev1.Secret {
 	return []*corev1.Secret{secret}
 }
 
-// credentialHint explains a failure of Helm on a platform with a private registry. Helm reads its credential only from a file.
+// credentialHint returns advice for a Helm failure on a platform with a private registry, or "". Helm reads its credential only from a
+// file.
 func (s *Source) credentialHint(v *values) string {
 	if s.RegistryConfig != "" || !slices.Contains(v.Packages.PullSecrets, registrySecret) {
 		return ""

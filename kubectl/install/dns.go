@@ -19,8 +19,8 @@ import (
 
 const lookupTimeout = 10 * time.Second
 
-// dottedZone matches a zone of a wildcard DNS service that has its IP address in the form with dots. These services return the first
-// four numbers of a hostname, so web.shop-pr-7.203.0.113.5.sslip.io resolves to 7.203.0.113.
+// dottedZone matches a zone of a wildcard DNS service that contains an IP address in dotted form. These services return the first four
+// numbers of a hostname, so web.shop-pr-7.203.0.113.5.sslip.io resolves to 7.203.0.113.
 var dottedZone = regexp.MustCompile(`^(.*[.-])?(\d{1,3}(?:\.\d{1,3}){3})(\.(?:sslip|nip)\.io)$`)
 
 // sharedAddresses is the range of carrier-grade NAT, which VPNs such as Tailscale use too.
@@ -62,11 +62,12 @@ func (c Checks) dnsProblems(ctx context.Context, v *values, at *cluster) []probl
 	return nil
 }
 
-// resolveWildcard looks up a new name each time. Only a wildcard record matches it, and no resolver has cached its absence.
+// resolveWildcard looks up a random hostname in the zone. Only a wildcard record matches that name, and no resolver has a negative cache
+// entry for it.
 func (c Checks) resolveWildcard(ctx context.Context, zone string) ([]netip.Addr, error) {
 	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
 	defer cancel()
-	// The label ends in a letter, so that a wildcard DNS service takes no part of it for the IP address.
+	// The label ends in a letter, so that a wildcard DNS service does not parse any of it as part of the IP address.
 	resolved, err := c.Resolver.LookupNetIP(ctx, "ip", "check-"+strings.ToLower(rand.Text()[:8])+"x."+zone+".")
 	for i, a := range resolved {
 		resolved[i] = a.Unmap()
@@ -87,7 +88,7 @@ func missingRecord(x *runtimev1.Exposure, needsPublic bool) string {
 		x.Zone, target, strings.ReplaceAll(example, ".", "-"))
 }
 
-// ipAddresses returns those of the ingress controller. A load balancer may have only a hostname.
+// ipAddresses returns the IP addresses of the ingress controller. A load balancer may have only a hostname.
 func ipAddresses(x *runtimev1.Exposure) (all []netip.Addr) {
 	for _, text := range x.Ingress.Addresses {
 		if a, err := netip.ParseAddr(text); err == nil {

@@ -1,5 +1,6 @@
-// Package install takes a cluster to a platform with a first tenant, and back. It is no second way to install: it looks at the
-// cluster, chooses the chart's values, and has Helm apply them. The values of the Helm release are all that it remembers.
+// Package install implements the install and uninstall commands, which set up the platform with a first tenant, and remove it. It is a
+// front end for the Helm chart, not a separate installation method: it inspects the cluster, chooses the chart's values, and runs Helm to
+// apply them. The values of the Helm release are its only persistent state.
 //
 // It reads Helm releases directly from their Secrets, and runs the helm binary only to change them.
 package install

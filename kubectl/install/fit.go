@@ -14,10 +14,10 @@ import (
 
 const gibibyte = 1 << 30
 
-// publicRegistries have the images that most compose files and dev containers name.
+// publicRegistries host the images that most compose files and dev containers use.
 var publicRegistries = []string{"docker.io", "ghcr.io", "mcr.microsoft.com", "quay.io"}
 
-// fit gives a new platform the values that suit its cluster, unless the operator has given others.
+// fit sets defaults that suit the cluster in the values of a new platform. It keeps values that the operator has set.
 func (at *cluster) fit(v *values) {
 	runtime := &v.Settings.Runtime
 	if runtime.AllowedImages == nil {
@@ -39,12 +39,12 @@ func (at *cluster) fit(v *values) {
 	}
 }
 
-// processes are the function and the providers, by the names of their packages.
+// processes lists the package names of the function and the providers.
 var processes = []string{function, names.ProviderBackup, names.ProviderEngine, names.ProviderForgejo, names.ProviderRuntime}
 
 const function = "function-steading"
 
-// cloud names the managed Kubernetes that the cluster is, or is empty.
+// cloud returns the name of the cluster's managed Kubernetes service, or "".
 func (at *cluster) cloud() string {
 	switch {
 	case strings.Contains(at.kubernetes, "-eks-"):
@@ -57,10 +57,10 @@ func (at *cluster) cloud() string {
 	return ""
 }
 
-// room is CPUs and bytes of memory.
+// room is an amount of CPUs and bytes of memory.
 type room struct{ cpu, memory int64 }
 
-// room returns that of the largest node which takes any pod, and that of all such nodes.
+// room returns the allocatable resources of the largest node that accepts any pod, and the total for all such nodes.
 func (at *cluster) room() (largest, all room) {
 	for _, n := range at.nodes {
 		if n.Spec.Unschedulable || slices.ContainsFunc(n.Spec.Taints, func(t corev1.Taint) bool { return t.Effect != corev1.TaintEffectPreferNoSchedule }) {
@@ -75,12 +75,12 @@ func (at *cluster) room() (largest, all room) {
 	return largest, all
 }
 
-// quota is for a new tenant. An environment without a size gets the most that one may have, so that is half a node at most. Few
-// environments use their limits at once, so together they may have twice the cluster's memory.
+// quota returns the quota for a new tenant. An environment without a size gets the per-environment maximum, so that maximum is at most half
+// a node. Few environments reach their limits at the same time, so the total may be twice the cluster's memory.
 func (at *cluster) quota() steading.Quota {
 	const storage, leastCount = 20, 10
 	largest, all := at.room()
-	if largest.memory == 0 { // An autoscaler has yet to add the first node.
+	if largest.memory == 0 { // An autoscaler has not added the first node yet.
 		largest = room{4, 8 * gibibyte}
 		all = largest
 	}
@@ -94,7 +94,7 @@ func (at *cluster) quota() steading.Quota {
 	}
 }
 
-// size takes memory and storage in Gi.
+// size returns Resources for a number of CPUs, and for memory and storage in Gi.
 func size(cpu, memory, storage int64) *steading.Resources {
 	return &steading.Resources{
 		CPU:     *resource.NewQuantity(cpu, resource.DecimalSI),

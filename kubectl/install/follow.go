@@ -17,24 +17,24 @@ import (
 // setup is the name of the chart's hook, which installs the packages.
 const setup = "steading-setup"
 
-// longSilence is when a user begins to wonder whether the command hangs.
+// longSilence is the time without output after which the idle message is printed, so that the command does not appear to hang.
 const longSilence = 30 * time.Second
 
-// slowVolume is how long a volume claim may wait for its provisioner before that is reported.
+// slowVolume is how long a PersistentVolumeClaim may wait for its provisioner before the delay is reported.
 const slowVolume = 30 * time.Second
 
 // A follower prints what happens during a wait: the log of the chart's hook, pods that cannot start, and volumes that are not provisioned.
 type follower struct {
 	Caller *client.Client
 	*progress
-	// idle is printed after a long silence. Optional.
+	// idle is an optional message that is printed after longSilence without output.
 	idle string
 }
 
-// follow prints the news of some namespaces until stop is called.
+// follow prints progress and problems in the given namespaces until stop is called.
 func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
-	// The hook of an earlier run may still be there. It has news only if it goes on, as after a run that was killed.
+	// The hook pod of an earlier run may still exist. Show its log only if it has not finished, for example because that run was killed.
 	shown := map[string]bool{}
 	for _, namespace := range namespaces {
 		earlier, _ := list[corev1.Pod](ctx, f.Caller, pods.Named(namespace, ""))
@@ -61,7 +61,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 	}
 }
 
-// news returns the lines that are not shown yet, and marks them. A pod whose name is marked has none.
+// news returns the lines that have not been printed yet, and adds them to shown. It skips pods whose names are in shown.
 func (f follower) news(ctx context.Context, namespaces []string, shown map[string]bool) (lines []string) {
 	var all []string
 	for _, namespace := range namespaces {
@@ -84,7 +84,8 @@ func (f follower) news(ctx context.Context, namespaces []string, shown map[strin
 	return lines
 }
 
-// pendingVolumes returns a line for each volume claim whose provisioner fails or does not respond. Only events have the cause.
+// pendingVolumes returns a line for each PersistentVolumeClaim whose provisioner fails or does not respond. The cause is available only in
+// events.
 func (f follower) pendingVolumes(ctx context.Context, namespace string) (lines []string) {
 	claims, _ := list[corev1.PersistentVolumeClaim](ctx, f.Caller, client.NewRef("", "v1", "persistentvolumeclaims").Named(namespace, ""))
 	for _, claim := range claims {
@@ -102,7 +103,7 @@ func (f follower) pendingVolumes(ctx context.Context, namespace string) (lines [
 	return lines
 }
 
-// logTime begins each line of the hook's log.
+// logTime matches the timestamp at the start of each line of the hook's log.
 var logTime = regexp.MustCompile(`(?m)^[0-9/]{10} [0-9:]{8} `)
 
 func isSetup(pod corev1.Pod) bool { return pod.Labels["app.kubernetes.io/name"] == setup }
@@ -122,7 +123,7 @@ func (f follower) newsOf(ctx context.Context, pod corev1.Pod) []string {
 	return strings.FieldsFunc(logTime.ReplaceAllString(string(log), ""), func(r rune) bool { return r == '\n' })
 }
 
-// stuck says why a pod does not start by itself, or is empty.
+// stuck returns the reason why a pod cannot start, or "".
 func stuck(pod corev1.Pod) string {
 	for _, c := range pod.Status.Conditions {
 		if c.Reason == corev1.PodReasonUnschedulable {

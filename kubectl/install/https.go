@@ -21,16 +21,16 @@ const (
 
 const (
 	letsEncrypt = "https://acme-v02.api.letsencrypt.org/directory"
-	// ownIssuer is the ClusterIssuer of the chart's value certificates.acme, and ownAccount is the Secret with its key.
+	// ownIssuer is the ClusterIssuer for the chart's certificates.acme value, and ownAccount is the Secret with its account key.
 	ownIssuer, ownAccount = "steading", "steading-acme-account"
 	http01                = "HTTP01"
 )
 
-// HTTPS says where certificates come from. Empty fields keep what is installed, or else choose what suits the cluster.
+// HTTPS configures the source of certificates. Empty fields keep the installed values, or else get defaults that suit the cluster.
 type HTTPS struct {
 	// Mode is a value of --https.
 	Mode string
-	// ClusterIssuer names one of cert-manager's that exists.
+	// ClusterIssuer is the name of an existing cert-manager ClusterIssuer.
 	ClusterIssuer     string
 	ACMEServer, Email string
 }
@@ -59,7 +59,7 @@ func (i clusterIssuer) byHTTP01() bool {
 	return slices.ContainsFunc(i.Spec.ACME.Solvers, func(s solver) bool { return s.HTTP01 != nil })
 }
 
-// choose gives the hosts certificates. Without flags, it does so only for a zone that is new.
+// choose configures certificates for the hostnames. Without flags, it does so only for a new zone.
 func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	s := &v.Settings.Runtime
 	x := s.PlatformCluster.Exposure
@@ -78,7 +78,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 		return terminal.UsageError("certificates need addresses: pass --zone too")
 	case h.Mode == httpsOff, h.Mode == byWildcard:
 		x.Ingress.WildcardCertificate = h.Mode == byWildcard
-		if h.Mode == httpsOff { // With a wildcard, hosts that exist keep their issuer.
+		if h.Mode == httpsOff { // With a wildcard, existing hosts keep their issuer.
 			s.Certificates, v.Certificates.ACME = nil, nil
 		}
 	case x.Ingress.GatewayRef != nil:
@@ -92,7 +92,8 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	return nil
 }
 
-// usualHTTPS takes what the cluster has, and otherwise Let's Encrypt.
+// usualHTTPS returns the default HTTPS settings: the cluster's wildcard listener or only issuer if there is one, and otherwise Let's
+// Encrypt.
 func (at *cluster) usualHTTPS(x *runtimev1.Exposure) HTTPS {
 	if site.Local(x.Zone) {
 		return HTTPS{}
@@ -136,7 +137,7 @@ func (s *runtimeSettings) secure() bool {
 	return x != nil && (x.Ingress.WildcardCertificate || s.Certificates != nil)
 }
 
-// carriesLogin reports whether browsers accept the login's cookies at the hosts.
+// carriesLogin reports whether browsers accept the login service's cookies on the zone's hostnames.
 func (s *runtimeSettings) carriesLogin() bool {
 	return s.secure() || s.PlatformCluster.Exposure != nil && site.Local(s.PlatformCluster.Exposure.Zone)
 }

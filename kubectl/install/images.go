@@ -26,7 +26,7 @@ const registryTimeout = 20 * time.Second
 
 // A pullFailure is a reason why artifacts cannot be pulled.
 type pullFailure struct {
-	// heading has the cause and the remedy.
+	// heading states the cause and the remedy.
 	heading   string
 	uncertain bool
 }
@@ -76,7 +76,7 @@ func (o *Install) imageProblems(ctx context.Context, p *plan, rendered []rendere
 	return problems
 }
 
-// classifyPull returns the zero value for no error.
+// classifyPull returns the pullFailure for the error of a pull, or the zero value if err is nil.
 func classifyPull(a artifact, err error) (f pullFailure) {
 	status := 0
 	if response, ok := errors.AsType[*transport.Error](err); ok {
@@ -119,7 +119,7 @@ func (o *Install) loginsFor(ctx context.Context, a artifact) pullsecret.Logins {
 	return all
 }
 
-// pull reads an artifact's manifest, or the tags of a repository. Like the kubelet, it tries each login that matches.
+// pull reads an artifact's manifest, or the tags of a repository. Like the kubelet, it tries each matching credential.
 func (c Checks) pull(ctx context.Context, artifact string, logins pullsecret.Logins, plainHTTP []string) error {
 	ctx, cancel := context.WithTimeout(ctx, registryTimeout)
 	defer cancel()

@@ -23,7 +23,7 @@ const (
 	printTenant = "tenant"
 )
 
-// Install has the options of the command install.
+// Install holds the options of the install command.
 type Install struct {
 	terminal.Streams
 	Caller *client.Client
@@ -36,11 +36,11 @@ type Install struct {
 	Backups   Backups
 	Team      Team
 	Checks    Checks
-	// Operators are NAME or group:NAME. They join those that the platform has.
+	// Operators are NAME or group:NAME. They are added to the platform's existing operators.
 	Operators []string
-	// AllowedImages replace those of the settings.
+	// AllowedImages replace the allowed images in the settings.
 	AllowedImages []string
-	// ValueFiles go over the installed values, and the other options over both.
+	// ValueFiles override the installed values, and the other options override both.
 	ValueFiles []string
 
 	// Print is a value of --print. Like DryRun, it changes nothing.
@@ -50,17 +50,17 @@ type Install struct {
 	progress *progress
 }
 
-// A plan is the platform that the options and the cluster lead to.
+// A plan is the desired state of the platform, computed from the options and the cluster.
 type plan struct {
 	at     *cluster
 	values *values
-	// releases end with Steading's.
+	// releases lists the releases in order of installation. Steading's release is last.
 	releases []helm.Release
 }
 
 func (p *plan) steading() helm.Release { return p.releases[len(p.releases)-1] }
 
-// Run shows what the cluster lacks of that platform, asks, and adds it.
+// Run shows the steps that are needed to install or upgrade the platform, prompts for confirmation, and runs them.
 func (o *Install) Run(ctx context.Context) error {
 	o.progress = &progress{out: o.Err, timeout: o.Helm.Timeout}
 	p, err := o.plan(ctx)
@@ -135,7 +135,7 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 	return p, err
 }
 
-// choose applies the options to the values. A platform that exists gets nothing that no option asks for.
+// choose applies the options to the values. For an existing platform, it changes only the settings that an option requests.
 func (o *Install) choose(v *values, at *cluster) error {
 	s, first := &v.Settings.Runtime, !at.steading.Exists()
 	if len(o.AllowedImages) > 0 {
@@ -155,7 +155,7 @@ func (o *Install) choose(v *values, at *cluster) error {
 	}
 
 	newZone := first || s.PlatformCluster.Exposure == nil
-	// A login that the operator has put elsewhere stays there.
+	// Keep a login service URL that the operator has customized.
 	hadLogin, loginFollows := v.Login.URL != "", v.Login.URL == "" || v.Login.URL == loginURL(s)
 	if err := o.Addresses.choose(s, at); err != nil {
 		return err
@@ -170,7 +170,7 @@ func (o *Install) choose(v *values, at *cluster) error {
 	return errors.Join(o.SignIn.choose(v, at, !hadLogin, o.Team.namesGroups()), o.Backups.choose(&v.Settings.Backup, at))
 }
 
-// examine makes those of doctor's checks that concern what install does not bring. It returns the doubts.
+// examine runs the doctor checks for the prerequisites that install does not provide. It returns the warnings.
 func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Rows, _ error) {
 	const policies = "Network policies"
 	asked := []string{"Kubernetes", policies}
@@ -181,7 +181,7 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 	var lacks []string
 	for _, c := range checks {
 		switch {
-		case c.State == chain.Broken && c.Name != policies: // That check goes by names. The smoke test sends a packet.
+		case c.State == chain.Broken && c.Name != policies: // That check only matches names; the smoke test sends a packet.
 			lacks = append(lacks, c.State.Mark()+" "+c.Name+": "+c.Message)
 		case c.State != chain.Good:
 			doubts.Add(c.State.Mark()+" "+c.Name, c.Message)
@@ -193,7 +193,7 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 	return doubts, err
 }
 
-// steps returns what is left to do.
+// steps returns the steps that remain to be done.
 func (o *Install) steps(p *plan) (steps []step, _ error) {
 	for _, r := range p.releases[:len(p.releases)-1] {
 		if r.Due() {
@@ -213,7 +213,8 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 	return steps, err
 }
 
-// steadingSteps write the Secrets of --registry-config as early as their namespaces exist, and install Steading's chart.
+// steadingSteps returns the steps that install Steading's chart, and that write the Secrets of --registry-config as soon as their
+// namespaces exist.
 func (o *Install) steadingSteps(p *plan) []step {
 	steps := o.secretSteps(o.Source.pullSecrets(names.CrossplaneNamespace), p.at)
 	if p.steading().Due() && o.Source.credential != nil && p.at.secret(registrySecret) == nil {
@@ -259,7 +260,7 @@ func (o *Install) facts(p *plan) (rows terminal.Rows) {
 	return rows
 }
 
-// print writes what Helm, Argo CD or kubectl need to reach the same platform.
+// print writes the values or the Tenant that Helm, Argo CD or kubectl need to produce the same platform.
 func (o *Install) print(p *plan) error {
 	if o.Print == printTenant {
 		if o.Team.Name == "" {

@@ -55,7 +55,7 @@ func dnsResponse(query []byte, record string) []byte {
 	return response
 }
 
-// loopbackOnly keeps the tests from contacting a real registry.
+// loopbackOnly prevents the tests from contacting a real registry.
 type loopbackOnly struct{}
 
 func (loopbackOnly) RoundTrip(r *http.Request) (*http.Response, error) {

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// operatorGroups are those that the admission policies know without a value.
+// operatorGroups are the groups that the admission policies treat as operators without any chart value.
 var operatorGroups = []string{"steading:operators", "system:masters", "kubeadm:cluster-admins"}
 
 type operators struct {
@@ -17,7 +17,7 @@ type operators struct {
 	Users  []string `json:"users,omitempty"`
 }
 
-// add takes NAME or group:NAME.
+// add adds an operator, given as NAME or group:NAME.
 func (o *operators) add(who string) {
 	all := &o.Users
 	name, isGroup := strings.CutPrefix(who, groupMark)
@@ -29,8 +29,8 @@ func (o *operators) add(who string) {
 	}
 }
 
-// admitCaller makes the caller an operator, since the administrator of a managed cluster is in none of the usual groups. It does not
-// choose the name of a role's session, which others share or the next request no longer has.
+// admitCaller adds the caller to the operators, since the administrator of a managed cluster is in none of the default groups. It rejects
+// the name of a role session, which may be shared with other users or change with the next request.
 func (o *operators) admitCaller(at *cluster) error {
 	name, groups := at.user.Username, slices.Concat(operatorGroups, o.Groups)
 	if slices.Contains(o.Users, name) || slices.ContainsFunc(at.user.Groups, func(g string) bool { return slices.Contains(groups, g) }) {

@@ -22,14 +22,14 @@ import (
 const (
 	// probeNamespace is the namespace from which the smoke test connects to its environment.
 	probeNamespace = "steading-proof"
-	// closedPort is where the default image answers the kubelet, and nobody from another namespace.
+	// closedPort is a port of the default image that the kubelet can reach, but pods in other namespaces must not.
 	closedPort = 9100
-	// The containers of the probe. The open one shows that the pod has a network at all.
+	// The names of the probe's containers. The open container verifies that the pod has network access at all.
 	toOpen, toClosed = "open", "closed"
 )
 
-// blocksPackets connects to the environment from another namespace, and expects that to fail. No API says whether a network plugin
-// enforces policies.
+// blocksPackets connects to the environment from another namespace, and expects the connection to fail. No API reports whether a network
+// plugin enforces policies.
 func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
 	running, err := list[corev1.Pod](ctx, p.Caller, pods.Named(names.Environment(smokeTenant, e.Name), ""))
 	if err != nil {
@@ -46,7 +46,7 @@ func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s
 	ref := pods.Named(probeNamespace, "probe")
 	err = p.await(ctx, "a packet to the environment", func(ctx context.Context) error {
 		pod, err := client.Get[corev1.Pod](ctx, p.Caller, ref)
-		if kerrors.IsNotFound(err) { // Pods are refused until the namespace has its ServiceAccount.
+		if kerrors.IsNotFound(err) { // Pods are rejected until the namespace has its ServiceAccount.
 			return cmp.Or(p.Caller.Create(ctx, ref, probePod(ref, image, &running[i])), errJustCreated)
 		}
 		if err != nil {
@@ -60,7 +60,7 @@ func (p smokeTest) blocksPackets(ctx context.Context, e *steading.Environment, s
 	return err
 }
 
-// listens reports whether a pod serves the closed port, so that only a policy can keep a packet from it.
+// listens reports whether a running pod serves closedPort, so that only a network policy can make a connection fail.
 func listens(pod corev1.Pod) bool {
 	return pod.Status.Phase == corev1.PodRunning && slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == closedPort })
@@ -86,7 +86,7 @@ func (p smokeTest) makeNeighbour(ctx context.Context, target *corev1.Pod) error 
 	return nil
 }
 
-// probePod runs the agent's check of a port against the API server, and then against the target.
+// probePod returns a pod that runs the agent's port check against the API server, and then against the target.
 func probePod(ref client.Ref, image string, target *corev1.Pod) *corev1.Pod {
 	connect := func(name, address, port string) []corev1.Container {
 		return []corev1.Container{{
@@ -109,7 +109,7 @@ func probePod(ref client.Ref, image string, target *corev1.Pod) *corev1.Pod {
 	}
 }
 
-// judgeProbe returns nil if the first connection was made, and the second was not.
+// judgeProbe returns nil if the probe connected to the API server, but could not connect to the target.
 func judgeProbe(pod *corev1.Pod) error {
 	for _, c := range slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses) {
 		switch ended := c.State.Terminated; {

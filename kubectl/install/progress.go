@@ -13,17 +13,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// quiet is the shortest time between two lines about one wait.
+// quiet is the minimum interval between two progress lines about the same wait.
 const quiet = 10 * time.Second
 
-// A step is one change of the cluster. It may be done again at any time.
+// A step is one change to the cluster. It must be idempotent.
 type step struct {
-	// what is an order, such as "Install Crossplane 2.4.0".
+	// what describes the step in the imperative, such as "Install Crossplane 2.4.0".
 	what string
 	do   func(context.Context) error
 }
 
-// progress tells the user what a command does, and what it waits for.
+// progress prints the current step of a command, and what it is waiting for.
 type progress struct {
 	out     io.Writer
 	began   time.Time
@@ -34,7 +34,7 @@ func (p *progress) sayf(format string, args ...any) {
 	terminal.Sayf(p.out, "%6s  %s", duration.HumanDuration(time.Since(p.began)), fmt.Sprintf(format, args...))
 }
 
-// run does the steps in turn.
+// run runs the steps in order.
 func (p *progress) run(ctx context.Context, steps []step) error {
 	p.began = time.Now()
 	for i, s := range steps {
@@ -46,10 +46,10 @@ func (p *progress) run(ctx context.Context, steps []step) error {
 	return nil
 }
 
-// A finalError ends a wait, since it will not go away.
+// A finalError is a permanent error, which stops a wait.
 type finalError struct{ error }
 
-// await repeats a check until it passes. The check's error says what is in the way, which is shown if it lasts.
+// await polls check until it returns nil. The check's error describes what is blocking, and is printed if it persists.
 func (p *progress) await(ctx context.Context, what string, check func(context.Context) error) error {
 	var obstacle error
 	said, shown := time.Now(), ""
@@ -70,7 +70,7 @@ func (p *progress) await(ctx context.Context, what string, check func(context.Co
 	return err
 }
 
-// present shows some facts and the steps.
+// present prints a table of facts and the numbered steps.
 func present(to io.Writer, facts terminal.Rows, steps []step) error {
 	var numbered terminal.Rows
 	for i, s := range steps {
@@ -83,7 +83,8 @@ func present(to io.Writer, facts terminal.Rows, steps []step) error {
 	return s.Flush()
 }
 
-// confirm asks a person. A script has to say --yes, since it may talk to another cluster than its author thinks.
+// confirm prompts the user for confirmation. A script has to pass --yes, since it may be connected to a different cluster than its author
+// expects.
 func confirm(ctx context.Context, s terminal.Streams, yes bool) error {
 	if yes {
 		return nil

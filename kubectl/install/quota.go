@@ -68,7 +68,7 @@ func (o *Install) checkProbeQuota(ctx context.Context, limits corev1.ResourceLis
 		return err
 	}
 	obstacle := checkCounted(limits, q)
-	if obstacle != nil && len(q.Status.Hard) > 0 { // The controller would evaluate this object again only after five minutes.
+	if obstacle != nil && len(q.Status.Hard) > 0 { // The controller would not evaluate this object again for five minutes.
 		return errors.Join(obstacle, o.Caller.Delete(ctx, probeQuota))
 	}
 	return obstacle
@@ -109,7 +109,7 @@ func (o *Install) countableKinds(ctx context.Context) (corev1.ResourceList, erro
 			continue
 		}
 		all, err := client.Get[metav1.APIResourceList](ctx, o.Caller, client.NewRef(group.Name, group.PreferredVersion.Version, ""))
-		if kerrors.IsServiceUnavailable(err) || kerrors.IsNotFound(err) { // A relay's aggregated API comes and goes, and stores no objects.
+		if kerrors.IsServiceUnavailable(err) || kerrors.IsNotFound(err) { // A relay's aggregated API is intermittent, and stores no objects.
 			continue
 		}
 		if err != nil {

@@ -17,7 +17,7 @@ import (
 const (
 	publicRegistry = "ghcr.io/steading-dev"
 	certManager    = "cert-manager"
-	// labelPartOf marks the releases that install has brought. It upgrades and removes no others.
+	// labelPartOf marks the releases that the install command created. It upgrades and removes only those.
 	labelPartOf, partOf = "app.kubernetes.io/part-of", "steading"
 )
 
@@ -27,13 +27,13 @@ var (
 	certManagerChart = helm.Chart{Ref: certManager, Repository: "https://charts.jetstack.io", Version: "v1.20.3"}
 )
 
-// Source says where the charts and packages come from. An empty field keeps what is installed.
+// Source specifies where the charts and packages come from. An empty field keeps the installed value.
 type Source struct {
 	// Plugin is the plugin's own version, which is the default of Version.
 	Plugin                   string
 	Registry, Version, Chart string
 	PlainHTTP                bool
-	// CrossplaneChart and CrossplaneValues are for a Crossplane that install brings.
+	// CrossplaneChart and CrossplaneValues apply only if the install command manages Crossplane.
 	CrossplaneChart  string
 	CrossplaneValues []string
 	// RegistryConfig is a config.json of docker with a credential for the registry.
@@ -45,7 +45,7 @@ type Source struct {
 
 func brought(r helm.Revision) bool { return r.Secret.Labels[labelPartOf] == partOf }
 
-// registryOf returns where a platform's artifacts are.
+// registryOf returns the registry and path of a platform's artifacts.
 func registryOf(v *values, installed helm.Revision) string {
 	return cmp.Or(v.Registry, installed.ChartAnnotations["steading.dev/built-for"], publicRegistry)
 }
@@ -64,7 +64,7 @@ func (s *Source) choose(v *values, at *cluster) error {
 	return s.useCredential(v, registryOf(v, at.steading))
 }
 
-// chart returns Steading's.
+// chart returns the location and version of Steading's chart.
 func (s *Source) chart(ctx context.Context, h helm.Program, v *values, installed helm.Revision) (c helm.Chart, err error) {
 	registry := registryOf(v, installed)
 	c = helm.Chart{Ref: s.Chart, PlainHTTP: slices.Contains(v.Settings.Runtime.InsecureRegistries, hostOf(registry))}
@@ -89,17 +89,17 @@ func (s *Source) chart(ctx context.Context, h helm.Program, v *values, installed
 	return c, nil
 }
 
-// released matches the version of a release, and not one that Go has made up for a commit.
+// released matches the version of a release, but not a Go pseudo-version for a commit.
 var released = regexp.MustCompile(`^v\d+\.\d+\.\d+(-[a-z]+\.?\d*)?$`)
 
-// older is false if either is no version.
+// older reports whether version a is older than b. It returns false if either is not a semantic version.
 func older(a, b string) bool {
 	first, err := utilversion.ParseSemantic(a)
 	second, err2 := utilversion.ParseSemantic(b)
 	return err == nil && err2 == nil && first.LessThan(second)
 }
 
-// prerequisites returns the releases that come before Steading's. It leaves alone what somebody else has installed.
+// prerequisites returns the releases to install before Steading's. It skips components that were installed by other means.
 func (s *Source) prerequisites(ctx context.Context, h helm.Program, v *values, at *cluster) (all []helm.Release, _ error) {
 	if at.bringsCrossplane() {
 		r, err := s.crossplane(ctx, h, at)
@@ -137,7 +137,8 @@ func (s *Source) crossplane(ctx context.Context, h helm.Program, at *cluster) (r
 	return r, err
 }
 
-// prerequisite keeps the values of a release that exists, and a version that somebody has raised.
+// prerequisite returns the desired release for a prerequisite chart. For an existing release it keeps the values, and also the version if
+// that is newer than the chart's.
 func prerequisite(last helm.Revision, chart helm.Chart, firstValues string) helm.Release {
 	r := helm.Release{Last: last, Chart: chart, Values: last.Values, Flags: []string{"--wait", "--labels", labelPartOf + "=" + partOf}}
 	if !last.Exists() {
@@ -149,7 +150,7 @@ func prerequisite(last helm.Revision, chart helm.Chart, firstValues string) helm
 	return r
 }
 
-// describeRelease says what Helm will do.
+// describeRelease returns a description of the change that Helm will make.
 func describeRelease(r helm.Release) string {
 	name, from := r.Last.Name, cmp.Or(r.Chart.Repository, r.Chart.Ref)
 	switch {

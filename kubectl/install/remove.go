@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A leaving object says why it is still there.
+// leaving holds the conditions of an object that is being deleted, which explain why it still exists.
 type leaving struct {
 	Status xpv2.ConditionedStatus `json:"status"`
 }
@@ -28,7 +28,7 @@ func (l leaving) obstacle() error {
 	return errors.New("it is being deleted")
 }
 
-// remove deletes objects together, and waits until they are gone. They may be gone already.
+// remove deletes all the objects, and then waits until they are gone. Objects that do not exist are ignored.
 func remove(ctx context.Context, c *client.Client, p *progress, refs ...client.Ref) error {
 	for _, ref := range refs {
 		if err := c.Delete(ctx, ref); err != nil {
@@ -53,7 +53,7 @@ func remove(ctx context.Context, c *client.Client, p *progress, refs ...client.R
 	return nil
 }
 
-// refsOf returns those of some objects of a kind.
+// refsOf returns references to objects of one kind.
 func refsOf(kind client.Ref, all []object) (refs []client.Ref) {
 	for _, o := range all {
 		refs = append(refs, client.Ref{Resource: kind.Resource, Namespace: o.Namespace, Name: o.Name})

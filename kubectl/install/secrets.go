@@ -11,12 +11,13 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// newSecret returns one of Steading's namespace. Secrets are no values, so that printed values can go into git.
+// newSecret returns a Secret in Steading's namespace. Secrets are kept out of the chart's values, so that printed values can be committed
+// to git.
 func newSecret(name string, data map[string][]byte) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}, Data: data}
 }
 
-// secretSteps write those Secrets that the cluster lacks, or has with other data.
+// secretSteps returns the steps that create missing Secrets and update those with different data.
 func (o *Install) secretSteps(wanted []*corev1.Secret, at *cluster) (steps []step) {
 	for _, s := range wanted {
 		ref := secrets.Named(s.Namespace, s.Name)

@@ -21,13 +21,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// SignIn says how people get in. Without an issuer they come by invitation.
+// SignIn configures how users sign in. Without an issuer, they need an invitation.
 type SignIn struct {
 	Issuer, ClientID, ClientSecretFile string
 	Scopes                             []string
-	// UsernameClaim is the claim with a user's name.
+	// UsernameClaim is the OIDC claim that contains the user's name.
 	UsernameClaim string
-	// APIServer is the URL at which people's computers reach the cluster.
+	// APIServer is the URL at which users' machines reach the API server.
 	APIServer string
 }
 
@@ -53,7 +53,7 @@ type apiServer struct {
 	TrustsIssuer *bool  `json:"trustsIssuer,omitempty"`
 }
 
-// loginURL is where install puts the login. It is empty if browsers could not sign in there.
+// loginURL returns the default URL of the login service, or "" if browsers could not sign in there.
 func loginURL(s *runtimeSettings) string {
 	if !s.carriesLogin() {
 		return ""
@@ -70,7 +70,7 @@ func loginURL(s *runtimeSettings) string {
 	return u.String()
 }
 
-// placeLogin puts the login beside the environments' hosts, and gives it the same kind of certificate.
+// placeLogin gives the login service a hostname in the environments' zone, and the same kind of certificate.
 func placeLogin(v *values) {
 	s, login := &v.Settings.Runtime, &v.Login
 	login.URL, login.TLSSecretName, v.Certificates.LoginIssuer = loginURL(s), "", ""
@@ -89,7 +89,7 @@ func (s SignIn) given() bool {
 	return s.Issuer+s.ClientID+s.ClientSecretFile+s.UsernameClaim+s.APIServer != "" || len(s.Scopes) > 0
 }
 
-// choose completes the login. With accounts, it also gives people kubeconfigs.
+// choose fills in the values of the login service. If accounts is true, it also sets the API server's URL, so that users get kubeconfigs.
 func (s SignIn) choose(v *values, at *cluster, accounts, groups bool) error {
 	login := &v.Login
 	if login.URL == "" {
@@ -137,8 +137,8 @@ func guessedScopes(scopes []string) bool {
 	return slices.Contains([]string{"email profile offline_access", "email profile offline_access groups"}, strings.Join(scopes, " "))
 }
 
-// apiServer fills in how others reach the cluster. The kubeconfig on a server says 127.0.0.1, but there the zone's wildcard record
-// leads to the API server too. Every API server has a certificate for the name kubernetes.
+// apiServer fills in how other users reach the API server. The kubeconfig on a server uses 127.0.0.1, but in that case the zone's wildcard
+// record also resolves to the API server. Every API server has a certificate for the name kubernetes.
 func (at *cluster) apiServer(x *runtimev1.Exposure, a apiServer) apiServer {
 	a.URL = at.config.Host
 	a.ServerName = cmp.Or(a.ServerName, at.config.ServerName)
@@ -156,7 +156,7 @@ func (at *cluster) apiServer(x *runtimev1.Exposure, a apiServer) apiServer {
 	return a
 }
 
-// secrets returns that of the provider's client, if the flags give one.
+// secrets returns the Secret with the OIDC client secret, if the flags provide one.
 func (s SignIn) secrets(login loginValues, at *cluster) ([]*corev1.Secret, error) {
 	if s.ClientSecretFile == "" {
 		if s.Issuer != "" && at.secret(login.ClientSecretName) == nil {
@@ -175,7 +175,7 @@ func (s SignIn) secrets(login loginValues, at *cluster) ([]*corev1.Secret, error
 	return []*corev1.Secret{newSecret(login.ClientSecretName, map[string][]byte{"clientSecret": text})}, nil
 }
 
-// prefix is what the API server has in front of the names of people who sign in.
+// prefix returns the prefix of the Kubernetes user names of users who sign in through the login service.
 func (l loginValues) prefix() string {
 	if a := l.APIServer; l.URL == "" || a.URL == "" || a.TrustsIssuer != nil && *a.TrustsIssuer {
 		return ""
@@ -183,7 +183,7 @@ func (l loginValues) prefix() string {
 	return names.AccountPrefix
 }
 
-// entraIssuer begins the issuer of every tenant of Microsoft Entra ID.
+// entraIssuer is the prefix of the issuer URL of every Microsoft Entra ID tenant.
 const entraIssuer = "https://login.microsoftonline.com/"
 
 func describeSignIn(l loginValues) string {

@@ -25,11 +25,11 @@ import (
 )
 
 const (
-	// annotationTested is on the record of the Helm revision that has passed the smoke test.
+	// annotationTested is set on the Secret of a Helm revision that has passed the smoke test.
 	annotationTested = "steading.dev/proved"
-	// The smoke test has a tenant of its own, so that it needs nobody's quota and gets no last backup.
+	// The smoke test has its own tenant, so that it uses no other tenant's quota and gets no final backup.
 	smokeTenant, smokeTenantName = "steadingproof", "The proof of kubectl steading install"
-	// The default image has this host, and answers at this path.
+	// The default image has this host, and responds at this path.
 	smokeHost, smokePath = "mcp", "/mcp"
 )
 
@@ -81,7 +81,8 @@ func (p smokeTest) run(ctx context.Context) error {
 	return installed.Annotate(ctx, p.Caller, annotationTested, "true")
 }
 
-// environment runs the default image. Its name is new each time, since Let's Encrypt certifies the same host only five times a week.
+// environment returns an Environment that runs the default image. Its name is random, since Let's Encrypt issues only five certificates a
+// week for the same hostname.
 func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 	e := &steading.Environment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(smokeTenant), Name: "t" + strings.ToLower(rand.Text()[:5])},
@@ -94,7 +95,7 @@ func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 	case s.PlatformCluster.Exposure == nil:
 		e.Spec.Expose.Enabled = new(false)
 	case s.Gate != nil && s.carriesLogin():
-		// The public path shows that requests reach the environment, without a person who signs in.
+		// The public path verifies that requests reach the environment, without requiring a user to sign in.
 		e.Spec.Expose = steading.Expose{
 			Services: []string{smokeHost}, Access: steading.AccessOwners,
 			Routes: []steading.Route{{Host: smokeHost, Path: smokePath, Access: steading.AccessPublic}},
@@ -124,7 +125,7 @@ func (p smokeTest) start(ctx context.Context, e *steading.Environment) error {
 	return err
 }
 
-// answers visits the environment's address and the login from this computer, as a developer's browser will.
+// answers sends requests to the environment's URL and the login service from the local machine, as a developer's browser will.
 func (p smokeTest) answers(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
 	if s.PlatformCluster.Exposure == nil {
 		return nil
@@ -150,7 +151,7 @@ func (p smokeTest) answers(ctx context.Context, e *steading.Environment, s *runt
 	if s.Gate.LoginURL == "" {
 		return nil
 	}
-	// The login refuses to begin without an address to return to, which no ingress controller would say.
+	// The login service responds with 400 to a request without a return URL, which distinguishes it from the ingress controller.
 	err = p.await(ctx, s.Gate.LoginURL, func(ctx context.Context) error {
 		return visit(ctx, s.Gate.LoginURL+site.StartPath, "", http.StatusBadRequest)
 	})
@@ -175,7 +176,7 @@ func (p smokeTest) awaitLink(ctx context.Context, e *steading.Environment, certi
 	return link, err
 }
 
-// visit sends a GET, or with a body a POST, and expects a status.
+// visit sends a GET request, or a POST request if there is a body, and checks the status code.
 func visit(ctx context.Context, link, body string, want int) error {
 	ctx, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()

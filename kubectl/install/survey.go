@@ -20,38 +20,38 @@ import (
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
-// A cluster is what install has found, before it changes anything.
+// A cluster is the state of the cluster as install reads it before changing anything.
 type cluster struct {
 	config     *rest.Config
 	kubernetes string
 	user       authenticationv1.UserInfo
-	// apiPorts are those that the API server itself listens on.
+	// apiPorts are the ports that the API server itself listens on.
 	apiPorts []int32
 	nodes    []corev1.Node
 
 	classes  []ingressClass
 	gateways []gateway
 	services []corev1.Service
-	// servesIssuers is whether cert-manager's kinds exist.
+	// servesIssuers is true if cert-manager's kinds exist.
 	servesIssuers bool
 	issuers       []clusterIssuer
 
 	steading, crossplane, certManager helm.Revision
-	// crossplanes are the Deployments of Crossplane, whoever has installed them.
+	// crossplanes are the Deployments of Crossplane, regardless of how they were installed.
 	crossplanes []object
-	// about is the ConfigMap that every installation of Steading has, also one without Helm.
+	// about is the ConfigMap that every installation of Steading has, even one without Helm.
 	about   []object
 	tenants []steading.Tenant
-	// runtime and backups are the settings in force, which an operator may have written without the chart.
+	// runtime and backups are the current provider settings, which an operator may have written without the chart.
 	runtime runtimeSettings
 	backups backupSettings
-	// secrets are those of Steading's namespace.
+	// secrets are the Secrets in Steading's namespace.
 	secrets []corev1.Secret
-	// packageSecrets has the pull Secret of --registry-config in Crossplane's namespace, if that exists.
+	// packageSecrets contains the pull Secret of --registry-config in Crossplane's namespace, if it exists.
 	packageSecrets []corev1.Secret
 }
 
-// An object is one of any kind.
+// An object is the metadata of an object of any kind.
 type object = metav1.PartialObjectMetadata
 
 func selected(r client.Ref, labels, fields string) client.Ref {
@@ -68,7 +68,7 @@ var (
 	packageSecret  = selected(secrets.Named(names.CrossplaneNamespace, ""), "", "metadata.name="+registrySecret)
 )
 
-// list takes a kind that the cluster does not serve for one without objects.
+// list lists objects. It treats a kind that the cluster does not serve as having no objects.
 func list[T any](ctx context.Context, c *client.Client, ref client.Ref) ([]T, error) {
 	all, err := client.List[T](ctx, c, ref)
 	if err != nil && !kerrors.IsNotFound(err) {
@@ -146,7 +146,8 @@ func survey(ctx context.Context, c *client.Client) (*cluster, error) {
 	return at, nil
 }
 
-// connect finds out whose cluster it is, and refuses a caller who could only do a part of the work.
+// connect reads the cluster's version and the caller's identity. It rejects a caller who is not a cluster administrator, and so could
+// complete only part of the work.
 func (at *cluster) connect(ctx context.Context, c *client.Client) (err error) {
 	at.config, err = c.Config()
 	if err != nil {
@@ -190,7 +191,7 @@ func (at *cluster) readPorts(ctx context.Context, c *client.Client) error {
 	return err
 }
 
-// secret returns one of Steading's namespace, or nil.
+// secret returns a Secret in Steading's namespace, or nil.
 func (at *cluster) secret(name string) *corev1.Secret { return findSecret(at.secrets, name) }
 
 func findSecret(all []corev1.Secret, name string) *corev1.Secret {

@@ -24,14 +24,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Team describes a tenant. One that exists keeps its quota and its people, and gets what is named here in addition.
+// Team describes a tenant. An existing tenant keeps its quota and its users, and the settings given here are added to it.
 type Team struct {
 	Name string
 	// Owners and Members are NAME or group:NAME.
 	Owners, Members []string
-	// Builds is the registry and path to which the cluster pushes what it builds.
+	// Builds is the registry and path to which the cluster pushes the images that it builds.
 	Builds string
-	// PushConfig and PullConfig are files of docker login, for that registry.
+	// PushConfig and PullConfig are docker config.json files with credentials for that registry.
 	PushConfig, PullConfig string
 	// PullRegistries are further registries whose logins are taken from PullConfig.
 	PullRegistries []string
@@ -39,7 +39,7 @@ type Team struct {
 
 const groupMark = "group:"
 
-// A tenantManifest is a Tenant as it belongs in git.
+// A tenantManifest is a Tenant in the form that is stored in git.
 type tenantManifest struct {
 	metav1.TypeMeta `json:",inline"`
 	Metadata        metav1.ObjectMeta   `json:"metadata"`
@@ -53,7 +53,7 @@ func newTenant(name string, spec steading.TenantSpec) *tenantManifest {
 	}
 }
 
-// The API server has the same rules for a tenant's name, but could only say so minutes later.
+// The API server enforces the same rules for a tenant's name, but would report a violation only minutes later.
 var (
 	tenantName    = regexp.MustCompile(`^[a-z][a-z0-9]{0,19}$`)
 	reservedNames = []string{"argocd", "cert", "crossplane", "default", "kube", "steading", "tenant", smokeTenant}
@@ -79,7 +79,7 @@ func (t Team) namesGroups() bool {
 	return slices.ContainsFunc(slices.Concat(t.Owners, t.Members), func(s string) bool { return strings.HasPrefix(s, groupMark) })
 }
 
-// firstSpec is that of a new tenant: it fits the cluster, and its addresses need a login.
+// firstSpec returns the spec of a new tenant. Its quota fits the cluster, and its URLs require sign-in.
 func (t Team) firstSpec(v *values, at *cluster) steading.TenantSpec {
 	spec := steading.TenantSpec{
 		Quota: at.quota(),
@@ -127,7 +127,7 @@ func withPeople(all []steading.Subject, people []string, prefix string) []steadi
 	return all
 }
 
-// tenantSteps create or change the named tenant. With --bucket, they also give backups to the tenants that have none.
+// tenantSteps returns the steps that create or update the named tenant. With --bucket, they also enable backups for tenants that have none.
 func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 	for _, has := range at.tenants {
 		want := has.DeepCopy()
@@ -167,7 +167,7 @@ func (o *Install) tenantSteps(v *values, at *cluster) (steps []step, _ error) {
 	return steps, nil
 }
 
-// tenantPatch has only the changes, since the Tenant may have fields that this plugin does not know.
+// tenantPatch returns a merge patch with only the changes, since the Tenant may have fields that are unknown to this plugin.
 func tenantPatch(has, want *steading.Tenant) (json.RawMessage, error) {
 	before, err := json.Marshal(has)
 	if err != nil {
@@ -197,7 +197,7 @@ func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantM
 
 var errJustCreated = errors.New("it has just been created")
 
-// refusal marks the answer to a write that would be the same the next time.
+// refusal wraps the error of a write in a finalError if a retry would fail in the same way.
 func refusal(err error) error {
 	if (kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err)) && !client.QuotaIsBusy(err) {
 		return finalError{err}
@@ -205,7 +205,7 @@ func refusal(err error) error {
 	return err
 }
 
-// unmet says why a condition is not true.
+// unmet returns an error that explains why a condition is not true, or nil if it is true.
 func unmet(c xpv2.Condition, message string) error {
 	if c.Status == corev1.ConditionTrue {
 		return nil
@@ -213,7 +213,7 @@ func unmet(c xpv2.Condition, message string) error {
 	return errors.New(cmp.Or(message, c.Message, "it is not "+string(c.Type)+" yet"))
 }
 
-// tenant returns nil if there is none of that name.
+// tenant returns the named Tenant, or nil.
 func (at *cluster) tenant(name string) *steading.Tenant {
 	if i := slices.IndexFunc(at.tenants, func(t steading.Tenant) bool { return t.Name == name }); i >= 0 {
 		return &at.tenants[i]

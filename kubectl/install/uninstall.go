@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Uninstall has the options of the command uninstall.
+// Uninstall holds the options of the uninstall command.
 type Uninstall struct {
 	terminal.Streams
 	Caller      *client.Client
@@ -33,15 +33,16 @@ type Uninstall struct {
 
 var (
 	workloads = client.NewRef("engine.steading.dev", "v1alpha1", "workloads")
-	// accounts own roles, which would stay if their kind went first.
+	// accounts own roles, which would be left behind if the Account kind were removed first.
 	accounts = client.NewRef("runtime.steading.dev", "v1alpha1", "accounts")
-	// ownNamespaces are those of the chart, which Helm keeps so that it never deletes a claim.
+	// ownNamespaces selects the chart's namespaces, which Helm keeps so that it never deletes a claim.
 	ownNamespaces = selected(namespaces, labelPartOf+"="+partOf, "")
-	// madeNamespaces are those that providers have made. One of an environment could only be another platform's.
+	// madeNamespaces selects the namespaces that providers have created. It excludes those of environments, which could only belong to
+	// another platform.
 	madeNamespaces = selected(namespaces, names.LabelManagedBy+" in ("+names.ManagedBy+",steading-gate),!"+names.LabelEnvironment, "")
 )
 
-// Run removes the platform, in the order in which the providers can clean up before they go.
+// Run removes the platform, in an order that lets the providers clean up before they are removed.
 func (o *Uninstall) Run(ctx context.Context) error {
 	o.progress = &progress{out: o.Err, timeout: o.Helm.Timeout}
 	at, err := survey(ctx, o.Caller)
@@ -68,7 +69,7 @@ func (o *Uninstall) Run(ctx context.Context) error {
 	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
 		return err
 	}
-	if err := o.refuseData(ctx); err != nil { // The question may have been open for long.
+	if err := o.refuseData(ctx); err != nil { // Check again: the prompt may have been open for long.
 		return err
 	}
 	if err := o.progress.run(ctx, steps); err != nil {
@@ -78,7 +79,7 @@ func (o *Uninstall) Run(ctx context.Context) error {
 	return nil
 }
 
-// refuseData fails while anything exists that has somebody's files.
+// refuseData returns an error if any environment or workload that may contain user data still exists.
 func (o *Uninstall) refuseData(ctx context.Context) error {
 	environments, err1 := list[object](ctx, o.Caller, client.Ref{Resource: client.Environments})
 	onMachines, err2 := list[object](ctx, o.Caller, selected(workloads, "!"+names.LabelTenant, ""))
@@ -126,7 +127,7 @@ func describeTenants(at *cluster) string {
 	return "Delete the tenants " + strings.Join(all, ", ") + ", with their Secrets, Contexts and RunnerPools"
 }
 
-// keySteps write the keys of backups to a file, since nothing in the bucket opens without them.
+// keySteps returns the step that writes the backup keys to a file, since the backups in the bucket cannot be decrypted without them.
 func keySteps(at *cluster) []step {
 	has := at.secret(at.backups.KeysSecretRef.Name)
 	if has == nil {
@@ -170,11 +171,11 @@ func (o *Uninstall) removeClaims(ctx context.Context) error {
 	return nil
 }
 
-// packageKinds are read in this order, and removed in the reverse. The function's name is Steading's alone, so its registry tells our
-// providers from others of their names.
+// packageKinds are read in this order, and removed in reverse order. The function's name is unique to Steading, so its registry
+// distinguishes Steading's providers from others with the same names.
 var packageKinds = []string{"functions", "providers", "configurations"}
 
-// packages returns Steading's, and counts the others.
+// packages returns Steading's Crossplane packages, and the number of other packages.
 func (o *Uninstall) packages(ctx context.Context) (ours []client.Ref, others int, _ error) {
 	type installed struct {
 		Metadata metav1.ObjectMeta `json:"metadata"`
@@ -222,7 +223,8 @@ func (o *Uninstall) removePackages(ctx context.Context, packages []client.Ref) e
 	return nil
 }
 
-// removeHook deletes what Helm leaves of a hook that has failed or was interrupted. Its Job could install packages again.
+// removeHook deletes the objects that Helm leaves behind after a failed or interrupted hook. The hook's Job could otherwise reinstall the
+// packages.
 func (o *Uninstall) removeHook(ctx context.Context) error {
 	job := client.NewRef("batch", "v1", "jobs").Named(names.CrossplaneNamespace, setup)
 	job.Foreground = true
@@ -243,7 +245,7 @@ func (o *Uninstall) removeChart(ctx context.Context, at *cluster) error {
 	return o.removeAll(ctx, selected(secrets, "", "metadata.name="+ownAccount), packageSecret, ownNamespaces)
 }
 
-// prerequisiteSteps remove the releases that install has brought, unless something else has come to use them.
+// prerequisiteSteps returns the steps that remove the prerequisite releases that install created, unless something else now uses them.
 func (o *Uninstall) prerequisiteSteps(ctx context.Context, at *cluster, otherPackages int) (steps []step, _ error) {
 	certificates, err1 := list[object](ctx, o.Caller, client.NewRef(clusterIssuers.Resource.Group, "v1", "certificates"))
 	issuers, err2 := list[object](ctx, o.Caller, client.NewRef(clusterIssuers.Resource.Group, "v1", "issuers"))

@@ -12,7 +12,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// values are those of the chart that install chooses or reads. All others pass through as they are.
+// values are the chart values that install sets or reads. All other values are passed through unchanged.
 type values struct {
 	Registry string `json:"registry,omitempty"`
 	Packages struct {
@@ -49,7 +49,7 @@ type runtimeSettings struct {
 	} `json:"requests,omitzero"`
 }
 
-// mergeFiles lays files of values over a JSON object, as Helm does.
+// mergeFiles merges values files into a JSON object, as Helm does.
 func mergeFiles(all []byte, files ...string) ([]byte, error) {
 	for _, file := range files {
 		text, err := os.ReadFile(file) //nolint:gosec // The user names it.
@@ -71,7 +71,7 @@ func mergeFiles(all []byte, files ...string) ([]byte, error) {
 	return all, nil
 }
 
-// edit lets change work on the typed view of some values, and returns them with just its changes.
+// edit calls change with a typed view of the values, and returns the original values with only those changes applied.
 func edit(all []byte, change func(*values) error) ([]byte, *values, error) {
 	v := &values{}
 	if err := json.Unmarshal(all, v); err != nil {

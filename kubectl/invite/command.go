@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command invite.
+// Command returns the invite command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Invite{Caller: c}
 	out := &SignOut{Caller: c}

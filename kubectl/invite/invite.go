@@ -1,4 +1,4 @@
-// Package invite lets an operator bring in people without an identity provider, and CI: the command invite.
+// Package invite implements the invite command, with which an operator grants access to CI and to users without an identity provider.
 package invite
 
 import (
@@ -30,29 +30,29 @@ import (
 const (
 	personLife steading.Period = "7d"
 	ciLife     steading.Period = "365d"
-	// maxUser is the longest name of a Tenant's subject.
+	// maxUser is the maximum length of the name of a Tenant's subject.
 	maxUser = 253
 )
 
 var accounts = v1alpha1.GroupVersion.WithResource("accounts")
 
-// Invite has the options of the command invite.
+// Invite holds the options of the invite command.
 type Invite struct {
 	terminal.Streams
 	Caller *client.Client
-	// Name of the person, with or without the platform's prefix.
+	// Name is the user's name, with or without the platform's prefix.
 	Name string
-	// Tenant may be empty if only one can be meant.
+	// Tenant may be empty if it is unambiguous.
 	Tenant string
-	// Role in the tenant. Default: the one that the name has there, or else member.
+	// Role is the role in the tenant. The default is the user's existing role, or else member.
 	Role string
-	// ExpireAfter is how long the invitation works.
+	// ExpireAfter is how long the invitation is valid.
 	ExpireAfter steading.Period
-	// CI makes an invitation that works any number of times.
+	// CI creates an invitation that can be used any number of times.
 	CI bool
-	// Seed is an environment whose backups the invited may copy.
+	// Seed is an environment whose backups the invited user may copy.
 	Seed string
-	// Replace ends an accepted invitation of the same name.
+	// Replace revokes an accepted invitation for the same name.
 	Replace bool
 	// MultiTenant allows a CI invitation for a name that also has a role in another tenant.
 	MultiTenant bool
@@ -101,7 +101,7 @@ func (o *Invite) Run(ctx context.Context) error {
 	return nil
 }
 
-// check returns the invitation's life.
+// check validates the options, and returns the invitation's lifetime.
 func (o *Invite) check(user string) (time.Duration, error) {
 	period := cmp.Or(o.ExpireAfter, personLife)
 	if o.CI {
@@ -122,7 +122,8 @@ func (o *Invite) check(user string) (time.Duration, error) {
 	return period.Duration(), nil
 }
 
-// loginURL warns if the login does not answer, which may be this computer's fault alone.
+// loginURL returns the URL of the login service. It only warns if the service does not respond, since the problem may be local to this
+// machine.
 func (o *Invite) loginURL(ctx context.Context) (string, error) {
 	config, err := client.Get[v1alpha1.ClusterProviderConfig](ctx, o.Caller, client.Ref{
 		Resource: v1alpha1.GroupVersion.WithResource("clusterproviderconfigs"), Name: names.DefaultProviderConfig,
@@ -141,7 +142,7 @@ func (o *Invite) loginURL(ctx context.Context) (string, error) {
 	return config.Spec.Gate.LoginURL, nil
 }
 
-// earlier returns the name's Account, if it has one that this invitation may replace.
+// earlier returns the user's existing Account if this invitation may replace it, or an empty Account if there is none.
 func (o *Invite) earlier(a *v1alpha1.Account, tenant string) (*v1alpha1.Account, error) {
 	if a == nil {
 		return &v1alpha1.Account{}, nil
@@ -157,7 +158,7 @@ func (o *Invite) earlier(a *v1alpha1.Account, tenant string) (*v1alpha1.Account,
 	return a, nil
 }
 
-// admit gives the name its role, and the seed. The seed comes first, since its name may be misspelled.
+// admit grants the user the role, and access to the seed. The seed is shared first, since its name may be misspelled.
 func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string) error {
 	has := login.RoleIn(&tenant.Spec, user, nil)
 	switch {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// List has the options of invite --list.
+// List holds the options of invite --list.
 type List struct {
 	terminal.Streams
 	Caller *client.Client

@@ -39,7 +39,8 @@ func otherSpelling(user string, all []v1alpha1.Account, tenants []steading.Tenan
 	return ""
 }
 
-// checkSpelling refuses a second Account for what is probably the same user. Two such Accounts that exist already can be renewed.
+// checkSpelling rejects a second Account whose name differs only in case, since it is probably the same user. Two such Accounts that
+// already exist can be renewed.
 func checkSpelling(user string, all []v1alpha1.Account, tenants []steading.Tenant) error {
 	if other := otherSpelling(user, all, tenants); other != "" && accountOf(all, user) == nil {
 		return fmt.Errorf("%s differs from the existing name %s only in case: use that spelling for the same user, or choose another name", user, other)
@@ -47,7 +48,7 @@ func checkSpelling(user string, all []v1alpha1.Account, tenants []steading.Tenan
 	return nil
 }
 
-// checkScope refuses a CI invitation that would give access to another tenant, or the permissions of an owner.
+// checkScope rejects a CI invitation that would give access to another tenant, or the permissions of an owner.
 func (o *Invite) checkScope(user, tenant string, tenants []steading.Tenant) error {
 	for i := range tenants {
 		switch role, name := login.RoleIn(&tenants[i].Spec, user, nil), tenants[i].Name; {

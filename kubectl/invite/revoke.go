@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Revoke has the options of invite --revoke.
+// Revoke holds the options of invite --revoke.
 type Revoke struct {
 	terminal.Streams
 	Caller *client.Client
@@ -55,7 +55,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	if final || a == nil {
 		return failed
 	}
-	// Without an Account, the first user who brings this name from the identity provider would get the remaining roles.
+	// Without an Account, the first user who signs in with this name at the identity provider would get the remaining roles.
 	if err := create(ctx, o.Caller, v1alpha1.AccountSpec{User: user, Invitation: validity.Void(a.Spec.Invitation)}); err != nil {
 		return errors.Join(failed, fmt.Errorf("cannot reserve the name %s: %w", user, err))
 	}
@@ -63,7 +63,7 @@ func (o *Revoke) Run(ctx context.Context) error {
 	return failed
 }
 
-// removeRoles removes a user from every Tenant. It reports whether that is final, which it is not if Argo CD may undo it.
+// removeRoles removes a user from every Tenant. final is false if a removal failed or Argo CD may undo it.
 func (o *Revoke) removeRoles(ctx context.Context, tenants []steading.Tenant, user string) (final bool, failed error) {
 	final = true
 	for i := range tenants {

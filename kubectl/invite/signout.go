@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// SignOut has the options of invite --sign-out.
+// SignOut holds the options of invite --sign-out.
 type SignOut struct {
 	terminal.Streams
 	Caller *client.Client

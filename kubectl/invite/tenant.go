@@ -28,7 +28,7 @@ func checkOperator(ctx context.Context, c *client.Client) error {
 	return err
 }
 
-// listTenants returns all Tenants to an operator.
+// listTenants checks that the caller is an operator, and returns all Tenants.
 func listTenants(ctx context.Context, c *client.Client) ([]steading.Tenant, error) {
 	if err := checkOperator(ctx, c); err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func listTenants(ctx context.Context, c *client.Client) ([]steading.Tenant, erro
 	return client.List[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 }
 
-// choose returns the named Tenant. Without a name it is the first that has the user, or else the only one.
+// choose returns the named Tenant. Without a name, it returns the first Tenant in which the user has a role, or else the only Tenant.
 func (o *Invite) choose(tenants []steading.Tenant, user string) (*steading.Tenant, error) {
 	i := slices.IndexFunc(tenants, func(t steading.Tenant) bool {
 		return t.Name == o.Tenant || o.Tenant == "" && (len(tenants) == 1 || login.RoleIn(&t.Spec, user, nil) != "")
@@ -71,8 +71,8 @@ func remove(spec *steading.TenantSpec, user string) {
 	}
 }
 
-// changePeople edits who a Tenant names, and leaves the result in it. It starts anew after a conflict, so that it brings back nobody who
-// was removed meanwhile.
+// changePeople edits a Tenant's owners, members and viewers, and stores the result in tenant. After a conflict it reads the Tenant again,
+// so that it does not restore a user who was removed concurrently.
 func changePeople(ctx context.Context, c *client.Client, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
 	ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: tenant.Name}
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
@@ -96,7 +96,7 @@ func changePeople(ctx context.Context, c *client.Client, notes io.Writer, tenant
 	return nil
 }
 
-// rolesOf says all that a name may do, as in "member of acme, viewer of globex".
+// rolesOf describes all roles of a user, as in "member of acme, viewer of globex".
 func rolesOf(tenants []steading.Tenant, user string) string {
 	var roles []string
 	for i := range tenants {

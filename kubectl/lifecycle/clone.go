@@ -20,15 +20,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Clone has the options of the command clone.
+// Clone holds the options of the clone command.
 type Clone struct {
 	change.Writer
-	// Source names an environment, and Copies at least one new one.
+	// Source names the environment to copy. Copies names one or more new environments.
 	Source string
 	Copies []string
 	// From is the backup to copy. Default: a new one.
 	From string
-	// On is the context that the copies run on. Default: as the claim says.
+	// On is the context that the copies run on. The default is the one in the claim.
 	On      string
 	Key     backups.Key
 	Consent backups.Consent
@@ -72,7 +72,7 @@ func (o *Clone) Run(ctx context.Context) error {
 	return err
 }
 
-// freeNames checks the copies' names before a backup is made for them.
+// freeNames validates the copies' names and checks that they are unused, before a backup is created for them.
 func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, texts []string) (free []string, _ error) {
 	for _, text := range texts {
 		name, err := client.ParseEnvironment(text)
@@ -100,7 +100,7 @@ func (o *Clone) freeNames(ctx context.Context, source *steading.Environment, tex
 	return free, nil
 }
 
-// create creates all copies before it waits for the first, so that they are filled side by side.
+// create creates all copies before it waits for the first, so that they are restored concurrently.
 func (o *Clone) create(ctx context.Context, template *steading.Environment, names []string) (err error) {
 	var copies []*steading.Environment
 	for _, name := range names {
@@ -123,7 +123,7 @@ func (o *Clone) create(ctx context.Context, template *steading.Environment, name
 	return err
 }
 
-// awaitData waits until a copy runs, and repeats what the platform says about its restore, such as the name of a safety copy.
+// awaitData waits until a copy is running, and prints the message of its Restored condition, which may name a safety copy.
 func (o *Clone) awaitData(ctx context.Context, e *steading.Environment) error {
 	var result string
 	filled := func(c *chain.Chain) bool {

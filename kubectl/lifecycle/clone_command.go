@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// CloneCommand returns the command clone.
+// CloneCommand returns the clone command.
 func CloneCommand(c *client.Client) *cobra.Command {
 	o := &Clone{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Create has the options of the command create.
+// Create holds the options of the create command.
 type Create struct {
 	change.Writer
 	Name     string

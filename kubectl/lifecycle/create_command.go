@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// CreateCommand returns the command create.
+// CreateCommand returns the create command.
 func CreateCommand(c *client.Client) *cobra.Command {
 	o := &Create{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

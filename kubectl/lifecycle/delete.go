@@ -19,16 +19,16 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Delete has the options of the command delete.
+// Delete holds the options of the delete command.
 type Delete struct {
 	change.Writer
 	Names []string
-	// Yes skips the question on a terminal.
+	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
 	// Force also deletes an environment that git manages.
 	Force          bool
 	IgnoreNotFound bool
-	// SkipBackup gives up the last backup, also that of a deletion which is under way.
+	// SkipBackup skips the final backup, even for a deletion that is already in progress.
 	SkipBackup bool
 }
 
@@ -64,7 +64,7 @@ func (o *Delete) Run(ctx context.Context) error {
 	return nil
 }
 
-// BacksUp reports whether the environment gets a last backup.
+// BacksUp reports whether the environment gets a final backup.
 func (o *Delete) BacksUp(e *steading.Environment) bool {
 	return e.Status.KeepDeleted != "" && !o.SkipBackup && e.Annotations[names.AnnotationSkipFinalExport] != "true"
 }
@@ -79,7 +79,7 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 	return nil
 }
 
-// sayWayBack names the command that brings the environment back, if it has a backup.
+// sayWayBack prints the command that restores the deleted environment, if it has a backup.
 func (o *Delete) sayWayBack(ctx context.Context, e *steading.Environment) {
 	clone := "kubectl steading clone " + chain.Summarize(e).Argument() + " " + e.Name
 	switch {
@@ -113,7 +113,7 @@ func (o *Delete) find(ctx context.Context) ([]*steading.Environment, error) {
 	return all, nil
 }
 
-// confirm asks a person at a terminal. Like kubectl delete, it asks no script.
+// confirm prompts for confirmation on a terminal. Like kubectl delete, it does not prompt in a script.
 func (o *Delete) confirm(ctx context.Context, all []*steading.Environment) error {
 	if o.Yes || o.IsDryRun() || !terminal.Is(o.In) {
 		return nil
@@ -133,7 +133,8 @@ func (o *Delete) confirm(ctx context.Context, all []*steading.Environment) error
 	return err
 }
 
-// awaitGone goes on waiting while the deletion is blocked, and shows the blocker: most go away by themselves.
+// awaitGone waits until the environment is deleted. If the deletion is blocked, it shows the blocker and keeps waiting, because most
+// blockers resolve on their own.
 func (o *Delete) awaitGone(ctx context.Context, e *steading.Environment) error {
 	if !o.Waits() {
 		return nil

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// DeleteCommand returns the command delete.
+// DeleteCommand returns the delete command.
 func DeleteCommand(c *client.Client) *cobra.Command {
 	o := &Delete{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

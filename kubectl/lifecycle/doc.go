@@ -1,2 +1,2 @@
-// Package lifecycle has the commands that take an environment through its life: create, clone, stop, start, restart, update and delete.
+// Package lifecycle implements the commands that manage an environment's lifecycle: create, clone, stop, start, restart, update and delete.
 package lifecycle

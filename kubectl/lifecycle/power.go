@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Power has the options of the commands stop, start and restart.
+// Power holds the options of the stop, start and restart commands.
 type Power struct {
 	change.Writer
 	Files project.Files
@@ -26,11 +26,11 @@ type Power struct {
 	To   power.Change
 	// Force changes spec.state even where git sets it.
 	Force bool
-	// Down is true for the command down, which discards the containers under docker compose too.
+	// Down is true for the down command, which also discards the containers in docker compose.
 	Down bool
 }
 
-// Run makes the change to the services, or else to the environment, and waits until it is complete.
+// Run applies the change to the named services, or else to the whole environment, and waits until it is complete.
 func (o *Power) Run(ctx context.Context) error {
 	if o.To.Awake < 0 {
 		return terminal.UsageError("--for cannot be negative")
@@ -73,7 +73,7 @@ func (o *Power) Run(ctx context.Context) error {
 	}
 }
 
-// servicesOfFiles returns the environment's services that the compose files have, or nil if the environment has no others.
+// servicesOfFiles returns the environment's services that the compose files define, or nil if the environment has no other services.
 func servicesOfFiles(s project.Subject) []string {
 	e := s.Environment
 	written := slices.DeleteFunc(s.Project.Services(), func(name string) bool { return !project.HasService(e, name) })
@@ -85,7 +85,7 @@ func servicesOfFiles(s project.Subject) []string {
 	return nil
 }
 
-// change reports whether there was anything to do.
+// change applies the power change, and reports whether there was anything to do.
 func (o *Power) change(ctx context.Context, e *steading.Environment, services []string) (bool, error) {
 	stops := o.To.State == steading.StateStopped
 	switch {
@@ -117,7 +117,7 @@ func (o *Power) check(e *steading.Environment) error {
 	}
 }
 
-// verbs name the change, before and after it is made.
+// verbs returns the verb for the change, in its present and past forms.
 func (o *Power) verbs() (verb, done string) {
 	switch {
 	case o.To.Restart:

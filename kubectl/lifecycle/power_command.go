@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
-// StopCommand returns the command stop.
+// StopCommand returns the stop command.
 func StopCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
 	return powerCommand(o, &cobra.Command{
@@ -27,7 +27,7 @@ func StopCommand(c *client.Client) *cobra.Command {
 	})
 }
 
-// StartCommand returns the command start.
+// StartCommand returns the start command.
 func StartCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning}}
 	cmd := powerCommand(o, &cobra.Command{
@@ -47,7 +47,7 @@ func StartCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// RestartCommand returns the command restart.
+// RestartCommand returns the restart command.
 func RestartCommand(c *client.Client) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning, Restart: true}}
 	return powerCommand(o, &cobra.Command{

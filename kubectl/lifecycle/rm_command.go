@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// RemoveCommand returns the command rm, for scripts that were written for docker compose. Stopping a service already removes its container.
-// The global flags are those of kubectl.
+// RemoveCommand returns the rm command, for scripts that were written for docker compose. Stopping a service already removes its container.
+// global is the set of kubectl's global flags.
 func RemoveCommand(c *client.Client, global *pflag.FlagSet) *cobra.Command {
 	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}, Down: true}
 	var stop bool

@@ -18,13 +18,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Update has the options of the command update.
+// Update holds the options of the update command.
 type Update struct {
 	change.Writer
 	Name string
 }
 
-// Run asks the platform to update the environment now, and reports the outcome for each part.
+// Run requests an immediate update of the environment, and reports the result for each part.
 func (o *Update) Run(ctx context.Context) error {
 	e, err := o.Caller.Environment(ctx, o.Name)
 	if err != nil {
@@ -50,7 +50,7 @@ func (o *Update) Run(ctx context.Context) error {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
-		// While the environment stops and starts on the way back, its own progress does not say why.
+		// While the environment stops and restarts for a rollback, its own progress does not show the reason.
 		if step := updateStep(e.Status.Updates); step != "" && step != told && c.State != chain.Good {
 			told = step
 			if !strings.Contains(show.Progress(c), step) {
@@ -93,7 +93,7 @@ func canUpdate(e *steading.Environment) error {
 
 func isUpdating(s *steading.UpdatesStatus) bool { return updateStep(s) != "" }
 
-// updateStep says what the first update under way does, or is "".
+// updateStep returns a description of the first update in progress, or "".
 func updateStep(s *steading.UpdatesStatus) string {
 	if s == nil {
 		return ""
@@ -111,7 +111,8 @@ func updatesAreOver(e *steading.Environment, request string) bool {
 	return s != nil && s.Request == request && !isUpdating(s)
 }
 
-// updateResult returns a line for each part that is fine, the verb for the whole, and an error for the other parts.
+// updateResult returns a line for each part that was updated or is current, the verb for the overall result, and an error for the other
+// parts.
 func updateResult(before, now *steading.UpdatesStatus) (lines []string, verb string, err error) {
 	verb = "unchanged"
 	if len(now.Parts) == 0 {

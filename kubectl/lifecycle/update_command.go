@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// UpdateCommand returns the command update.
+// UpdateCommand returns the update command.
 func UpdateCommand(c *client.Client) *cobra.Command {
 	o := &Update{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

@@ -19,16 +19,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// patience is how long the login remembers an attempt.
+// patience is how long the login service keeps a sign-in attempt valid.
 const patience = 15 * time.Minute
 
-// An outcome is the login's answer to a code.
+// An outcome is the login service's response when a code is redeemed.
 type outcome struct {
 	answer signin.Answer
 	err    error
 }
 
-// inBrowser waits for a code: from a browser on this computer, or pasted from one elsewhere.
+// inBrowser signs in through a browser. It waits for a code, which either arrives from a local browser or is pasted from a browser on
+// another machine.
 func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Platform) (signin.Answer, error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("nobody has signed in within 15 minutes: run the command again"))
 	defer cancel()
@@ -60,11 +61,12 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 	}
 }
 
-// finish lets the browser have its page before the program ends. A connection that it has only opened in advance holds nothing up for long.
+// finish shuts the server down gracefully, so that the browser receives its page before the process exits. The short timeout prevents a
+// preopened, idle connection from delaying the exit.
 func finish(ctx context.Context, server *http.Server) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Second)
 	defer cancel()
-	_ = server.Shutdown(ctx) // Close ends what is left.
+	_ = server.Shutdown(ctx) // Close closes any remaining connections.
 	_ = server.Close()
 }
 
@@ -92,7 +94,8 @@ func (o *Login) readCode(redeem func(string) outcome, outcomes chan<- outcome) {
 	}
 }
 
-// receiver takes a code from the browser. Other pages and programs do not know its path.
+// receiver returns the handler that receives a code from the browser. Its path is the challenge, which is unknown to other web pages and
+// processes.
 func receiver(challenge string, redeem func(string) outcome, outcomes chan<- outcome) http.Handler {
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /"+challenge, func(w http.ResponseWriter, r *http.Request) {

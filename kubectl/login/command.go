@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Commands returns login, logout, whoami, and the command that a kubeconfig runs for its tokens.
+// Commands returns the login, logout and whoami commands, and the command that a kubeconfig runs to get its tokens.
 func Commands(c *client.Client) []*cobra.Command {
 	return []*cobra.Command{loginCommand(c), logoutCommand(c), whoAmICommand(c), tokenCommand()}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
-// endTimeout limits the sign-out of a job, because a runner kills a cancelled job within seconds.
+// endTimeout limits the sign-out of a job, because a runner kills a canceled job within seconds.
 const endTimeout = 5 * time.Second
 
 // A Job is signed in for the lifetime of one process. It writes neither a kubeconfig nor a session file.
@@ -43,7 +43,7 @@ func BeginJob(ctx context.Context, link string) (*Job, error) {
 	return j, nil
 }
 
-// End revokes the job's session, also if ctx is cancelled.
+// End revokes the job's session, even if ctx is canceled.
 func (j *Job) End(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), endTimeout)
 	defer cancel()

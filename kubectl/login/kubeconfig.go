@@ -17,8 +17,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/credential"
 )
 
-// A kubeconfig is the caller's, in one file or several. It is changed as kubectl config does it, so other entries stay as they are.
-// Paths stay absolute: a plugin beside the file would otherwise become a bare name, which clients look for on the PATH.
+// A kubeconfig is the caller's kubeconfig, in one or several files. It is modified in the same way as by kubectl config, so other entries
+// are preserved. Paths stay absolute, because the path of a plugin in the file's directory would otherwise become a bare name, which
+// clients look up on the PATH.
 type kubeconfig struct{ clientcmd.ConfigAccess }
 
 // openKubeconfig makes sure that a session and its context can be written.
@@ -55,13 +56,13 @@ func writable(file string) error {
 	return errors.Join(probe.Close(), os.Remove(probe.Name()))
 }
 
-// contextName is ZONE/NAME, so that two people can share a kubeconfig.
+// contextName returns ZONE/NAME, so that two users can share a kubeconfig.
 func contextName(login, user string) string {
 	_, host, _ := strings.Cut(login, "://")
 	return strings.TrimPrefix(host, "login.") + "/" + strings.TrimPrefix(user, names.AccountPrefix)
 }
 
-// add keeps a new session, and makes its context the current one. A context from an earlier sign-in keeps its namespace.
+// add stores a new session, and makes its context the current one. A context from an earlier sign-in keeps its namespace.
 func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (credential.Session, error) {
 	s := credential.Session{
 		Login: login, Sealed: a.Session, Invited: a.Invited, Context: contextName(login, a.Grant.User), Grant: a.Grant, RenewAt: a.Grant.RenewAt(),
@@ -75,7 +76,7 @@ func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (crede
 		return s, err
 	}
 	if old := config.AuthInfos[s.Context]; old != nil {
-		s.Kubeconfig, _ = filepath.Abs(old.LocationOfOrigin) // That has just worked.
+		s.Kubeconfig, _ = filepath.Abs(old.LocationOfOrigin) // Abs has just succeeded above.
 	}
 	file, err := credential.FileFor(s.Kubeconfig, s.Context)
 	if err != nil {
@@ -83,7 +84,7 @@ func (k kubeconfig) add(login string, p signin.Platform, a signin.Answer) (crede
 	}
 	s.Previous = config.CurrentContext
 	if s.Previous == s.Context {
-		earlier, _ := file.Read() // Without one, there is no context to return to.
+		earlier, _ := file.Read() // Without a session, there is no context to return to.
 		s.Previous = earlier.Previous
 	}
 	user, err := file.User(s)
@@ -161,7 +162,8 @@ func current(c *client.Client) (string, credential.File, error) {
 	return "", "", fmt.Errorf("the context %q is not from kubectl steading login: choose one that is with --context", name)
 }
 
-// followGroups writes a session's groups into its kubeconfig. It reports whether that had one which the token may not impersonate.
+// followGroups writes a session's groups to its kubeconfig. It reports whether the kubeconfig contained a group that the token may no
+// longer impersonate.
 func followGroups(file credential.File, s credential.Session) (lost bool, _ error) {
 	k := &clientcmd.ClientConfigLoadingRules{ExplicitPath: s.Kubeconfig}
 	config, err := k.GetStartingConfig()

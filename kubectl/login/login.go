@@ -1,4 +1,4 @@
-// Package login signs a person in to a platform and out again: the commands login, logout and whoami.
+// Package login implements the login, logout and whoami commands, which sign a user in to a platform and out again.
 package login
 
 import (
@@ -20,20 +20,21 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Variable has the address where no argument gives it. CI keeps its invitation there, out of the list of processes.
+// Variable is the environment variable that provides the URL if no argument does. CI passes its invitation this way, so that it does not
+// appear in the process list.
 const Variable = "STEADING_LOGIN"
 
-// rolesTimeout limits the wait for a new person's roles, which take about a second.
+// rolesTimeout limits the wait for a new user's roles, which take about a second.
 const rolesTimeout = 20 * time.Second
 
-// Login has the options of the command login.
+// Login holds the options of the login command.
 type Login struct {
 	terminal.Streams
-	// Caller says which kubeconfig to write. It has to be unused so far, if it is to act as the new person.
+	// Caller determines which kubeconfig to write. It can act as the new user only if it has not been used yet.
 	Caller *client.Client
-	// Address is the platform's zone, the login's URL, or the link of an invitation.
+	// Address is the platform's zone, the URL of the login service, or an invitation link.
 	Address string
-	// Browser opens a URL. Nil: the URL is only printed.
+	// Browser opens a URL. If it is nil, the URL is only printed.
 	Browser func(ctx context.Context, url string) error
 }
 
@@ -43,7 +44,7 @@ func (o *Login) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	// An invitation works once, so nothing that could fail here may come after it.
+	// An invitation can be used only once, so check for local failures before redeeming it.
 	config, err := openKubeconfig(o.Caller)
 	if err != nil {
 		return err
@@ -78,8 +79,8 @@ func (o *Login) Run(ctx context.Context) error {
 	return nil
 }
 
-// awaitRoles gives a Tenant time to bind its roles to somebody whom it has named a moment ago. The session is kept already, so
-// whatever else goes wrong is left for the next command to report.
+// awaitRoles waits until the Tenants have bound their roles to a user who was added a moment ago. The session is already stored, so any
+// other error is left for the next command to report.
 func awaitRoles(ctx context.Context, c *client.Client, tenants []string) {
 	ctx, cancel := context.WithTimeout(ctx, rolesTimeout)
 	defer cancel()
@@ -94,22 +95,22 @@ func awaitRoles(ctx context.Context, c *client.Client, tenants []string) {
 	}
 }
 
-// A destination is where an address may lead.
+// A destination is a parsed argument of login: the candidate URLs of the login service, and an optional invitation code.
 type destination struct {
 	// logins are tried in order.
 	logins     []string
 	invitation string
 }
 
-// bareCode is an invitation's code without its link. As a host's name it would go to the resolver.
+// bareCode matches an invitation code without its link. Treating it as a hostname would leak it to the DNS resolver.
 var bareCode = regexp.MustCompile(`^(code=)?[A-Z2-7]{26}$`)
 
-// unwrap drops what shells, mail and chat add to a pasted link. No address has these characters.
+// unwrap removes the characters that shells, email and chat clients add to a pasted link. No valid URL contains them.
 func unwrap(text string) string {
 	return strings.Trim(strings.ReplaceAll(strings.TrimSpace(text), `\`, ""), "\"'`<>“”‘’ ")
 }
 
-// parseAddress never quotes the text, which may be a secret.
+// parseAddress parses a zone, URL or invitation link. Its errors never include the text, which may be a secret.
 func parseAddress(text string) (destination, error) {
 	text = unwrap(text)
 	if bareCode.MatchString(text) {
@@ -144,7 +145,7 @@ func parseAddress(text string) (destination, error) {
 	return to, nil
 }
 
-// find returns the first login that answers.
+// find returns the URL and platform description of the first login service that responds.
 func find(ctx context.Context, logins []string) (string, signin.Platform, error) {
 	var failures []error
 	for _, login := range logins {
@@ -160,13 +161,13 @@ func find(ctx context.Context, logins []string) (string, signin.Platform, error)
 	return "", signin.Platform{}, cmp.Or(ctx.Err(), errors.Join(failures...))
 }
 
-// Link has the options of login --link.
+// Link holds the options of login --link.
 type Link struct {
 	terminal.Streams
 	Caller *client.Client
 }
 
-// Run prints a link that signs a browser in as the current context's person.
+// Run prints a link that signs a browser in as the user of the current context.
 func (o *Link) Run(ctx context.Context) error {
 	_, file, err := current(o.Caller)
 	if err != nil {

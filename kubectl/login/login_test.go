@@ -31,7 +31,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A laptop has a kubeconfig with the context work. Its login accepts each session once, as a provider may each refresh token.
+// A laptop is a test fixture with a kubeconfig that has the context "work". Its login service accepts each session only once, as an
+// identity provider may do with refresh tokens.
 type laptop struct {
 	*testing.T
 	kubeconfig string
@@ -40,10 +41,10 @@ type laptop struct {
 	mu       sync.Mutex
 	answered int
 	groups   []string
-	// seen is the token and the groups of each request to the API server, which refuses the token revoked.
+	// seen lists the token and the groups of each request to the API server. The server rejects the token in revoked.
 	seen    []string
 	revoked string
-	// refusals is how many access reviews still fail.
+	// refusals is the number of access reviews that will still fail.
 	refusals int
 }
 
@@ -230,7 +231,7 @@ func TestChangedGroupsAndARevokedTokenAreFollowed(t *testing.T) {
 		t.Errorf("the plugin has sent %q, want %q", l.seen, want)
 	}
 
-	// Plain kubectl has read the old groups before it asks for a token.
+	// Plain kubectl has already read the old groups when it requests a token.
 	if err := printToken(t.Context(), quiet, file); err == nil || !strings.Contains(err.Error(), "run the command again") {
 		t.Errorf("after the loss of a group: %v", err)
 	}

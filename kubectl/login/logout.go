@@ -11,17 +11,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Logout has the options of the command logout.
+// Logout holds the options of the logout command.
 type Logout struct {
 	terminal.Streams
 	Caller *client.Client
-	// Force forgets the session even if the login cannot end it.
+	// Force removes the session locally even if the login service cannot revoke it.
 	Force bool
-	// Yes skips the question to an invited person, who needs it without a terminal.
+	// Yes skips the confirmation prompt for an invited user. Without a terminal, such a user must set it.
 	Yes bool
 }
 
-// Run ends the session of the caller's context, and removes that context.
+// Run revokes the session of the caller's context, and removes that context.
 func (o *Logout) Run(ctx context.Context) error {
 	name, file, err := current(o.Caller)
 	if err != nil {

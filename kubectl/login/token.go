@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// printToken answers kubectl, or any other client of the kubeconfig, with an ExecCredential.
+// printToken prints an ExecCredential for kubectl, or any other client of the kubeconfig.
 func printToken(ctx context.Context, streams terminal.Streams, file credential.File) error {
 	s, err := file.Current(ctx, "")
 	if err != nil {
 		return err
 	}
-	// The client has read the kubeconfig already, and the API server would refuse it the group that is gone.
+	// The client has already read the kubeconfig, and the API server would reject its impersonation of a removed group.
 	switch lost, err := followGroups(file, s); {
 	case err != nil:
 		terminal.Sayf(streams.Err, "Warning: cannot keep your groups up to date in %s: %v", s.Kubeconfig, err)

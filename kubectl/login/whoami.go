@@ -12,21 +12,21 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// WhoAmI has the options of the command whoami.
+// WhoAmI holds the options of the whoami command.
 type WhoAmI struct {
 	terminal.Streams
 	Caller *client.Client
-	// Output is JSON or YAML. Default: text for people.
+	// Output is JSON or YAML. The default is human-readable text.
 	Output string
 }
 
-// An identity is who the API server takes the caller for.
+// An identity is the caller as the API server authenticates them.
 type identity struct {
 	Name   string   `json:"name"`
 	Groups []string `json:"groups"`
-	// Operator is true for somebody who may create Tenants.
+	// Operator is true if the user may create Tenants.
 	Operator bool `json:"operator"`
-	// Roles are by tenant: owner, member or viewer.
+	// Roles lists the user's role in each tenant: owner, member or viewer.
 	Roles []role `json:"roles"`
 }
 

@@ -19,7 +19,7 @@ import (
 
 var environmentType = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
 
-// A Manifest is an Environment as it belongs in git: without status, empty sections, and what tools have added.
+// A Manifest is an Environment in the form that is stored in git: without the status, empty sections, and metadata that tools have added.
 type Manifest struct {
 	metav1.TypeMeta `json:",inline"`
 	Metadata        metav1.ObjectMeta `json:"metadata"`
@@ -43,7 +43,7 @@ func Of(e *steading.Environment) *Manifest {
 	return m
 }
 
-// Read returns the only Environment in a stream of YAML documents. It skips other kinds, and refuses unknown fields.
+// Read returns the only Environment in a stream of YAML documents. It skips other kinds, and rejects unknown fields.
 func Read(r io.Reader) (*steading.Environment, error) {
 	var found []*steading.Environment
 	for documents := utilyaml.NewYAMLReader(bufio.NewReader(r)); ; {

@@ -75,7 +75,8 @@ func outsideURL(e *steading.Environment, service string) string {
 	return chain.AddressOf(e, service)
 }
 
-// carry connects a local client to the port. Like any other use it wakes the environment, and it ends with the agent's reach.
+// carry forwards a local connection to the port. Like any other use, it starts a sleeping environment, and it works only while the agent
+// has access to the environment.
 func (s *server) carry(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
 	defer peer.Close() //nolint:errcheck // The client sees what it got.
 	now, conn, err := s.enter(ctx, place{target: target{Environment: client.NameOf(e)}, Service: to.service})
@@ -90,7 +91,7 @@ func (s *server) carry(ctx context.Context, e *steading.Environment, to destinat
 	go func() {
 		_, err := io.Copy(remote, peer)
 		if half, ok := remote.(interface{ CloseWrite() error }); ok && err == nil {
-			_ = half.CloseWrite() // The answer may still come.
+			_ = half.CloseWrite() // The response may still arrive.
 		} else {
 			_ = remote.Close()
 		}
@@ -105,7 +106,7 @@ type destination struct {
 
 func (d destination) address() string { return net.JoinHostPort("localhost", strconv.Itoa(d.port)) }
 
-// forwards are ports of this computer's loopback address, one for each destination.
+// forwards holds the local listeners on the loopback interface, one for each destination.
 type forwards struct {
 	mu   sync.Mutex
 	open map[destination]net.Listener

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command mcp.
+// Command returns the mcp command.
 func Command(c *client.Client) *cobra.Command {
 	var o Options
 	s := settings.Settings{CPU: "1", Memory: "1Gi", Storage: "5Gi", StopAfterIdle: "30m", ExpireAfter: "7d", Isolated: true}

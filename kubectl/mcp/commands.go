@@ -20,19 +20,19 @@ import (
 )
 
 const (
-	// maxRunning commands are allowed, and as many ended ones are remembered.
+	// maxRunning is the maximum number of running commands, and also of finished commands that are retained.
 	maxRunning  = 32
 	defaultWait = 30 * time.Second
 	longestWait = 10 * time.Minute
-	// grace is how long a command may take to end after each signal.
+	// grace is how long a command has to exit after each signal.
 	grace = 5 * time.Second
 )
 
-// launcher runs the line $2 in the folder $1. Its standard error carries only the ID of its process group, so that the command's two
-// streams arrive as one, in their true order.
+// launcher is the script that runs the command line $2 in the directory $1. Its standard error carries only the ID of its process group, so
+// that the command's two output streams arrive as one, in their original order.
 const launcher = `echo $$ >&2; exec 2>&1; cd "$1" || exit; if command -v bash >/dev/null; then exec bash -c "$2"; fi; exec sh -c "$2"`
 
-// A command runs in an environment, whether or not a call waits for it.
+// A command is a shell command in an environment. It keeps running whether or not a tool call waits for it.
 type command struct {
 	runningCommand
 	connection *connection
@@ -50,7 +50,7 @@ type runningCommand struct {
 	Command string `json:"command"`
 }
 
-// A processGroup reads the launcher's first line.
+// A processGroup is a writer that parses the process group ID from the launcher's first line.
 type processGroup struct{ id atomic.Int64 }
 
 func (g *processGroup) Write(p []byte) (int, error) {
@@ -69,7 +69,7 @@ func (c *command) running() bool {
 	}
 }
 
-// wait reports whether the command has ended in time.
+// wait reports whether the command has exited within the limit.
 func (c *command) wait(ctx context.Context, limit time.Duration) bool {
 	select {
 	case <-c.ended:
@@ -79,11 +79,11 @@ func (c *command) wait(ctx context.Context, limit time.Duration) bool {
 	return !c.running()
 }
 
-// kill asks the command's processes to end, and then forces them.
+// kill sends SIGTERM to the command's process group, and then SIGKILL if the command has not exited.
 func (c *command) kill(ctx context.Context) error {
 	for _, signal := range []string{"TERM", "KILL"} {
 		if id := c.group.id.Load(); id != 0 && c.running() {
-			line := fmt.Sprintf("kill -s %s -- -%d || kill -%[1]s -%[2]d", signal, id) // BusyBox takes only the second form.
+			line := fmt.Sprintf("kill -s %s -- -%d || kill -%[1]s -%[2]d", signal, id) // BusyBox accepts only the second form.
 			if _, err := session.Run(ctx, c.connection, session.Command{Args: []string{"sh", "-c", line}, Stdout: io.Discard, Stderr: io.Discard}); err != nil {
 				return fmt.Errorf("cannot end the command: %w", err)
 			}
@@ -95,7 +95,7 @@ func (c *command) kill(ctx context.Context) error {
 	return errors.New("a process that has left the command's process group still holds its output: find it with ps, and kill it")
 }
 
-// commands are in the order of their start.
+// commands holds the commands in the order in which they started.
 type commands struct {
 	mu  sync.Mutex
 	all []*command
@@ -189,7 +189,8 @@ func (s *server) run(ctx context.Context, in running) (result, error) {
 	return c.result()
 }
 
-// result is an error only if the exit code is unknown. A command that fails has done its job.
+// result returns the command's output, and its exit code or handle. It returns an error only if the exit code is unknown. A nonzero exit
+// code is a normal result.
 func (c *command) result() (result, error) {
 	switch {
 	case c.running():
@@ -217,7 +218,7 @@ func (s *server) readOutput(ctx context.Context, in following) (result, error) {
 	if err != nil {
 		return result{}, err
 	}
-	if c.wait(ctx, in.limit()); ctx.Err() != nil { // The output stays for the next call.
+	if c.wait(ctx, in.limit()); ctx.Err() != nil { // Keep the output for the next call.
 		return result{}, ctx.Err()
 	}
 	return c.result()

@@ -18,13 +18,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
-// A place names the container of a call. Every tool that works in a container takes one.
+// A place is the tool input that selects a container. Every tool that works in a container takes one.
 type place struct {
 	target
 	Service string `json:"service,omitempty" jsonschema:"One of the environment's services, as list_environments names them. Default: its main program, or its only service."`
 }
 
-// A container is a place, once it is found.
+// A container identifies the container that a place resolves to.
 type container struct {
 	environment types.UID
 	// service is empty for the runtime.
@@ -40,11 +40,11 @@ func containerOf(e *steading.Environment, service string) (container, error) {
 	return container{environment: e.UID, service: s.Name}, err
 }
 
-// A connection leads into an environment's container. It does not count as use while it carries nothing.
+// A connection is an SSH connection to a container of an environment. An idle connection does not count as use of the environment.
 type connection struct {
 	*ssh.Client
 	container
-	// project is the folder of relative paths.
+	// project is the directory that relative paths are resolved against.
 	project string
 	end     context.CancelFunc
 }
@@ -56,7 +56,7 @@ func (c *connection) resolve(name string) string {
 	return path.Join(c.project, name)
 }
 
-// connections are kept between calls, which saves each call a login and an exec.
+// connections caches connections between tool calls, so that a call does not need its own login and exec.
 type connections struct {
 	mu   sync.Mutex
 	open map[container]*connection
@@ -68,7 +68,7 @@ func (all *connections) get(to container) *connection {
 	return all.open[to]
 }
 
-// keep returns the connection that holds from now on. Calls at the same time may each have made one.
+// keep caches a connection and returns it. If a concurrent call has already cached one, keep closes c and returns the cached connection.
 func (all *connections) keep(to container, c *connection) *connection {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -81,7 +81,7 @@ func (all *connections) keep(to container, c *connection) *connection {
 	}
 	all.open[to] = c
 	go func() {
-		_ = c.Wait() // Its commands report why it ended.
+		_ = c.Wait() // Its commands report why it closed.
 		c.end()
 		all.mu.Lock()
 		defer all.mu.Unlock()
@@ -94,7 +94,7 @@ func (all *connections) closeAll() {
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	for _, c := range all.open {
-		_ = c.Close() // It may have ended.
+		_ = c.Close() // It may be closed already.
 	}
 }
 
@@ -121,7 +121,8 @@ func (s *server) enter(ctx context.Context, at place) (*steading.Environment, *c
 	return e, s.connections.keep(to, c), nil
 }
 
-// awaken starts an environment that sleeps, and waits for one that starts. One that has failed may still have a container to look into.
+// awaken starts a sleeping environment, and waits for one that is starting. A failed environment may still have a container that can be
+// inspected.
 func (s *server) awaken(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
 	if e.Spec.State == steading.StateStopped {
 		return nil, fmt.Errorf("environment %s was stopped: call start_environment", client.NameOf(e))
@@ -146,7 +147,7 @@ func state(e *steading.Environment) string {
 	return strings.TrimSuffix(s.Phase+" ("+s.Message+")", " ()")
 }
 
-// connect makes a connection that outlives the call.
+// connect opens a connection that outlives the tool call.
 func (s *server) connect(ctx context.Context, e *steading.Environment, to container) (_ *connection, err error) {
 	lasting, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer func() {
@@ -161,7 +162,7 @@ func (s *server) connect(ctx context.Context, e *steading.Environment, to contai
 	if err != nil {
 		return nil, err
 	}
-	// The connection was made by name, which may have passed to another environment meanwhile.
+	// The connection was opened by name, and the environment may have been replaced by another of the same name in the meantime.
 	now, err := s.find(ctx, client.NameOf(e))
 	if err != nil {
 		return nil, err

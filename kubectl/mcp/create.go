@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A creation is all that the agent may choose. Size, network, exposure and Secrets are its user's.
+// A creation holds all the settings that the agent may choose. Size, network, exposure and Secrets are chosen by the agent's user.
 type creation struct {
 	Name       string            `json:"name,omitempty" jsonschema:"NAME or TENANT/NAME, in lower-case letters, digits and hyphens. Default: a new one."`
 	Image      string            `json:"image,omitempty" jsonschema:"The container image, such as node:22."`
@@ -70,7 +70,7 @@ func newName(text string) (client.Name, error) {
 
 func (in creation) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentSpec, error) {
 	r := spec.Runtime
-	if in.Image != "" && in.Image != r.Image { // The template's command and check are those of its own image.
+	if in.Image != "" && in.Image != r.Image { // The template's command and readiness check are for its own image.
 		spec.Version, r.Image, r.Command, r.Ready = "", in.Image, nil, nil
 	}
 	if len(in.Command) > 0 {
@@ -115,7 +115,7 @@ func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
 	if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
 		return environment{}, fmt.Errorf("a copy stays in the tenant %s: leave the tenant out of its name", tenant)
 	}
-	if err := s.checkRoom(ctx); err != nil { // Before the backup, which takes long.
+	if err := s.checkRoom(ctx); err != nil { // Check before the slow backup.
 		return environment{}, err
 	}
 	made, err := s.caller.Clone(ctx, source, name.Name, client.CloneOptions{Progress: io.Discard})
@@ -126,7 +126,8 @@ func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
 	return s.launch(ctx, made.Environment)
 }
 
-// confine holds a copy to what its user allows the agent's environments. It keeps its size, which its data and components need.
+// confine restricts a copy to the settings that the user allows for the agent's environments. The copy keeps its size, which its data and
+// components need.
 func confine(spec, template *steading.EnvironmentSpec) {
 	spec.State, spec.Schedule, spec.ExpireAt = steading.StateRunning, template.Schedule, nil
 	spec.Network, spec.Docker, spec.Class = template.Network, template.Docker, cmp.Or(template.Class, spec.Class)
@@ -141,7 +142,7 @@ func confine(spec, template *steading.EnvironmentSpec) {
 	}
 }
 
-// launch creates an environment as the agent's own. A claim that admission refuses holds nothing, and is deleted again, so that the
+// launch creates an environment that belongs to the agent. A claim that admission rejects has no data and is deleted again, so that the
 // agent can correct its call.
 func (s *server) launch(ctx context.Context, e *steading.Environment) (environment, error) {
 	if err := s.submit(ctx, e); err != nil {

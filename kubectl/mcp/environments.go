@@ -17,12 +17,12 @@ import (
 // callTimeout is how long a call waits for the platform. Many clients give up after a minute.
 const callTimeout = 45 * time.Second
 
-// A target names the environment of a call.
+// A target is the tool input that selects an environment.
 type target struct {
 	Environment string `json:"environment" jsonschema:"The environment's name."`
 }
 
-// An environment is what the agent is told of one.
+// An environment is the description of an Environment that tools return to the agent.
 type environment struct {
 	Name       string           `json:"name"`
 	Phase      string           `json:"phase" jsonschema:"Running, Stopped, Failed or Deleted, or a step on the way there."`
@@ -104,10 +104,10 @@ func (s *server) setState(ctx context.Context, in target, state steading.Environ
 	return s.describe(e), nil
 }
 
-// change stops or starts an environment, and returns it as it is when that is done or the wait has timed out.
+// change stops or starts an environment, and returns its state once the change is complete or the wait has timed out.
 func (s *server) change(ctx context.Context, e *steading.Environment, state steading.EnvironmentState) (*steading.Environment, error) {
 	to := power.Change{State: state}
-	if power.Asleep(e) { // An agent's environment should go back to sleep as soon as it would have otherwise.
+	if power.Asleep(e) { // Keep it running only for its usual idle timeout.
 		to.Awake = e.Status.Schedule.StopAfterIdle.Duration()
 	}
 	if err := to.Check(e); err != nil {
@@ -120,7 +120,7 @@ func (s *server) change(ctx context.Context, e *steading.Environment, state stea
 	return s.await(ctx, e, func(c *chain.Chain) bool { return c.Reached(to) }, chain.StartFailed(to, e, patch))
 }
 
-// A failureError is the claim's own account of why it was refused or has failed.
+// A failureError reports the reason, from the claim's status, why the claim was rejected or has failed.
 type failureError struct{ *chain.Chain }
 
 func (f failureError) Error() string {
@@ -134,7 +134,8 @@ func (f failureError) Error() string {
 	return fmt.Sprintf("environment %s/%s has failed: %s. It stays, so that read_logs can tell you more", f.Tenant, f.Name, why)
 }
 
-// await follows an environment until it has succeeded or failed. A timeout is no error: the phase tells the agent.
+// await watches an environment until it has succeeded or failed. A timeout is not an error, because the agent sees the state in the
+// returned phase.
 func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*chain.Chain) bool) (*steading.Environment, error) {
 	waiting, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()

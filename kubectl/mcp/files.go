@@ -18,7 +18,7 @@ import (
 	copying "github.com/steading-dev/steading/kubectl/files"
 )
 
-// maxRead bytes of a file or a listing go into one result.
+// maxRead is the maximum number of bytes of a file or directory listing in one result.
 const maxRead = 48 << 10
 
 type location struct {
@@ -26,7 +26,8 @@ type location struct {
 	Path string `json:"path" jsonschema:"An absolute path, or one in the folder in which commands start."`
 }
 
-// withFiles calls use with an SFTP session, and the absolute path. The session is not kept, because an open one counts as use.
+// withFiles calls use with an SFTP session and the absolute path. The session is not cached, because an open session counts as use of the
+// environment.
 func (s *server) withFiles(ctx context.Context, at location, use func(files *sftp.Client, name string) error) error {
 	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
 		return errors.New("~ is not expanded: write the home's path, which $HOME has")
@@ -106,7 +107,7 @@ func listing(ctx context.Context, files *sftp.Client, folder string) (string, er
 	return strings.Join(lines, ""), err
 }
 
-// fill reads one part. It does not trust the size, which is zero for the files of /proc.
+// fill reads one chunk, starting at offset. It does not rely on the file's size, which is zero for files in /proc.
 func (c *content) fill(from io.ReaderAt, offset int64) error {
 	part := make([]byte, maxRead+1)
 	n, err := from.ReadAt(part, offset)
@@ -155,7 +156,7 @@ func (s *server) writeFile(ctx context.Context, in writing) (w written, err erro
 	return w, err
 }
 
-// open changes a file in place, as a shell does, so that it keeps its owner, its permissions and its links.
+// open opens a file for writing in place, as a shell does, so that the file keeps its owner, permissions and links.
 func (in writing) open(files *sftp.Client, name string) (*sftp.File, error) {
 	switch info, err := files.Stat(name); {
 	case errors.Is(err, fs.ErrNotExist):
@@ -185,7 +186,7 @@ func (in writing) write(f *sftp.File, data []byte) (int64, error) {
 		return 0, fmt.Errorf("it is incomplete now: %w", err)
 	}
 	if mode := info.Mode().Perm(); in.Executable {
-		err = f.Chmod(mode | mode&0o444>>2) // Whoever may read it.
+		err = f.Chmod(mode | mode&0o444>>2) // Executable for everyone who may read it.
 	}
 	return info.Size() + int64(len(data)), err
 }

@@ -7,13 +7,13 @@ import (
 	"unicode/utf8"
 )
 
-// How much of an output the agent gets at once. The end usually says more than the beginning.
+// These limit the output that the agent receives in one result. The end is usually more informative than the beginning.
 const (
 	headSize = 8 << 10
 	tailSize = 24 << 10
 )
 
-// An output keeps the beginning and the end of what was written since it was last taken. It never holds its writer up.
+// An output buffers the beginning and the end of the data written since the last call of take. It never blocks its writer.
 type output struct {
 	mu         sync.Mutex
 	head, tail []byte
@@ -32,7 +32,8 @@ func (o *output) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// take returns the output as text, with a mark where some was cut, and empties it. If more is to come, it keeps half a character back.
+// take returns the output as text, with a marker where bytes were omitted, and empties the buffer. If more is true, an incomplete last
+// UTF-8 character stays in the buffer.
 func (o *output) take(more bool) string {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -49,7 +50,7 @@ func (o *output) take(more bool) string {
 	return strings.ToValidUTF8(string(text[:whole]), string(utf8.RuneError))
 }
 
-// wholeCharacters returns the length of text without a last character that lacks some of its bytes.
+// wholeCharacters returns the length of text, excluding an incomplete last UTF-8 character.
 func wholeCharacters(text []byte) int {
 	for i := len(text) - 1; i >= max(0, len(text)-utf8.UTFMax+1); i-- {
 		if utf8.RuneStart(text[i]) && !utf8.FullRune(text[i:]) {

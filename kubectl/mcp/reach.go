@@ -16,11 +16,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A reach is what the agent may touch. It is fixed when the server starts.
+// A reach defines which environments the agent may access. It is fixed when the server starts.
 type reach struct {
 	// mark is the value of names.LabelAgent on the agent's own environments.
 	mark string
-	// scope has the tenants in which the agent makes environments.
+	// scope contains the tenants in which the agent can create environments.
 	scope client.Scope
 	named []client.Ref
 }
@@ -41,7 +41,7 @@ func newReach(ctx context.Context, c *client.Client, o Options) (reach, error) {
 			return reach{}, err
 		}
 		r.named = append(r.named, client.RefOf(e))
-		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // A clone is made beside its source.
+		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // A clone is created in its source's namespace.
 			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
 		}
 	}
@@ -50,7 +50,7 @@ func newReach(ctx context.Context, c *client.Client, o Options) (reach, error) {
 
 func (r reach) made(e *steading.Environment) bool { return e.Labels[names.LabelAgent] == r.mark }
 
-// own lists the environments that the agent made.
+// own lists the environments that the agent created.
 func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
 	var all []*steading.Environment
 	for _, ref := range s.reach.scope.Refs(client.Environments) {
@@ -82,7 +82,8 @@ func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error)
 	return all, nil
 }
 
-// find returns an environment that the agent may use. The agent's text is only compared, so it learns nothing of other environments.
+// find returns an environment that the agent may use. The name is only compared with those environments and never looked up, so errors
+// reveal nothing about other environments.
 func (s *server) find(ctx context.Context, name string) (*steading.Environment, error) {
 	all, err := s.reachable(ctx)
 	if err != nil {
@@ -108,7 +109,7 @@ func (s *server) find(ctx context.Context, name string) (*steading.Environment, 
 		"starting kubectl steading mcp", name, display.List(known))
 }
 
-// namespaceFor returns where a new environment of a tenant goes. The tenant may be empty if there is only one.
+// namespaceFor returns the namespace for a new environment of a tenant. The tenant may be empty if there is only one.
 func (r reach) namespaceFor(tenant string) (string, error) {
 	switch namespace := names.TenantNamespace(tenant); {
 	case tenant == "" && len(r.scope.Namespaces) == 1:

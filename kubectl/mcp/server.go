@@ -1,5 +1,6 @@
-// Package mcp gives a coding agent environments, as tools of the Model Context Protocol. The tools act with the caller's own rights,
-// and only on environments that the agent made or that its user named: every tool finds its environment by [server.find].
+// Package mcp implements a Model Context Protocol server with tools that let a coding agent use environments. The tools act with the
+// caller's own permissions, and only on environments that the agent created or that its user named: every tool finds its environment with
+// [server.find].
 package mcp
 
 import (
@@ -16,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// Options are what the agent's user decides.
+// Options are the settings that the agent's user chooses.
 type Options struct {
 	// Version of the plugin.
 	Version string
@@ -24,7 +25,7 @@ type Options struct {
 	Agent string
 	// Named are environments that the agent may use besides its own, as NAME or TENANT/NAME.
 	Named []string
-	// Template is what a new environment starts from. It has a runtime.
+	// Template is the base spec for new environments. Its Runtime must be set.
 	Template steading.EnvironmentSpec
 	// MaxEnvironments is how many environments the agent may have.
 	MaxEnvironments int
@@ -40,14 +41,16 @@ type server struct {
 	Options
 	caller *client.Client
 	reach  reach
-	// creating is held from counting the agent's environments until a new one exists.
+	// creating is held from counting the agent's environments until the new one is created, so that concurrent calls cannot exceed the
+	// limit.
 	creating    sync.Mutex
 	connections connections
 	commands    commands
 	forwards    forwards
 }
 
-// Serve answers one client until it leaves or the context ends. Commands that still run then get a hang-up. Environments stay.
+// Serve serves one client until it disconnects or ctx is done. Commands that are still running then receive a hangup. Environments are not
+// deleted.
 func Serve(ctx context.Context, c *client.Client, o Options, transport sdk.Transport) error {
 	r, err := newReach(ctx, c, o)
 	if err != nil {
@@ -105,7 +108,7 @@ func add[In, Out any](to *sdk.Server, name string, hints sdk.ToolAnnotations, do
 	})
 }
 
-// asText is the JSON that a model reads. The SDK's own would turn each <, > and & of source code into an escape.
+// asText encodes a result as JSON text for the model. The SDK's own encoding would escape every <, > and & in source code.
 func asText(out any) (*sdk.CallToolResult, error) {
 	var text strings.Builder
 	encoder := json.NewEncoder(&text)
@@ -116,15 +119,15 @@ func asText(out any) (*sdk.CallToolResult, error) {
 
 const progressPeriod = 10 * time.Second
 
-// reportProgress counts the seconds of a call. Many clients give a call up after a silent minute.
+// reportProgress periodically sends the elapsed seconds as a progress notification. Many clients cancel a call after a minute of silence.
 func reportProgress(ctx context.Context, session *sdk.ServerSession, token any) {
 	for began := time.Now(); client.Sleep(ctx, progressPeriod); {
-		// The call's result reports a client that has left.
+		// A disconnected client is detected when the call's result is sent.
 		_ = session.NotifyProgress(ctx, &sdk.ProgressNotificationParams{ProgressToken: token, Progress: time.Since(began).Seconds()})
 	}
 }
 
-// endingWith cancels calls when the server is told to end. The SDK would wait for them.
+// endingWith returns middleware that cancels running calls when the server shuts down. The SDK would otherwise wait for them.
 func endingWith(serving context.Context) sdk.Middleware {
 	return func(next sdk.MethodHandler) sdk.MethodHandler {
 		return func(ctx context.Context, method string, request sdk.Request) (sdk.Result, error) {

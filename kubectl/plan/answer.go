@@ -14,13 +14,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// An Answer is what admission would do.
+// An Answer is the result of a plan: the steps that the platform would take, and admission's decision.
 type Answer struct {
 	Steps   []string
 	Verdict steading.PlanVerdict
 }
 
-// Show prints the plan for an environment, in a format or else for people. For a refusal it returns exit code 1.
+// Show prints the plan for an environment in the given format, or as human-readable text if format is empty. It returns exit code 1 if
+// admission would reject the environment.
 func (a Answer) Show(out io.Writer, format string, e *steading.Environment) (err error) {
 	admitted, steps := a.Verdict.Admitted, a.Steps
 	if format != "" {
@@ -28,7 +29,7 @@ func (a Answer) Show(out io.Writer, format string, e *steading.Environment) (err
 	} else {
 		s, table := terminal.NewScreen(out), terminal.Rows{{"For " + client.NameOf(e) + ", the platform would:"}}
 		for i, step := range steps {
-			// A refusal keeps its exact amounts, since rounding could hide the excess.
+			// A rejection keeps its exact amounts, since rounding could hide the excess.
 			if admitted || i < len(steps)-1 {
 				step = readable(step)
 			}
@@ -52,7 +53,7 @@ var (
 	)
 )
 
-// readable rewords a step for people.
+// readable replaces the placement reasons and large Mi amounts in a step with human-readable forms.
 func readable(step string) string {
 	return mebibytes.ReplaceAllStringFunc(placements.Replace(step), func(amount string) string {
 		return " " + chain.Short(new(resource.MustParse(amount[1:])))

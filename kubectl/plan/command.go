@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// Command returns the command plan.
+// Command returns the plan command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

@@ -19,11 +19,11 @@ import (
 const (
 	// draftLabel marks the temporary claims of plan.
 	draftLabel = "steading.dev/draft"
-	// draftLifetime is the age at which a draft counts as left behind by a killed command.
+	// draftLifetime is the age after which a draft is assumed to have been left behind by a killed command.
 	draftLifetime = time.Hour
 )
 
-// draftOf is a claim that only asks what would happen to an environment.
+// draftOf returns a temporary Planned claim, which shows what would happen to an environment without deploying anything.
 func draftOf(e *steading.Environment) *steading.Environment {
 	draft := &steading.Environment{Spec: *e.Spec.DeepCopy(), ObjectMeta: metav1.ObjectMeta{
 		Namespace: e.Namespace, Name: "plan-" + rand.String(8),
@@ -33,7 +33,7 @@ func draftOf(e *steading.Environment) *steading.Environment {
 	return draft
 }
 
-// Ask creates a draft of an environment, waits for its plan and deletes it, also after an interrupt.
+// Ask creates a draft of an environment, waits for its plan, and deletes the draft, even after an interrupt.
 func Ask(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (answer Answer, err error) {
 	sweep(ctx, c, e.Namespace)
 	draft, lasting := draftOf(e), context.WithoutCancel(ctx)
@@ -74,7 +74,8 @@ func sweep(ctx context.Context, c *client.Client, namespace string) {
 	}
 }
 
-// IsDraft reports whether a claim is a temporary one of [Ask]. A claim that was placed never counts, since it may have data.
+// IsDraft reports whether a claim is a temporary claim created by [Ask]. A claim that has been placed is never a draft, since it may have
+// data.
 func IsDraft(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)
 	return ok && e.Labels[draftLabel] != "" && e.Spec.State == steading.StatePlanned && e.Status.Context == nil

@@ -1,4 +1,5 @@
-// Package plan asks admission what it would do with a new or changed environment, without touching that environment.
+// Package plan implements the plan command, which shows what admission would do with a new or changed environment, without modifying that
+// environment.
 package plan
 
 import (
@@ -19,16 +20,16 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options are those of the command plan.
+// Options holds the options of the plan command.
 type Options struct {
 	change.Writer
 	Settings settings.Settings
-	// Names has one environment, or else File has its manifest.
+	// Either Names contains the name of one environment, or File is the path of its manifest.
 	Names []string
 	File  string
 }
 
-// Run shows the plan. It ends with exit code 1 if admission would refuse.
+// Run shows the plan. It returns exit code 1 if admission would reject the environment.
 func (o *Options) Run(ctx context.Context) error {
 	e, err := o.subject(ctx)
 	if err != nil {
@@ -53,7 +54,7 @@ func (o *Options) Run(ctx context.Context) error {
 	return answer.Show(o.Out, o.Format, e)
 }
 
-// subject is the environment before the flags apply: that of the file, the existing one, or an empty one.
+// subject returns the environment that the flags are applied to: the one in the file, the existing one, or a new empty one.
 func (o *Options) subject(ctx context.Context) (*steading.Environment, error) {
 	switch {
 	case o.File != "" && len(o.Names) == 0:
@@ -95,7 +96,7 @@ func (o *Options) fromFile(ctx context.Context) (*steading.Environment, error) {
 	return e, nil
 }
 
-// validate has the API server check what a draft cannot show: the name, and the fields that an existing environment may not change.
+// validate uses a server-side dry run to check what a draft cannot: the name, and the immutable fields of an existing environment.
 func (o *Options) validate(ctx context.Context, e *steading.Environment) error {
 	ref := client.RefOf(e)
 	ref.DryRun = true
@@ -106,5 +107,5 @@ func (o *Options) validate(ctx context.Context, e *steading.Environment) error {
 	if kerrors.IsInvalid(err) {
 		return err
 	}
-	return nil // The draft reports a missing tenant or right.
+	return nil // Creating the draft reports a missing tenant or permission.
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/argocd"
 )
 
-// argoSetsState reports whether the manifest that Argo CD applies has spec.state. Without it, Argo CD leaves the field alone.
+// argoSetsState reports whether the manifest that Argo CD applies sets spec.state. If it does not, Argo CD leaves the field alone.
 func argoSetsState(e *steading.Environment) bool {
 	for _, entry := range e.ManagedFields {
 		if entry.Manager == argocd.Manager && entry.Operation == metav1.ManagedFieldsOperationApply && entry.FieldsV1 != nil {
 			return hasField(entry.FieldsV1.Raw, "f:spec", "f:state")
 		}
 	}
-	// A client-side apply owns the defaults too, so only its record tells what the manifest had.
+	// A client-side apply also owns the defaulted fields, so only the last-applied annotation shows what the manifest contained.
 	return argocd.Tracks(e) && hasField([]byte(e.Annotations[corev1.LastAppliedConfigAnnotation]), "spec", "state")
 }
 

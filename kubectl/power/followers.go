@@ -8,10 +8,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A Follower is a container that restarts because its leader gets a new pod.
+// A Follower is a container that restarts because its Leader, a container that it depends on, gets a new pod.
 type Follower struct{ Name, Leader string }
 
-// Followers returns the further containers that restart with these, each after its leader.
+// Followers returns the additional containers that restart together with the given ones, each after its leader.
 func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 	restarted = slices.Clone(restarted)
 	for i := 0; i < len(restarted); i++ { // The list grows.
@@ -26,7 +26,7 @@ func Followers(e *steading.Environment, restarted []string) (all []Follower) {
 	return all
 }
 
-// SayFollowers tells people of the restarts that they have not asked for.
+// SayFollowers prints the additional restarts that the user did not request.
 func SayFollowers(to io.Writer, e *steading.Environment, restarted []string) {
 	for _, f := range Followers(e, restarted) {
 		cause := "gets a new address"

@@ -1,4 +1,4 @@
-// Package power has the rules by which the plugin stops, starts and restarts an environment, for people and for coding agents.
+// Package power implements the rules for stopping, starting and restarting an environment, which apply to both users and coding agents.
 package power
 
 import (
@@ -13,7 +13,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// defaultAwake is how long a start overrides hours and idleness.
+// defaultAwake is how long a start overrides the scheduled hours and the idle timeout.
 const defaultAwake = 2 * time.Hour
 
 // ErrGit means that Argo CD would undo a change of spec.state.
@@ -24,11 +24,12 @@ type Change struct {
 	State steading.EnvironmentState
 	// Restart stops an environment before it starts.
 	Restart bool
-	// Awake is how long hours and idleness may not stop it. Zero: two hours, if they stop it now.
+	// Awake is how long the scheduled hours and the idle timeout are overridden. Zero means two hours if they currently keep the
+	// environment stopped.
 	Awake time.Duration
 }
 
-// Check says why the change should not be made. Only [ErrGit] may be overruled.
+// Check returns an error if the change should not be made. Only [ErrGit] may be overridden.
 func (o *Change) Check(e *steading.Environment) error {
 	switch {
 	case e.DeletionTimestamp != nil:
@@ -50,12 +51,12 @@ func (o *Change) Check(e *steading.Environment) error {
 	}
 }
 
-// Observes reports whether the platform writes the condition Observed, which came with restarts.
+// Observes reports whether the platform sets the Observed condition, which implies that it supports restarts.
 func Observes(e *steading.Environment) bool {
 	return e.Status.GetCondition(steading.ConditionObserved).Reason != ""
 }
 
-// Asleep reports whether hours or idleness stop an environment.
+// Asleep reports whether an environment is stopped because it is outside its scheduled hours or idle.
 func Asleep(e *steading.Environment) bool {
 	return e.Status.Schedule.Is(steading.ScheduleOutsideHours) || e.Status.Schedule.Is(steading.ScheduleIdle)
 }
@@ -65,7 +66,8 @@ func Stopped(e *steading.Environment) bool {
 	return e.Status.Power == steading.PowerStopped && (e.Spec.State != steading.StateRunning || Asleep(e))
 }
 
-// Waking returns the change that starts an environment which is asleep. An idle one gets ten minutes, after which use keeps it running.
+// Waking returns the change that starts a sleeping environment. An idle environment is kept running for ten minutes, after which its
+// activity keeps it running.
 func Waking(e *steading.Environment) *Change {
 	if e.Status.Schedule.Is(steading.ScheduleIdle) {
 		return &Change{State: steading.StateRunning, Awake: 10 * time.Minute}
@@ -83,7 +85,7 @@ type Patch struct {
 	} `json:"spec,omitzero"`
 }
 
-// Annotations are those that a change sets.
+// Annotations holds the annotations that a change sets.
 type Annotations struct {
 	AwakeUntil string `json:"steading.dev/awake-until,omitempty"`
 	Restart    string `json:"steading.dev/restart,omitempty"`

@@ -16,7 +16,7 @@ func IsStopped(e *steading.Environment, service string) bool {
 	return e.Annotations[names.AnnotationStopOf(service)] == "true"
 }
 
-// Needed returns the containers, and all that they depend on.
+// Needed returns the given containers and their transitive dependencies.
 func Needed(spec steading.EnvironmentSpec, containers []string) []string {
 	all := slices.Clone(containers)
 	for i := 0; i < len(all); i++ { // The list grows.
@@ -31,8 +31,8 @@ func Needed(spec steading.EnvironmentSpec, containers []string) []string {
 	return all
 }
 
-// FailedDependency returns a failed service that keeps a container from starting, or "". The container waits for that service to complete
-// or to become healthy, either directly or through other services that are waiting.
+// FailedDependency returns a failed service that prevents a container from starting, or "". The container waits for that service to
+// complete or to become healthy, either directly or through other services that are waiting.
 func FailedDependency(spec steading.EnvironmentSpec, container string, stateOf func(service string) steading.ServiceState) string {
 	all := spec.Containers()
 	find := func(name string) steading.Container {
@@ -66,7 +66,7 @@ func StateOf(e *steading.Environment, service string) steading.ServiceState {
 	return steading.ServicePending
 }
 
-// Switches say of single services whether they are to run. They have only those that change.
+// Switches maps the name of a service to whether it should run. It contains only the services whose state changes.
 type Switches map[string]bool
 
 // Stopping returns the switches that stop services.
@@ -80,7 +80,7 @@ func Stopping(e *steading.Environment, services []string) Switches {
 	return s
 }
 
-// Starting returns the switches that start services with all that they depend on. If a person has stopped the environment, the other
+// Starting returns the switches that start services together with their dependencies. If a user has stopped the environment, the other
 // services stay stopped when it starts, except those that the runtime depends on.
 func Starting(e *steading.Environment, services []string) Switches {
 	alone := e.Spec.State == steading.StateStopped
@@ -97,7 +97,7 @@ func Starting(e *steading.Environment, services []string) Switches {
 	return s
 }
 
-// StartingAll returns the switches that leave no service stopped, not even one that has left the claim.
+// StartingAll returns the switches that start every stopped service, including services that have been removed from the claim.
 func StartingAll(e *steading.Environment) Switches {
 	s := Switches{}
 	for key := range e.Annotations {
@@ -128,15 +128,15 @@ func (s Switches) Edit(e *steading.Environment) AnnotationPatch {
 		}
 		p.Metadata.Annotations[key] = new("true")
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, key, "true")
-		hold := names.AnnotationHoldOf(service) // It would keep the pod.
+		hold := names.AnnotationHoldOf(service) // A hold would keep the pod running.
 		p.Metadata.Annotations[hold] = nil
 		delete(e.Annotations, hold)
 	}
 	return p
 }
 
-// Reached reports whether the status shows each service as it was switched. A change of annotations alone leaves no other sign of
-// whether the platform has answered.
+// Reached reports whether the status shows each switched service in its requested state. For a change that only sets annotations, this is
+// the only sign that the platform has processed it.
 func (s Switches) Reached(e *steading.Environment) bool {
 	return !slices.ContainsFunc(e.Status.Services, func(seen steading.ServiceStatus) bool {
 		switch runs, switched := s[seen.Name]; {
@@ -159,7 +159,8 @@ func (s Switches) Failed(e *steading.Environment) bool {
 	})
 }
 
-// CheckRollback refuses to change single pods of an environment that runs the version before its claim's.
+// CheckRollback returns an error if the environment's last change was rolled back. Individual pods must not be replaced then, because the
+// environment runs the version before the one in its claim.
 func CheckRollback(e *steading.Environment) error {
 	if e.Status.GetCondition(steading.ConditionDeployed).Reason != steading.ReasonRolledBack {
 		return nil

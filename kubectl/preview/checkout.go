@@ -17,20 +17,20 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// trustedRef names the trusted branch in the checkout.
+// trustedRef is the local ref for the trusted branch in the checkout.
 const trustedRef = "refs/trusted"
 
 // A checkout is the working tree of the repository, or of one of its submodules.
 type checkout struct {
-	// dir is the working tree, and gitDir lies outside it. Git's own files differ in each job, and would change every image that
-	// copies the whole tree.
+	// dir is the working tree, and gitDir is outside it. Git's own files differ in each job, and would change every image that copies the
+	// whole tree.
 	dir, gitDir string
 	remote      forge.Remote
-	// trusted is the revision whose submodules may be fetched. For a submodule, it is the commit that the trusted branch has.
+	// trusted is the revision whose submodules may be fetched. For a submodule, it is the commit that the trusted branch references.
 	trusted string
 }
 
-// fetch gets the trusted branch and a commit, and checks out neither.
+// fetch fetches the trusted branch and a commit into a new checkout, but checks out neither.
 func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch, commit string) (checkout, error) {
 	dir, err := os.MkdirTemp(scratch, "")
 	if err == nil {
@@ -39,7 +39,7 @@ func fetch(ctx context.Context, scratch, name string, from forge.Remote, branch,
 	if err != nil {
 		return checkout{}, err
 	}
-	// A compose file without a name takes its folder's.
+	// A compose file without a project name uses the name of its directory.
 	c := checkout{dir: filepath.Join(dir, "tree", name), gitDir: filepath.Join(dir, "git"), remote: from, trusted: trustedRef}
 	if err := c.create(ctx, commit); err != nil {
 		return checkout{}, err
@@ -81,8 +81,8 @@ func (c checkout) empty() error {
 	return errors.Join(os.RemoveAll(c.dir), os.MkdirAll(c.dir, 0o755)) //nolint:gosec // Images get this mode. The temporary folder above it is private.
 }
 
-// download fetches revisions. The token is in no argument and no file. This command alone reads the job's settings of git, for a proxy
-// or a CA.
+// download fetches revisions. The token appears in no argument and no file. This is the only git command that reads the job's git
+// configuration, which may set a proxy or a CA.
 func (c checkout) download(ctx context.Context, revisions ...string) error {
 	login := append(furtherSetting("http."+c.remote.URL()+".extraHeader", "Authorization: "+c.remote.Authorization()), "GIT_TERMINAL_PROMPT=0")
 	args := []string{"fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", c.remote.URL()}
@@ -90,7 +90,7 @@ func (c checkout) download(ctx context.Context, revisions ...string) error {
 	return err
 }
 
-// ensure fetches a revision unless the repository has it.
+// ensure fetches a revision unless the repository already contains it.
 func (c checkout) ensure(ctx context.Context, revision string) error {
 	if _, err := c.git(ctx, withoutSettings, "cat-file", "-e", revision+"^{commit}"); err == nil {
 		return nil
@@ -98,13 +98,14 @@ func (c checkout) ensure(ctx context.Context, revision string) error {
 	return c.download(ctx, revision)
 }
 
-// furtherSetting returns the variables that add a setting of git to those in the job's variables, where a pool names its CA.
+// furtherSetting returns the environment variables that append a git setting to those in the job's GIT_CONFIG_* variables, where a runner
+// pool sets its CA.
 func furtherSetting(key, value string) []string {
-	n, _ := strconv.Atoi(os.Getenv("GIT_CONFIG_COUNT")) // Without it there are none.
+	n, _ := strconv.Atoi(os.Getenv("GIT_CONFIG_COUNT")) // Unset means zero settings.
 	return []string{fmt.Sprintf("GIT_CONFIG_COUNT=%d", n+1), fmt.Sprintf("GIT_CONFIG_KEY_%d=%s", n, key), fmt.Sprintf("GIT_CONFIG_VALUE_%d=%s", n, value)}
 }
 
-// withoutSettings keeps a pull request's .gitattributes from starting the job's filters.
+// withoutSettings disables the job's git configuration, so that a pull request's .gitattributes cannot run the job's filters.
 var withoutSettings = []string{"GIT_CONFIG_NOSYSTEM=1", "GIT_CONFIG_GLOBAL=" + os.DevNull, "GIT_CONFIG_COUNT=0"}
 
 // switchTo replaces the working tree with a revision and its submodules. It returns this checkout and those of the submodules, and a
@@ -123,7 +124,7 @@ func (c checkout) switchTo(ctx context.Context, revision string) (all []checkout
 	return append([]checkout{c}, submodules...), missing, err
 }
 
-// removeEscapes removes each link that leads out of the tree. Whatever then follows a path in it stays in it.
+// removeEscapes removes each symlink that points outside the working tree, so that no path in the tree can resolve to a file outside it.
 func (c checkout) removeEscapes() (removed []string, _ error) {
 	root, err := os.OpenRoot(c.dir)
 	if err != nil {
@@ -144,12 +145,12 @@ func (c checkout) removeEscapes() (removed []string, _ error) {
 	return removed, err
 }
 
-// relative removes the job's temporary folder from the paths in a text, whose readers know only the repository.
+// relative removes the job's temporary directory from the paths in a text, so that they are relative to the repository.
 func (c checkout) relative(text string) string {
 	return strings.ReplaceAll(text, c.dir+string(filepath.Separator), "")
 }
 
-// git returns the records of the command's output, each of which ends in a zero byte.
+// git runs a git command, and returns the NUL-terminated records of its output.
 func (c checkout) git(ctx context.Context, variables []string, args ...string) ([]string, error) {
 	cmd := exec.CommandContext(ctx, "git", args...) //nolint:gosec // No argument is the pull request's, but for the checked IDs of commits.
 	var stderr bytes.Buffer

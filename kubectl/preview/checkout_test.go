@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// history makes a repository whose pull request tries to get at the job's file $PRIVATE and at its variable of that name.
+// history is a script that creates a repository whose pull request tries to read the job's file $PRIVATE and the job's variable of that
+// name.
 const history = `
 repository shop
 mkdir web conf keys
@@ -53,7 +54,7 @@ func TestAPullRequestGivesOnlySource(t *testing.T) {
 	t.Setenv("PRIVATE", jobFile(t, "key", "STOLEN=private"))
 	state := forge.State{Head: f.run(history)}
 	t.Setenv("GIT_CONFIG_GLOBAL", jobFile(t, "gitconfig", "[filter \"job\"]\nsmudge = echo private\n"))
-	// The job's variables have a setting without which the fetch fails, as a pool's CA is.
+	// The job's variables contain a git setting that the fetch needs, like the CA of a runner pool.
 	must(t, os.Rename(filepath.Join(f.root, "acme"), filepath.Join(f.root, "moved")))
 	t.Setenv("GIT_CONFIG_COUNT", "1")
 	t.Setenv("GIT_CONFIG_KEY_0", "url.file://"+f.root+"/moved.insteadOf")

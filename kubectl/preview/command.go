@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command preview.
+// Command returns the preview command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c, Settings: settings.Settings{
 		Access: string(steading.AccessTeam), Isolated: true, Wake: new(true), StopAfterIdle: "2h", ExpireAfter: "14d",

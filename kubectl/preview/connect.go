@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// connect returns who acts on the platform. An invitation signs in for this job alone, and the session stays in memory.
+// connect returns the client for the platform. With an invitation it signs in for this job only, and keeps the session in memory.
 func (o *Options) connect(ctx context.Context) (*client.Client, error) {
 	if o.Invitation == "" {
 		return o.Caller, nil

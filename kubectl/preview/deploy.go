@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/up"
 )
 
-// earlierLinks returns the addresses that the preview has already. It leaves each failure for deploy to report.
+// earlierLinks returns the URLs of the existing preview. It ignores errors, which deploy reports later.
 func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
 	c, err := o.connect(ctx)
 	if err != nil {
@@ -38,7 +38,7 @@ func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
 	return chain.Addresses(e)
 }
 
-// deploy builds and runs the turn's commit, and returns the preview's addresses.
+// deploy builds and runs the turn's commit, and returns the preview's URLs.
 func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Address, error) {
 	ctx, cancel := t.untilMoved(ctx)
 	defer cancel()
@@ -64,7 +64,7 @@ func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Ad
 		o.PrivateLogs = true
 		err = o.upFor(c, t, p, log).Run(ctx)
 	}
-	if kerrors.IsAlreadyExists(err) { // Another job has created it during this one's build.
+	if kerrors.IsAlreadyExists(err) { // Another job created it during this job's build.
 		err = o.upFor(c, t, p, log).Run(ctx)
 	}
 	if err != nil {
@@ -91,11 +91,12 @@ func (o *Options) upFor(c *client.Client, t *turn, p *project.Project, log io.Wr
 			retryIfFailed(e, time.Now())
 		},
 	}
-	operation.Settings.ExpireAfter = "" // That would count from the first commit.
+	operation.Settings.ExpireAfter = "" // It would count from the first commit.
 	return operation
 }
 
-// exposed returns the services of --expose, or else each that publishes a port for HTTP, with the first such port.
+// exposed returns the services of --expose. Without that flag, it returns each service that publishes an HTTP port, with its first such
+// port.
 func (o *Options) exposed(p *project.Project) (all []string) {
 	if len(o.Expose) > 0 {
 		return o.Expose
@@ -112,7 +113,7 @@ func (o *Options) exposed(p *project.Project) (all []string) {
 	return all
 }
 
-// awaitLinks waits for routes and certificates, which up does not. A reviewer may open the link at once.
+// awaitLinks waits for routes and certificates, which up does not wait for, because a reviewer may open the link immediately.
 func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.Environment, log io.Writer) ([]steading.Address, error) {
 	settled := []chain.State{chain.Good, chain.Off}
 	_, err := show.Await(ctx, c, e, o.Timeout, log, func(now *chain.Chain) bool {
@@ -123,7 +124,7 @@ func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.
 		return slices.Contains(settled, chain.StateOf(exposed)) && !chain.AwaitsCertificate(e) || chain.Fails(exposed)
 	})
 	exposed := e.Status.GetCondition(steading.ConditionExposed)
-	late := ctx.Err() == nil && chain.AwaitsCertificate(e) // That is no reason to keep the links back.
+	late := ctx.Err() == nil && chain.AwaitsCertificate(e) // Report the links even if the certificate is late.
 	if links := chain.Addresses(e); (err == nil || late) && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
 		return links, nil
 	}

@@ -6,26 +6,27 @@ import (
 	"strings"
 )
 
-// maxListed is how many lines of each section a comment shows.
+// maxListed is the maximum number of lines of each section in a comment.
 const maxListed = 10
 
-// differences lists what a preview does not have of its pull request. The pull request's author chooses the text of each line.
+// differences lists the ways in which a preview differs from its pull request. The text of each line is controlled by the pull request's
+// author.
 type differences struct {
-	// compose has the files that define the services, and whose version in the pull request is not used.
+	// compose lists the files that define the services, and whose version in the pull request is not used.
 	compose []string
-	// submodules and lfs have a path and a cause in each line.
+	// Each line of submodules and lfs contains a path and the reason why it was not fetched.
 	submodules, lfs []string
-	// links were removed, because they lead out of the repository.
+	// links lists the symlinks that were removed because they point outside the repository.
 	links []string
-	// variables are used by the compose file, and are not set.
+	// variables lists the variables that the compose file uses but that are not set.
 	variables []string
-	// fork is true if no flag would apply the pull request's compose file.
+	// fork is true for a pull request from a fork, whose compose file is never used, regardless of flags.
 	fork bool
-	// confined is true if the compose file is the pull request's, and gets only the variables that the workflow names.
+	// confined is true if the compose file comes from the pull request, and therefore gets only the variables that the workflow names.
 	confined bool
 }
 
-// variableRemedy returns how the workflow gives a variable to the compose file.
+// variableRemedy returns advice on how to pass a variable from the workflow to the compose file.
 func (d differences) variableRemedy() string {
 	if d.confined {
 		return "name the variable with `--pass-env` in the workflow, or add it to the file of `--env-file`"
@@ -54,7 +55,7 @@ func (d differences) sections() []section {
 	}, func(s section) bool { return len(s.lines) == 0 })
 }
 
-// paragraphs returns Markdown, in which the lines are blocks of code.
+// paragraphs returns the differences as Markdown, with the lines in code blocks.
 func (d differences) paragraphs() (all []string) {
 	for _, s := range d.sections() {
 		var shown []string

@@ -1,8 +1,8 @@
-// Package preview keeps an environment for a pull request, from a job of CI: the command preview.
+// Package preview implements the preview command, which runs in a CI job and maintains an environment for a pull request.
 //
-// A job looks at the pull request as it is now, and not at its event. It deploys an open one, and removes the preview of a closed one.
-// Jobs of one pull request may overlap, and take no lock: see [turn].
+// A job acts on the current state of the pull request, not on the event that triggered the job. It deploys an open pull request, and
+// removes the preview of a closed one. Jobs for the same pull request may overlap, and do not use a lock: see [turn].
 //
-// The command calls up and down, and package forge talks to the forges. There is no kind and no controller for previews: the pull
-// request is the state.
+// The command calls up and down, and uses package forge to access the forges. There is no kind and no controller for previews: the pull
+// request is the source of truth.
 package preview

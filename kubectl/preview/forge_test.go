@@ -26,7 +26,7 @@ import (
 
 const jobToken = "the-token-of-the-job"
 
-// functions are for the scripts that create repositories. The pull request is the branch "change" of acme/shop.
+// functions are shell functions for the scripts that create repositories. The pull request is the branch "change" of acme/shop.
 const functions = `
 repository() { mkdir -p "$ROOT/acme/$1.git"; cd "$ROOT/acme/$1.git"; git init -q -b main; }
 commit() { git add -A; git -c user.name=ada -c user.email=ada@example.com commit -q --allow-empty -m commit; }
@@ -41,14 +41,14 @@ submodule() { # PATH URL COMMIT
 type fakeForge struct {
 	t    *testing.T
 	root string
-	// forge has the repositories. Storage has the LFS objects, and also stands for any other host.
+	// forge serves the repositories. storage serves the LFS objects, and also represents any other host.
 	forge, storage *httptest.Server
 	options        *Options
 
 	mu sync.Mutex
 	// objects are LFS contents, by digest.
 	objects map[string]string
-	// authorized has each repository, or "storage", that got a request with credentials.
+	// authorized lists each repository, or "storage", that received a request with credentials.
 	authorized []string
 }
 

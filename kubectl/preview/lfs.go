@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// maxLFSBytes bounds the LFS files of one job, since a small commit can point to the same large object many times.
+// maxLFSBytes limits the total size of the LFS files of one job, since a small commit can point to the same large object many times.
 const maxLFSBytes = 10 << 30
 
 // An lfsFile is a pointer file in a working tree.
@@ -71,7 +71,7 @@ func (c checkout) lfsPointers(ctx context.Context) (all []lfsFile, _ error) {
 	return all, nil
 }
 
-// isPlain reports whether a path exists and has no symbolic link.
+// isPlain reports whether a path exists and contains no symlink.
 func isPlain(path string) bool {
 	resolved, err := filepath.EvalSymlinks(path)
 	return err == nil && resolved == path
@@ -95,7 +95,7 @@ func (c checkout) fetchLFSBatch(ctx context.Context, files []lfsFile) (missing [
 	return missing
 }
 
-// replaceFile keeps the file's mode. It leaves the file unchanged if write fails.
+// replaceFile replaces a file's content with the output of write, and keeps its mode. It leaves the file unchanged if write fails.
 func (c checkout) replaceFile(path string, write func(io.Writer) error) error {
 	info, err := os.Lstat(path)
 	if err != nil {

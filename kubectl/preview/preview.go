@@ -20,23 +20,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options are those of the command preview.
+// Options holds the options of the preview command.
 type Options struct {
 	terminal.Streams
-	// Caller acts unless there is an Invitation.
+	// Caller is the client to use if there is no Invitation.
 	Caller *client.Client
 	// Invitation is the link with which CI signs in, or empty.
 	Invitation string
 	Job        forge.Job
-	// Name is [TENANT/]NAME, and gets "-pr-" and the number. Default: the repository's name.
+	// Name is [TENANT/]NAME, to which "-pr-" and the pull request's number are appended. The default is the repository's name.
 	Name string
-	// Branch has the compose file. Default: the repository's default branch.
+	// Branch is the trusted branch, which provides the compose file. The default is the repository's default branch.
 	Branch string
-	// Source has paths from the repository's top, except for its EnvFiles, which are the job's.
+	// Source contains paths relative to the repository's root, except for EnvFiles, which are files of the job.
 	Source compose.Source
 	// ComposeFromPullRequest takes the compose file from the pull request, unless that comes from a fork.
 	ComposeFromPullRequest bool
-	// PassEnv names the job's variables that a pull request's compose file gets.
+	// PassEnv names the job's environment variables that are passed to a pull request's compose file.
 	PassEnv []string
 	// Expose is SERVICE[:PORT]. Default: the services that publish a port for HTTP.
 	Expose []string
@@ -44,23 +44,23 @@ type Options struct {
 	Images []string
 	// DataFrom is the environment whose newest backup a new preview starts with.
 	DataFrom string
-	// Settings has in ExpireAfter how long a preview outlives its last job.
+	// Settings describe the environment. Their ExpireAfter is how long a preview is kept after its last job.
 	Settings settings.Settings
-	// Forks also get previews. BuildSecrets gives builds the compose file's secrets and ssh.
+	// Forks enables previews for pull requests from forks. BuildSecrets passes the compose file's secrets and ssh settings to builds.
 	Forks, BuildSecrets bool
-	// PrivateLogs does not share the logs with the tenant's members.
+	// PrivateLogs disables sharing the logs with the tenant's members.
 	PrivateLogs bool
 	// Timeout bounds each wait for the platform. Zero is no limit.
 	Timeout time.Duration
 
-	// scratch is a folder that goes when the job ends.
+	// scratch is a temporary directory that is removed when the job ends.
 	scratch string
-	// connected is the caller, once the platform was needed.
+	// connected is the signed-in client. It is set when the platform is first accessed.
 	connected *client.Client
 	signOut   func()
 }
 
-// Run brings the preview, the comment and the status in line with the pull request.
+// Run updates the preview, the comment and the commit status to match the pull request.
 func (o *Options) Run(ctx context.Context) (err error) {
 	if err := o.check(); err != nil {
 		return err
@@ -70,7 +70,7 @@ func (o *Options) Run(ctx context.Context) (err error) {
 		return err
 	}
 	defer o.cleanUp()
-	if o.Job.ObeysOutput { // A build's output is the pull request's to choose.
+	if o.Job.ObeysOutput { // The pull request controls the build's output.
 		end := rand.Text()
 		terminal.Say(o.Err, "::stop-commands::"+end)
 		defer terminal.Say(o.Err, "::"+end+"::")
@@ -107,7 +107,8 @@ func (o *Options) check() error {
 	return nil
 }
 
-// follow takes turns until the pull request has stood still for one, or a newer job can be left to do the rest.
+// follow runs one turn for each state of the pull request. It returns when the pull request did not change during a turn, or when the
+// remaining work can be left to a newer job.
 func (o *Options) follow(ctx context.Context, state forge.State) error {
 	for {
 		t := &turn{job: o.Job, state: state}
@@ -119,7 +120,7 @@ func (o *Options) follow(ctx context.Context, state forge.State) error {
 		if !state.Closed {
 			o.setStatus(ctx, state.Head, forge.Canceled, "The pull request has changed", o.Job.Log)
 		}
-		if !t.mayHaveUndone && !next.Closed { // After a closing, this job's builder may be all that is left.
+		if !t.mayHaveUndone && !next.Closed { // If it was closed, this job's builder may still need removal.
 			o.sayReplaced(state.Head, next)
 			return nil
 		}
@@ -152,11 +153,11 @@ func (o *Options) take(ctx context.Context, t *turn) error {
 		n.cause = log.cause(failure, o.Invitation)
 	}
 	n.differences = t.differences
-	// A job that is canceled has a few seconds left.
+	// A canceled job still has a few seconds to report.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Minute)
 	defer cancel()
 	if err := o.report(ctx, t, n); err != nil {
-		if isSilent(failure) { // That would hide the message.
+		if isSilent(failure) { // A bare exit code would hide the message.
 			failure = nil
 		}
 		return errors.Join(failure, err)
@@ -182,15 +183,16 @@ func (o *Options) cleanUp() {
 
 // nameOf returns the name of a pull request's environment, with the tenant if that was given.
 func (o *Options) nameOf(number int) string {
-	given, _ := client.ParseEnvironment(o.Name) // It is checked, or empty.
+	given, _ := client.ParseEnvironment(o.Name) // The name is already validated, or empty.
 	name := names.ComposeEnvironment(cmp.Or(given.Name, path.Base(o.Job.Repository)) + "-pr-" + strconv.Itoa(number))
 	return path.Join("environment", given.Tenant, name)
 }
 
-// name is that of this job's environment, without its tenant.
+// name returns the name of this job's environment, without its tenant.
 func (o *Options) name() string { return path.Base(o.nameOf(o.Job.Number)) }
 
-// title names the comment and the status, of which a repository with several compose files has several.
+// title returns the title of the comment and the name of the commit status. A repository with several compose files has a comment and a
+// status for each.
 func (o *Options) title() string {
 	if o.Name == "" {
 		return "Preview"

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/up"
 )
 
-// close removes the preview, and says so in the comment.
+// close removes the preview, and updates the comment.
 func (o *Options) close(ctx context.Context, t *turn) error {
 	c, err := o.connect(ctx)
 	if err != nil {
@@ -29,7 +29,7 @@ func (o *Options) close(ctx context.Context, t *turn) error {
 	e, err := o.lookUp(ctx, c)
 	if err == nil {
 		err = t.write(ctx, func() error {
-			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.") // The links end long before the deletion. The last edit reports a failure.
+			_ = o.editComment(ctx, "**"+o.title()+"** is being removed.") // The URLs stop working long before the deletion completes. The last edit reports errors.
 			return o.remove(ctx, c, e)
 		})
 	}
@@ -40,12 +40,12 @@ func (o *Options) close(ctx context.Context, t *turn) error {
 	return errors.Join(err, t.write(ctx, func() error { return o.editComment(ctx, text) }))
 }
 
-// editComment leaves a pull request alone that has never had a preview.
+// editComment updates the preview's comment. It does not comment on a pull request that has never had a preview.
 func (o *Options) editComment(ctx context.Context, text string) error {
 	return o.Job.SetComment(ctx, forge.Comment{Key: o.commentKey(), Text: text, OnlyEdit: true})
 }
 
-// lookUp returns the preview as it is stored, or else without a UID.
+// lookUp returns the preview's stored Environment, or an empty one without a UID if it does not exist.
 func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, err := c.NewEnvironment(ctx, o.nameOf(o.Job.Number))
 	if errors.Is(err, client.ErrWhichTenant) {
@@ -66,7 +66,8 @@ func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Envir
 	}
 }
 
-// makeRoom is [Options.lookUp] once the name is free of a preview that has ended. It also removes the repository's other expired previews.
+// makeRoom is like [Options.lookUp], but first removes a preview of the same name that has expired or is being deleted. It also removes the
+// repository's other expired previews.
 func (o *Options) makeRoom(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := o.lookUp(ctx, c)
 	if err != nil {
@@ -84,7 +85,7 @@ func (o *Options) makeRoom(ctx context.Context, c *client.Client) (*steading.Env
 	return o.lookUp(ctx, c)
 }
 
-// sweep removes what expiry leaves of other previews: the claim, the Secret and the builder.
+// sweep removes the objects that remain of the repository's other expired previews: the claim, the Secret and the builder.
 func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string) error {
 	all, err := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	for _, e := range all {
@@ -98,7 +99,7 @@ func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string)
 	return err
 }
 
-// remove deletes a preview with its Secrets and its builder. Those may be there without the claim.
+// remove deletes a preview with its Secrets and its builder, which may exist even if the claim does not.
 func (o *Options) remove(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	down := up.Down{
 		Writer:    change.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout},

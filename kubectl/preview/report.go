@@ -10,13 +10,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// news is how the preview of a commit stands.
+// news is the status of a commit's preview, as it is reported on the pull request.
 type news struct {
 	outcome forge.Outcome
 	links   []steading.Address
 	// cause is the end of a failed job's output.
 	cause string
-	// differences are what the preview does not have of the commit.
+	// differences lists how the preview differs from the commit.
 	differences differences
 }
 
@@ -34,7 +34,8 @@ func (o *Options) report(ctx context.Context, t *turn, n news) error {
 	})
 }
 
-// setStatus only warns, since Gitea and Forgejo let the job of a fork comment, but not set a status.
+// setStatus sets the commit status. A failure is only a warning, since Gitea and Forgejo allow a fork's job to comment, but not to set a
+// status.
 func (o *Options) setStatus(ctx context.Context, commit string, outcome forge.Outcome, description, target string) {
 	if err := o.Job.SetStatus(ctx, commit, forge.Status{Name: o.title(), Outcome: outcome, Description: description, URL: target}); err != nil {
 		terminal.Say(o.Err, "Warning: "+err.Error())
@@ -43,7 +44,7 @@ func (o *Options) setStatus(ctx context.Context, commit string, outcome forge.Ou
 
 func (o *Options) commentKey() string { return "steading preview " + o.name() }
 
-// comment has nothing that the pull request's author chooses, except in a block of code.
+// comment returns the Markdown of the comment. Text that the pull request's author controls appears only in code blocks.
 func (o *Options) comment(commit string, n news) string {
 	head := fmt.Sprintf("**%s**: %s, commit %s", o.title(), strings.ToLower(descriptions[n.outcome]), commit)
 	if o.Job.Log != "" {
@@ -55,7 +56,7 @@ func (o *Options) comment(commit string, n news) string {
 		list = append(list, "- "+link.Name+": <"+link.URL+">")
 	}
 	if n.outcome == forge.Failure {
-		if len(parts) > 1 { // Two blocks of code in a row would be shown as one.
+		if len(parts) > 1 { // Adjacent code blocks would be merged.
 			parts = append(parts, "The job failed with:")
 		}
 		parts = append(parts, asCode(n.cause))
@@ -72,7 +73,8 @@ func (o *Options) comment(commit string, n news) string {
 	return strings.Join(parts, "\n\n")
 }
 
-// asCode indents text. Unlike a fence, no line can end that block, and none begins with one of GitLab's quick actions.
+// asCode formats text as an indented code block. Unlike with a fenced block, no line can end the block, and no line can start with a GitLab
+// quick action.
 func asCode(text string) string {
 	var lines []string
 	for line := range strings.SplitSeq(strings.TrimSpace(text), "\n") {

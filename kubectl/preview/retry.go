@@ -10,8 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// retryIfFailed makes a job a new attempt at a deployment that has failed. The platform does not deploy the same request twice, and
-// a restart of any service changes the request.
+// retryIfFailed sets restart annotations so that this job retries a failed deployment. The platform does not deploy the same request twice,
+// and restarting any service changes the request.
 func retryIfFailed(e *steading.Environment, now time.Time) {
 	rolledBack := e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack
 	if !rolledBack && e.Status.Phase != steading.EnvironmentFailed {

@@ -11,7 +11,8 @@ import (
 	"strings"
 )
 
-// A snapshot has files of the trusted branch, by their paths from the top of the repository. A file that does not exist is nil.
+// A snapshot holds files of the trusted branch, keyed by their path relative to the repository's root. The value is nil for a file that
+// does not exist.
 type snapshot map[string]*savedFile
 
 type savedFile struct {
@@ -19,7 +20,7 @@ type savedFile struct {
 	mode    fs.FileMode
 }
 
-// save reads files of the working tree. It skips the paths outside the tree, which are the job's.
+// save reads files of the working tree into a snapshot. It skips paths outside the tree, which belong to the job.
 func (c checkout) save(paths []string) (snapshot, error) {
 	root, err := os.OpenRoot(c.dir)
 	if err != nil {
@@ -55,7 +56,8 @@ func (s snapshot) changedIn(other snapshot) (changed []string) {
 	return changed
 }
 
-// restore writes the saved files back, in place of whatever the pull request has at their paths or on the way to them.
+// restore writes the saved files back. It replaces anything that the pull request has put at their paths or in place of their parent
+// directories.
 func (c checkout) restore(s snapshot) error {
 	root, err := os.OpenRoot(c.dir)
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// variableCommit has the pull request's commit, for the compose file.
+// variableCommit is the variable that passes the pull request's commit to the compose file.
 const variableCommit = "STEADING_COMMIT"
 
 // readProject fetches the pull request, and reads the compose file that applies to it. It also returns how the result differs from the
@@ -74,7 +74,7 @@ func (o *Options) variables(commit string) map[string]string {
 	return all
 }
 
-// readOwn reads the compose file of a commit.
+// readOwn checks out a commit, and reads that commit's own compose file.
 func (c checkout) readOwn(ctx context.Context, source compose.Source, commit string, d *differences) (*project.Project, error) {
 	checkouts, missing, err := c.switchTo(ctx, commit)
 	if err != nil {
@@ -87,14 +87,14 @@ func (c checkout) readOwn(ctx context.Context, source compose.Source, commit str
 	return c.load(ctx, source, "the pull request")
 }
 
-// readTrusted reads the compose file, with all that it includes, while the checkout has the trusted branch. Then the same folder gets the
-// commit's files, so the paths of contexts and mounts lead to those.
+// readTrusted checks out the trusted branch, and reads its compose file with everything that the file includes. It then checks out the
+// commit in the same directory, so that build contexts and mounts refer to the commit's files.
 func (c checkout) readTrusted(ctx context.Context, source compose.Source, commit string, d *differences) (*project.Project, error) {
 	_, missing, err := c.switchTo(ctx, trustedRef)
 	if err != nil {
 		return nil, err
 	}
-	d.submodules = missing // They may be why the compose file cannot be read.
+	d.submodules = missing // They may explain an unreadable compose file.
 	p, err := c.load(ctx, source, "the trusted branch")
 	if err != nil {
 		return nil, err
@@ -128,7 +128,7 @@ func (c checkout) readTrusted(ctx context.Context, source compose.Source, commit
 	return p, nil
 }
 
-// complete removes the links that lead out of the working tree, and fetches its LFS files.
+// complete removes the symlinks that point outside the working tree, and fetches the tree's LFS files.
 func (c checkout) complete(ctx context.Context, checkouts []checkout, d *differences) (err error) {
 	d.links, err = c.removeEscapes()
 	if err != nil {
@@ -141,7 +141,7 @@ func (c checkout) complete(ctx context.Context, checkouts []checkout, d *differe
 	return err
 }
 
-// load reads the compose files of the working tree. It looks for none above it, where other jobs write.
+// load reads the compose files of the working tree. It does not search parent directories, because other jobs can write to them.
 func (c checkout) load(ctx context.Context, source compose.Source, origin string) (*project.Project, error) {
 	given := source.Files
 	source.Files = nil
@@ -181,7 +181,7 @@ func (c checkout) defaultFiles(source compose.Source) (all []string) {
 	return all
 }
 
-// first returns the path of the first file that the checkout has, or none.
+// first returns the path of the first of the named files that exists in the checkout, or nil.
 func (c checkout) first(names []string) []string {
 	for _, name := range names {
 		file := filepath.Join(c.dir, name)

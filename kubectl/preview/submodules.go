@@ -13,7 +13,7 @@ import (
 
 var errUnlisted = errors.New("the trusted branch does not list it, so it is fetched only after the merge")
 
-// addSubmodules checks out the submodules of a revision. The revision chooses only their commits. Their URLs come from the trusted
+// addSubmodules checks out the submodules of a revision. Only their commits are taken from that revision. Their URLs come from the trusted
 // revision, so a pull request cannot direct the job's token to another repository.
 func (c checkout) addSubmodules(ctx context.Context, revision string) (all []checkout, missing []string, _ error) {
 	commits, err := c.gitlinks(ctx, revision)
@@ -38,10 +38,10 @@ func (c checkout) addSubmodules(ctx context.Context, revision string) (all []che
 	return all, missing, ctx.Err()
 }
 
-// A submodule is an entry of the trusted revision.
+// A submodule is the URL and commit of a submodule in the trusted revision.
 type submodule struct{ url, commit string }
 
-// addSubmodule leaves an empty folder if it fails.
+// addSubmodule checks out one submodule. If that fails, it leaves an empty directory.
 func (c checkout) addSubmodule(ctx context.Context, path, commit string, trusted submodule) ([]checkout, []string, error) {
 	if trusted.url == "" {
 		return nil, nil, errUnlisted
@@ -54,7 +54,7 @@ func (c checkout) addSubmodule(ctx context.Context, path, commit string, trusted
 		dir: filepath.Join(c.dir, path), gitDir: filepath.Join(c.gitDir, "modules", fmt.Sprintf("%.8x", sha256.Sum256([]byte(path)))),
 		remote: remote, trusted: trusted.commit,
 	}
-	// Where file names ignore case, a link can take the place of a folder on this path.
+	// On a case-insensitive file system, a symlink can replace a directory on this path.
 	if !filepath.IsLocal(path) || !isPlain(sub.dir) {
 		return nil, nil, errors.New("its path is not a folder of the repository")
 	}
@@ -87,7 +87,7 @@ func (c checkout) trustedSubmodules(ctx context.Context) (map[string]submodule, 
 	if err != nil {
 		return nil, err
 	}
-	// This fails if the revision has no valid .gitmodules, which then lists nothing.
+	// This fails if the revision has no valid .gitmodules, in which case no submodules are listed.
 	entries, _ := c.git(ctx, withoutSettings, "config", "--no-includes", "-z", "--list", "--blob", c.trusted+":.gitmodules")
 	settings := map[string]string{}
 	for _, entry := range entries {

@@ -14,25 +14,25 @@ import (
 )
 
 const (
-	// A comment shows maxLines of the output, and maxLine characters of each.
+	// A comment shows at most maxLines lines of the output, and maxLine characters of each line.
 	maxLines = 40
 	maxLine  = 300
-	// maxKept bytes of the output are searched for those lines.
+	// maxKept is the number of bytes at the end of the output that are retained to find those lines.
 	maxKept = 64 << 10
 	// minSecret is the length of the shortest value that is masked. Shorter ones occur by chance.
 	minSecret = 4
 )
 
-// progress matches the lines with which up waits. They repeat the cause that follows them.
+// progress matches the progress lines that up prints while it waits. They duplicate the error that follows them.
 var progress = regexp.MustCompile(`(?m)^ *(\d+[hms])+  .*\n`)
 
-// A tail passes a job's output on, and keeps the end of it.
+// A tail forwards a job's output, and retains the end of it.
 type tail struct {
 	to io.Writer
 
 	mu   sync.Mutex
 	kept []byte
-	// cut is true once the beginning is gone.
+	// cut is true once the beginning of the output has been discarded.
 	cut     bool
 	secrets []string
 }
@@ -46,7 +46,7 @@ func newTail(to io.Writer) *tail {
 	return t
 }
 
-// maskIfSecret keeps a variable's value out of the comment. CI masks its secrets only in its own log.
+// maskIfSecret masks a variable's value in the comment if it looks like a secret. CI masks its secrets only in its own log.
 func (t *tail) maskIfSecret(name, value string) {
 	if compose.LooksSecret(name, value) {
 		t.secrets = append(t.secrets, value)
@@ -64,7 +64,8 @@ func (t *tail) Write(p []byte) (int, error) {
 	return t.to.Write(p)
 }
 
-// cause returns the last lines and the failure's message, without the secrets that it knows and those that it is given.
+// cause returns the last lines of the output and the failure's message. It masks the secrets that were registered, and those that are
+// passed to it.
 func (t *tail) cause(failure error, secrets ...string) string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -78,7 +79,7 @@ func (t *tail) cause(failure error, secrets ...string) string {
 	}
 	var parts []string
 	for _, secret := range slices.Concat(t.secrets, secrets) {
-		parts = append(parts, strings.Split(secret, "\n")...) // Each line of a log has a prefix.
+		parts = append(parts, strings.Split(secret, "\n")...) // Mask line by line, since log lines are prefixed.
 	}
 	slices.SortFunc(parts, func(a, b string) int { return cmp.Compare(len(b), len(a)) })
 	for _, part := range parts {
@@ -96,5 +97,5 @@ func (t *tail) cause(failure error, secrets ...string) string {
 	return strings.Join(lines, "\n")
 }
 
-// isSilent reports whether an error is only an exit code, since its cause has been printed.
+// isSilent reports whether an error is only an exit code, whose cause has already been printed.
 func isSilent(err error) bool { return errors.As(err, new(interface{ ExitStatus() int })) }

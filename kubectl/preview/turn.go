@@ -10,29 +10,30 @@ import (
 	"github.com/steading-dev/steading/kubectl/forge"
 )
 
-// askEvery is how soon a job notices that its build is no longer wanted.
+// askEvery is the interval at which a job polls the pull request to detect that its build is obsolete.
 const askEvery = 15 * time.Second
 
 var errMoved = errors.New("the pull request has changed")
 
 // A turn is a job's work for one state of the pull request.
 //
-// The newest state wins because each write stands between two questions to the forge. If the first finds a newer state, nothing is written.
-// If only the second does, the write may have undone that of a faster job, so this job does the newer state's work too.
+// Each write checks the pull request before and after it, so the newest state always wins. If the first check finds a newer state, nothing
+// is written. If only the second check does, the write may have overwritten that of a faster job, so this job also does the work for the
+// newer state.
 type turn struct {
 	job   forge.Job
 	state forge.State
-	// mayHaveUndone is set if the pull request has changed during a write.
+	// mayHaveUndone is true if the pull request changed during a write, which may therefore have overwritten a newer job's write.
 	mayHaveUndone bool
-	// differences are known once the commit is fetched.
+	// differences is set once the commit has been fetched.
 	differences differences
 
 	mu sync.Mutex
-	// newer is nil while the state holds.
+	// newer is the newer state of the pull request, or nil while the state is unchanged.
 	newer *forge.State
 }
 
-// successor returns the state that has ended the turn, if one has.
+// successor returns the newer state that superseded the turn, if there is one.
 func (t *turn) successor() (forge.State, bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -57,20 +58,20 @@ func (t *turn) check(ctx context.Context) error {
 	return errMoved
 }
 
-// write runs a change of the environment or the comment.
+// write runs a change to the environment or the comment, and checks the pull request's state before and after it.
 func (t *turn) write(ctx context.Context, change func() error) error {
 	if err := t.check(ctx); err != nil {
 		return err
 	}
 	failure := change()
-	err := t.check(context.WithoutCancel(ctx)) // A write that was cut short may have arrived.
+	err := t.check(context.WithoutCancel(ctx)) // A canceled write may still have been applied.
 	if errors.Is(err, errMoved) {
 		t.mayHaveUndone = true
 	}
 	return errors.Join(failure, err)
 }
 
-// untilMoved returns a context that ends with the turn, which frees the builder for the newer job.
+// untilMoved returns a context that is canceled when the pull request changes, which frees the builder for the newer job.
 func (t *turn) untilMoved(ctx context.Context) (context.Context, context.CancelFunc) {
 	ctx, cancel := context.WithCancel(ctx)
 	go func() {

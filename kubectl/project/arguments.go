@@ -15,14 +15,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A Subject is what the arguments of a command such as logs mean.
+// A Subject is the environment and services that the arguments of a command such as logs refer to.
 type Subject struct {
 	Environment *steading.Environment
 	// Rest are the arguments after the environment, such as services.
 	Rest []string
-	// InFolder is true if the environment was not named, and is that of the project in the current folder.
+	// InFolder is true if the environment was not named, but derived from the project in the current directory.
 	InFolder bool
-	// Project is that of the current folder. It is nil if the arguments were resolved without it.
+	// Project is the project in the current directory. It is nil if the arguments were resolved without it.
 	Project *Project
 }
 
@@ -31,8 +31,9 @@ type UnreadError struct{ error }
 
 func (e UnreadError) Unwrap() error { return e.error }
 
-// Find reads [ENVIRONMENT] [SERVICE...]. A first argument that [Project.MeansService] is no environment, and the environment is then
-// the project's. If the project has none yet, the error is a [NotUpError], and the subject lacks only its environment.
+// Find resolves the arguments [ENVIRONMENT] [SERVICE...]. If [Project.MeansService] is true for the first argument, that argument is a
+// service and the project's environment is used. If the project has no environment yet, the error is a [NotUpError], and only the Subject's
+// Environment is unset.
 func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes io.Writer) (Subject, error) {
 	if len(args) == 0 {
 		p, e, err := f.environment(ctx, c)
@@ -56,7 +57,7 @@ func (f *Files) Find(ctx context.Context, c *client.Client, args []string, notes
 	s, err := named(ctx, c, args)
 	s.Project = p
 	if !isOwn(ctx, c, s.Environment) {
-		// The environment may have services that these files lack, as after up -f.
+		// The environment may have services that these files do not define, for example after up -f.
 		if e, _ := p.Environment(ctx, c); e != nil && HasService(e, args[0]) {
 			return Subject{Environment: e, Rest: args, InFolder: true, Project: p}, nil
 		}
@@ -72,7 +73,8 @@ func named(ctx context.Context, c *client.Client, args []string) (Subject, error
 	return Subject{Environment: e, Rest: args[1:]}, err
 }
 
-// namedWithout is for a folder whose project could not be read. If it has one, a lone name may be a service of it.
+// namedWithout resolves the arguments when the directory's project could not be read. If the directory does contain a project, a single
+// name may be one of its services.
 func namedWithout(ctx context.Context, c *client.Client, args []string, unread error) (Subject, error) {
 	s, err := named(ctx, c, args)
 	switch {
@@ -88,8 +90,8 @@ func namedWithout(ctx context.Context, c *client.Client, args []string, unread e
 	}
 }
 
-// MeansService reports whether a word is a service of the project. It is, unless an environment of the caller's own has that name, and
-// notes then gets a warning.
+// MeansService reports whether a word refers to a service of the project. If one of the caller's own environments has the same name, that
+// environment takes precedence, and a warning is written to notes.
 func (p *Project) MeansService(ctx context.Context, c *client.Client, word string, notes io.Writer) (bool, error) {
 	if !p.Has(word) {
 		return false, nil
@@ -112,16 +114,16 @@ func (p *Project) MeansService(ctx context.Context, c *client.Client, word strin
 	return err == nil, err
 }
 
-// Has reports whether the compose file has a service, whatever its profiles.
+// Has reports whether the compose file defines a service, regardless of its profiles.
 func (p *Project) Has(service string) bool { return slices.Contains(p.Services(), service) }
 
-// HasService reports whether a service or the runtime of an environment has a name or an alias.
+// HasService reports whether name is the name or an alias of one of an environment's services, or of its runtime.
 func HasService(e *steading.Environment, name string) bool {
 	return slices.ContainsFunc(e.Spec.Members(), func(m steading.Service) bool { return m.Name == name || slices.Contains(m.Aliases, name) })
 }
 
-// Named reads [ENVIRONMENT] for a command that takes a whole environment. It returns the name as it is, or without one that of the
-// project's environment. It refuses a name that means a service.
+// Named resolves the argument [ENVIRONMENT] for a command that acts on a whole environment. It returns the given name, or the name of the
+// project's environment if there is no argument. It rejects a name that refers to a service.
 func Named(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if len(args) == 0 {
 		return Around(ctx, c, nil)
@@ -140,8 +142,8 @@ func Named(ctx context.Context, c *client.Client, args []string) (string, error)
 	}
 }
 
-// Around is [Named] for a command that only reads, and shows a service with the environment around it. KIND NAME is KIND/NAME, as with
-// kubectl get.
+// Around is like [Named], but for a read-only command: the name of a service resolves to the environment that contains it. As with kubectl
+// get, KIND NAME is the same as KIND/NAME.
 func Around(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if name := strings.Join(args, "/"); len(args) > 0 {
 		p := projectFor(ctx, name)
@@ -162,13 +164,14 @@ func Around(ctx context.Context, c *client.Client, args []string) (string, error
 	return client.ArgumentFor(e), nil
 }
 
-// WholeOnly is the error for a service's name where only an environment's can stand.
+// WholeOnly returns the error for a service's name that was given to a command that accepts only an environment.
 func WholeOnly(service string) error {
 	return terminal.UsageError(fmt.Sprintf("%s is a service of this project, and this command takes a whole environment: "+
 		"leave the name out, or write TENANT/%[1]s for an environment of that name", service))
 }
 
-// projectFor returns the project of the current folder, or nil if there is none or it has no say in what a word means.
+// projectFor returns the project of the current directory. It returns nil if there is none, or if word contains a slash and so cannot be a
+// service.
 func projectFor(ctx context.Context, word string) *Project {
 	if strings.Contains(word, "/") {
 		return nil
@@ -177,7 +180,8 @@ func projectFor(ctx context.Context, word string) *Project {
 	return p
 }
 
-// environment returns the folder's project and its environment. A folder with a compose file may have brought up only its dev container.
+// environment returns the directory's project and its environment. It falls back to the dev container, because in a directory with a
+// compose file only the dev container may have been deployed.
 func (f *Files) environment(ctx context.Context, c *client.Client) (*Project, *steading.Environment, error) {
 	p, err := f.Read(ctx)
 	if errors.Is(err, compose.ErrNoFile) {
@@ -197,14 +201,14 @@ func (f *Files) environment(ctx context.Context, c *client.Client) (*Project, *s
 	return p, e, err
 }
 
-// A NotUpError names the environment that a project would have.
+// A NotUpError means that a project has no environment yet. Its value is the name that the environment would have.
 type NotUpError string
 
 func (e NotUpError) Error() string {
 	return fmt.Sprintf("this project has no environment %s: run kubectl steading up, or name one as TENANT/NAME", string(e))
 }
 
-// Environment returns the one that up would change if it were given no name.
+// Environment returns the environment that up would change if it were given no name.
 func (p *Project) Environment(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := Target{Project: p.Name, Folder: p.Folder}.Lookup(ctx, c)
 	switch {

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Remember makes the named environment the one that commands in the project's folder mean from now on. A colleague's is not
-// remembered, so that it has to be named each time.
+// Remember stores the named environment as the default for later commands in the project's directory. A colleague's environment is not
+// stored, so that it has to be named each time.
 func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Environment, notes io.Writer) {
 	if t.Name == "" || c.Colleague(ctx, e) != "" {
 		return
@@ -38,8 +38,8 @@ func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Envi
 	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", client.NameOf(e))
 }
 
-// recalled returns the environment that the checkout remembers, or "". That may have been deleted: a second down --volumes then finds
-// nothing, and not the environment with the default name.
+// recalled returns the name of the environment that is stored for the checkout, or "". It returns the name even if that environment was
+// deleted, so that a second down --volumes finds nothing instead of the environment with the default name.
 func (t Target) recalled(ctx context.Context, c *client.Client) string {
 	file, err := t.recordFile(ctx, c)
 	if err != nil {
@@ -57,8 +57,8 @@ func (t Target) recalled(ctx context.Context, c *client.Client) string {
 	return text
 }
 
-// withTenant adds the tenant to the name that the checkout remembers, for a caller with several tenants. Once that environment is deleted,
-// the bare name would otherwise find its namesake in another tenant.
+// withTenant adds the tenant to name if that is the name stored for the checkout and the caller has several tenants. Otherwise, once that
+// environment is deleted, the bare name could match an environment in another tenant.
 func (t Target) withTenant(ctx context.Context, c *client.Client, name string) string {
 	remembered := t.recalled(ctx, c)
 	if !strings.HasSuffix(remembered, "/"+name) {
@@ -70,7 +70,8 @@ func (t Target) withTenant(ctx context.Context, c *client.Client, name string) s
 	return remembered
 }
 
-// recordFile is one for each folder, project, platform and user. It lies outside the folder, where git and the sync would find it.
+// recordFile returns the file that stores the checkout's environment. There is one for each directory, project, platform and user. It is
+// outside the project's directory, so that git and the sync do not pick it up.
 func (t Target) recordFile(ctx context.Context, c *client.Client) (string, error) {
 	settings, err := os.UserConfigDir()
 	if err != nil {

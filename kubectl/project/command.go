@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// InFolder applies [Named] to a command whose first argument is an environment. If the command's check of its arguments misses one,
-// it gets the project's environment.
+// InFolder wraps a command whose first argument is an environment, and resolves that argument with [Named]. If the command's argument
+// validation shows that the argument is missing, the project's environment is inserted.
 func InFolder(c *client.Client, cmd *cobra.Command) *cobra.Command {
 	check, run := cmd.Args, cmd.RunE
 	cmd.Args = func(cmd *cobra.Command, args []string) error {
@@ -22,7 +22,7 @@ func InFolder(c *client.Client, cmd *cobra.Command) *cobra.Command {
 		given := 1
 		if check(cmd, args) != nil {
 			given = 0
-		} else if len(args) == 0 { // The command needs none.
+		} else if len(args) == 0 { // The command's argument is optional.
 			return run(cmd, args)
 		}
 		name, err := Named(cmd.Context(), c, args[:given])

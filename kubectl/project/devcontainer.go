@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/devcontainer"
 )
 
-// findDevContainer returns the devcontainer.json to use, or "". A compose file in this folder goes first, unless a dev container is asked for.
+// findDevContainer returns the devcontainer.json to use, or "". A compose file in this directory takes precedence, unless a dev container
+// is requested.
 func (f *Files) findDevContainer() (string, error) {
 	if f.DevContainer != "" {
 		if len(f.Compose.Files) > 0 {
@@ -51,7 +52,7 @@ func (f *Files) readDevContainer(ctx context.Context, path string) (*Project, er
 		return nil, err
 	}
 	p := &Project{
-		Name:         filepath.Base(file.Workspace) + "-dev", // The compose file of the same folder is another environment.
+		Name:         filepath.Base(file.Workspace) + "-dev", // The directory's compose file gets a separate environment.
 		Folder:       file.Workspace,
 		Files:        []string{file.Path},
 		Compose:      plan.Project,

@@ -16,22 +16,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A Target says which environment a command in a project's folder means.
+// A Target identifies the environment that a command in a project's directory acts on.
 type Target struct {
-	// Project and Folder are the project's. They may be empty if Name is set.
+	// Project and Folder are the project's name and directory. They may be empty if Name is set.
 	Project, Folder string
-	// Name is the environment as the caller has named it. Default: the one that the checkout remembers, or else it is called as the
-	// project, and a member's also as the member.
+	// Name is the environment that the caller named. The default is the environment stored for the checkout, or else one named after the
+	// project. For a member, that name also includes the member's name.
 	Name string
-	// Force takes the environment even if git, another project or a colleague has made it.
+	// Force uses the environment even if it comes from git, another project or a colleague.
 	Force bool
 	// GetsSecrets is true for a command that sends the project's secret values.
 	GetsSecrets bool
-	// IsMember tells members from owners, for a command that can do so without a further request. Default: an access review.
+	// IsMember reports whether the caller is a member rather than an owner. A command sets it if it can determine that without another
+	// request. The default is an access review.
 	IsMember func(context.Context, *steading.Environment) bool
 }
 
-// Empty returns the environment without a spec and a UID. It does not look whether the environment exists.
+// Empty returns the target as an Environment without a spec or a UID. It does not check whether the environment exists.
 func (t Target) Empty(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	if t.Name == "" {
 		t.Name = t.recalled(ctx, c)
@@ -39,7 +40,8 @@ func (t Target) Empty(ctx context.Context, c *client.Client) (*steading.Environm
 	return c.NewEnvironment(ctx, t.name())
 }
 
-// locate is [Target.Empty], but a caller with several tenants need not name the one in which their environment of the project is.
+// locate is like [Target.Empty], but for a caller with several tenants it also finds the tenant that contains the caller's environment for
+// the project.
 func (t Target) locate(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, err := c.NewEnvironment(ctx, t.name())
 	if !errors.Is(err, client.ErrWhichTenant) {
@@ -54,7 +56,7 @@ func (t Target) locate(ctx context.Context, c *client.Client) (*steading.Environ
 		candidates = append(candidates, names.PersonalEnvironment(t.Project, c.UserName(ctx)))
 	}
 	for _, name := range candidates {
-		namesakes, _ := c.Claims(ctx, scope, client.Environments, name) // Without them the caller names the tenant.
+		namesakes, _ := c.Claims(ctx, scope, client.Environments, name) // On error, the caller has to name the tenant.
 		namesakes = slices.DeleteFunc(namesakes, func(claim client.Claim) bool {
 			e, ok := claim.(*steading.Environment)
 			return !ok || e.Annotations[names.AnnotationProject] != t.Project || c.Colleague(ctx, e) != ""
@@ -73,7 +75,7 @@ func (t Target) locate(ctx context.Context, c *client.Client) (*steading.Environ
 
 func (t Target) name() string { return cmp.Or(t.Name, names.ComposeEnvironment(t.Project)) }
 
-// Lookup returns the environment as it is stored, or else without a spec and a UID.
+// Lookup returns the stored environment, or one without a spec or a UID if it does not exist.
 func (t Target) Lookup(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	empty, e, err := t.read(ctx, c)
 	if empty != nil && kerrors.IsNotFound(err) {
@@ -82,7 +84,8 @@ func (t Target) Lookup(ctx context.Context, c *client.Client) (*steading.Environ
 	return e, err
 }
 
-// read returns the environment without a spec, if it can be named, and as it is stored.
+// read returns the environment in two forms: empty, which is set whenever the name can be determined, and stored, as it is read from the
+// API server.
 func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *steading.Environment, err error) {
 	if t.Name == "" {
 		t.Name = t.recalled(ctx, c)
@@ -95,7 +98,7 @@ func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *stea
 	return empty, stored, err
 }
 
-// ToChange is [Target.Lookup], and refuses an environment that is not the caller's to change.
+// ToChange is like [Target.Lookup], but rejects an environment that comes from git, another project or a colleague.
 func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := t.Lookup(ctx, c)
 	if err != nil || e.UID == "" || t.Force {
@@ -112,13 +115,13 @@ func (t Target) ToChange(ctx context.Context, c *client.Client) (*steading.Envir
 	}
 }
 
-// ForSecrets returns [Target.Empty], for a command that writes only the Secrets. The claim may be git's, or not exist yet, but a
-// colleague's has to be named.
+// ForSecrets returns [Target.Empty] for a command that writes only the Secrets. The claim may be managed by git or not exist yet, but a
+// colleague's environment has to be named explicitly.
 func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Writer) (*steading.Environment, error) {
 	switch empty, e, err := t.read(ctx, c); {
 	case empty == nil:
 		return nil, err
-	case kerrors.IsNotFound(err), kerrors.IsForbidden(err): // A CI job may have rights to Secrets alone.
+	case kerrors.IsNotFound(err), kerrors.IsForbidden(err): // A CI job may have permissions only for Secrets.
 		return empty, nil
 	case err != nil:
 		return nil, err
@@ -131,8 +134,9 @@ func (t Target) ForSecrets(ctx context.Context, c *client.Client, notes io.Write
 	}
 }
 
-// find reads the environment. For a member who has named none, it renames empty to the member's own default, unless the
-// environment with the project's name is that member's, or the member has only one that was handed over.
+// find reads the environment. If a member has not named one, find renames empty to the member's personal default, unless the environment
+// with the project's name belongs to that member. If the personal environment does not exist, it uses the only environment that was handed
+// over to the member.
 func (t Target) find(ctx context.Context, c *client.Client, empty *steading.Environment) (*steading.Environment, error) {
 	e, err := client.Get[steading.Environment](ctx, c, client.RefOf(empty))
 	if t.Name != "" || err != nil && !kerrors.IsNotFound(err) || isOwn(ctx, c, e) || !t.isMember(ctx, c, empty) {
@@ -162,7 +166,7 @@ func isOwn(ctx context.Context, c *client.Client, e *steading.Environment) bool 
 	return e != nil && client.PersonOf(e) == c.UserName(ctx)
 }
 
-// checkPerson refuses a colleague's environment unless the caller has named it, since a team's checkouts all have the same name.
+// checkPerson rejects a colleague's environment unless the caller has named it, since all of a team's checkouts have the same project name.
 func (t Target) checkPerson(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	if t.Name != "" || t.Force {
 		return t.checkRecipient(ctx, c, e)
@@ -170,7 +174,7 @@ func (t Target) checkPerson(ctx context.Context, c *client.Client, e *steading.E
 	switch by := c.Colleague(ctx, e); by {
 	case "":
 		return nil
-	case e.Spec.Person: // It may have been handed over, and naming it grants nothing.
+	case e.Spec.Person: // It may have been handed over, and naming it grants no access.
 		return fmt.Errorf("%s belongs to %s: give a name of your own, such as %s-mine", client.NameOf(e), by, t.Project)
 	default:
 		return fmt.Errorf("%s was created by %s: give a name of your own, such as %s-mine, or write %[1]s to share it", client.NameOf(e), by, e.Name)

@@ -6,7 +6,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// AddFlags adds the flags that say what to read. Most are those of docker compose. Call it after the command's own flags that have letters.
+// AddFlags adds the flags that select the files to read. Most are the same as in docker compose. Call it after adding the command's own
+// flags that have shorthands.
 func (f *Files) AddFlags(cmd *cobra.Command) {
 	AddSourceFlags(cmd, &f.Compose)
 	flags := cmd.Flags()
@@ -18,7 +19,7 @@ func (f *Files) AddFlags(cmd *cobra.Command) {
 func AddSourceFlags(cmd *cobra.Command, s *compose.Source) {
 	flags := cmd.Flags()
 	short := "f"
-	if flags.ShorthandLookup(short) != nil { // It is --follow for logs.
+	if flags.ShorthandLookup(short) != nil { // For logs, -f is --follow.
 		short = ""
 	}
 	flags.StringArrayVarP(&s.Files, "file", short, nil, "Compose `FILE`, or - for standard input (repeatable)")
@@ -27,7 +28,7 @@ func AddSourceFlags(cmd *cobra.Command, s *compose.Source) {
 	flags.StringVar(&s.Dir, "project-directory", "", "`FOLDER` in which relative paths begin (default: that of the first file)")
 }
 
-// AddDevContainerFlags adds the flags that say how a dev container is set up.
+// AddDevContainerFlags adds the flags that configure the setup of a dev container.
 func (f *Files) AddDevContainerFlags(cmd *cobra.Command) {
 	flags, d := cmd.Flags(), &f.DevContainerOptions
 	flags.BoolVar(&d.Copy, "copy", false, "Give a dev container a copy of this folder, instead of a clone of its remote")

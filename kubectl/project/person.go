@@ -10,8 +10,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// checkRecipient keeps the caller's Secrets out of an environment that names another person, who could read them. An invitation is no
-// exception: a member who has taken a name first can also invite whoever comes next.
+// checkRecipient prevents sending the caller's Secrets to an environment whose spec.person is another user, who could read them. This
+// applies even if the environment is shared with the caller, because a member could take a name first and then share the environment with
+// the next user of that name.
 func (t Target) checkRecipient(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	if !t.GetsSecrets || t.Force || e.Spec.Person == "" || e.Spec.Person == c.UserName(ctx) {
 		return nil
@@ -20,7 +21,7 @@ func (t Target) checkRecipient(ctx context.Context, c *client.Client, e *steadin
 		client.NameOf(e), e.Spec.Person)
 }
 
-// handedOver returns the project's environment that somebody else has created and that is now the caller's, or nil.
+// handedOver returns the project's environment that another user created and that now belongs to the caller, or nil.
 func handedOver(ctx context.Context, c *client.Client, scope client.Scope, project string) (*steading.Environment, error) {
 	all, err := c.Claims(ctx, scope, client.Environments, "")
 	if err != nil {

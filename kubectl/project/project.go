@@ -1,5 +1,5 @@
-// Package project reads the compose file or the dev container of a folder, and finds the environment that up has made of it.
-// The commands that work in a project's folder begin here.
+// Package project reads the compose file or the dev container of a directory, and finds the environment that up created from it. All
+// commands that work in a project's directory start with this package.
 package project
 
 import (
@@ -12,12 +12,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/devcontainer"
 )
 
-// Files say what to read. The zero value reads the current folder, as docker compose does.
+// Files selects the project files to read. The zero value reads the current directory, as docker compose does.
 type Files struct {
 	Compose compose.Source
-	// DevContainer is a devcontainer.json, or a folder that has one. It is used even if there is a compose file.
+	// DevContainer is a devcontainer.json, or a directory that contains one. It is used even if there is a compose file.
 	DevContainer string
-	// DevContainerOptions are refused without a dev container.
+	// DevContainerOptions are an error if there is no dev container.
 	DevContainerOptions devcontainer.Options
 }
 
@@ -26,12 +26,12 @@ func (f *Files) Given() bool {
 	return len(f.Compose.Files)+len(f.Compose.EnvFiles) > 0 || f.Compose.Dir != "" || f.DevContainer != ""
 }
 
-// A Project is what a folder's files say of its environment.
+// A Project is the definition of an environment, as read from a directory's files.
 type Project struct {
 	Name string
-	// Folder is the checkout's, and absolute.
+	// Folder is the absolute path of the checkout.
 	Folder string
-	// Files are those that were read.
+	// Files lists the files that were read.
 	Files []string
 	// Compose is nil without a compose file.
 	Compose *compose.Project
@@ -66,7 +66,7 @@ func (p *Project) Runtime() string {
 	return p.DevContainer.Runtime
 }
 
-// Services returns the names of the compose file's services, whatever their profiles.
+// Services returns the names of the compose file's services, regardless of their profiles.
 func (p *Project) Services() []string {
 	if p.Compose == nil {
 		return nil
@@ -74,7 +74,7 @@ func (p *Project) Services() []string {
 	return slices.Concat(p.Compose.ServiceNames(), p.Compose.DisabledServiceNames())
 }
 
-// Builds returns the images to make.
+// Builds returns the images to build.
 func (p *Project) Builds() []compose.Build {
 	if p.DevContainer != nil {
 		return p.DevContainer.Builds()

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command seal.
+// Command returns the seal command.
 func Command() *cobra.Command {
 	var r Request
 	cmd := &cobra.Command{

@@ -1,4 +1,5 @@
-// Package sealing encrypts a Context's credential to the platform, so that the claim can be kept in git. It asks no cluster.
+// Package sealing encrypts a Context's credential with the platform's public key, so that the claim can be stored in git. It does not
+// contact a cluster.
 package sealing
 
 import (
@@ -13,14 +14,15 @@ import (
 	"github.com/steading-dev/steading/apis/seal"
 )
 
-// A Request says for whom a credential is sealed, and for which Context. The ciphertext opens for no other.
+// A Request specifies the recipients for which a credential is encrypted, and the Context that it is bound to. The ciphertext is valid only
+// for that Context.
 type Request struct {
 	Recipient       []string
 	Tenant, Context string
 	// Server is spec.server, or spec.machine.endpoint.
 	Server  string
 	HostKey []string
-	// CA and ClientCert name files with PEM.
+	// CA and ClientCert are the paths of PEM files.
 	CA, ClientCert string
 }
 

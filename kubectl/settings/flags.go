@@ -11,13 +11,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// AddFlags adds all flags. The size, the periods and the isolation that are already set become their defaults.
+// AddFlags adds all flags. The current values of the size, the periods and the isolation become the flags' defaults.
 func (s *Settings) AddFlags(cmd *cobra.Command, c *client.Client) {
 	s.addRuntimeFlags(cmd)
 	s.AddEnvironmentFlags(cmd, c)
 }
 
-// addRuntimeFlags adds those that say what runs. For up, the project's files say that.
+// addRuntimeFlags adds the flags that define the runtime. The up command takes that definition from the project's files instead.
 func (s *Settings) addRuntimeFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
 	f.StringVar(&s.Image, "image", "", "Image to run, such as node:22")
@@ -35,7 +35,7 @@ func (s *Settings) addRuntimeFlags(cmd *cobra.Command) {
 	f.BoolVar(&s.Docker, "docker", false, "Run a docker daemon beside it")
 }
 
-// AddEnvironmentFlags adds the flags that hold whatever runs: size, place, times, network and access.
+// AddEnvironmentFlags adds the flags that apply regardless of what runs: size, placement, schedule, network and access.
 func (s *Settings) AddEnvironmentFlags(cmd *cobra.Command, c *client.Client) {
 	f := cmd.Flags()
 	f.SortFlags = false

@@ -20,7 +20,7 @@ const minutesOfDay = 24 * 60
 // hoursPattern is [DAYS] FROM-TO [ZONE].
 var hoursPattern = regexp.MustCompile(`^(?:([A-Za-z,-]+) +)?(\d\d?)(?::([0-5]\d))?-(\d\d?)(?::([0-5]\d))?(?: +(\S+))?$`)
 
-// parseHours reads a window as people write it: Mon-Fri 8:00-20:00 Europe/Berlin. An end before the start is on the next day.
+// parseHours parses a time window such as Mon-Fri 8:00-20:00 Europe/Berlin. An end time before the start time is on the next day.
 func parseHours(text string) (steading.Window, error) {
 	parts := hoursPattern.FindStringSubmatch(strings.TrimSpace(text))
 	if parts == nil {
@@ -50,7 +50,7 @@ func minutes(hour, minute string) int32 {
 	return int32(h)*60 + int32(m)
 }
 
-// cronDays turns Mon-Wed,Sat into 1-3,6. A range may pass Sunday, which cron's may not.
+// cronDays converts days such as Mon-Wed,Sat to cron's 1-3,6. A range that wraps past Sunday is split, because cron's ranges cannot wrap.
 func cronDays(text string) (string, error) {
 	if text == "" {
 		return "*", nil
@@ -81,7 +81,7 @@ func cronDays(text string) (string, error) {
 	return strings.Join(spans, ","), nil
 }
 
-// weekday is 1 for Monday and 7 for Sunday, or 0 for a word that names no day.
+// weekday returns 1 for Monday through 7 for Sunday, or 0 if word is not the name of a day.
 func weekday(word string) int {
 	for day := 1; day <= 7; day++ {
 		if len(word) >= 3 && strings.HasPrefix(strings.ToLower(time.Weekday(day%7).String()), strings.ToLower(word)) {
@@ -91,7 +91,7 @@ func weekday(word string) int {
 	return 0
 }
 
-// localZone is the name of this computer's time zone, or empty if that is unknown. Go knows only its offsets.
+// localZone returns the name of the local time zone, or "" if it is unknown. Go's time package provides only the offsets.
 func localZone() string {
 	zone := strings.TrimPrefix(os.Getenv("TZ"), ":")
 	if zone == "" || filepath.IsAbs(zone) {

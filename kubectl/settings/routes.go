@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// applyRoutes lets each of --public and --route replace what it has set before.
+// applyRoutes applies --public and --route. Each flag replaces the settings from earlier uses of the same flag.
 func (s *Settings) applyRoutes(spec *steading.EnvironmentSpec) error {
 	if s.PublicWake && len(s.Public) == 0 {
 		return errors.New("--public-wake needs --public")
@@ -80,7 +80,7 @@ func routeAt(spec *steading.EnvironmentSpec, text string) (*steading.Route, erro
 	return &x.Routes[i], nil
 }
 
-// serviceName returns the claim's name for a service, which may differ from that in a compose file.
+// serviceName returns the name of a service in the claim, which may differ from its name in a compose file.
 func serviceName(spec *steading.EnvironmentSpec, name string) string {
 	if slices.ContainsFunc(spec.Services, func(s steading.Service) bool { return s.Name == name }) {
 		return name

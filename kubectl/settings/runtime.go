@@ -46,10 +46,10 @@ func (s *Settings) applyPorts(r *steading.Runtime) error {
 	return nil
 }
 
-// readyAddress is a port, a path, or both.
+// readyAddress matches a port, a path, or both.
 var readyAddress = regexp.MustCompile(`^:?([0-9]*)(/\S*)?$`)
 
-// applyReady takes any text that is not an address as a command. A command that needs a shell gets one.
+// applyReady applies --ready. Any text that is not a port or path is a command, which runs in a shell if it uses shell syntax.
 func (s *Settings) applyReady(r *steading.Runtime) error {
 	text := strings.TrimSpace(s.Ready)
 	switch address := readyAddress.FindStringSubmatch(text); {

@@ -18,7 +18,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Settings describe an environment in the words of flags. An empty field changes nothing. The API server validates what they become.
+// Settings holds the values of the flags that describe an environment. An empty field changes nothing. The API server validates the
+// resulting spec.
 type Settings struct {
 	Image, Version, Context, Class    string
 	CPU, Memory, Storage              string
@@ -30,20 +31,20 @@ type Settings struct {
 	VariableFiles, Hours, Allowed     []string
 	Command                           []string
 	Docker, Isolated, Unexposed       bool
-	// Public and Routes are nil without their flags. An empty list removes what the flag has set before.
+	// Public and Routes are nil if their flags are not given. An empty list removes the settings from earlier uses of the flag.
 	Public, Routes []string
 	PublicWake     bool
-	// Wake is nil without its flag, since a tenant may wake by default.
+	// Wake is nil if its flag is not given, since a tenant may enable it by default.
 	Wake *bool
 }
 
-// NamesImage reports whether the settings say what to run.
+// NamesImage reports whether the settings specify an image or a version to run.
 func (s *Settings) NamesImage() bool { return s.Image+s.Version != "" }
 
-// NamesSize reports whether the settings have at least one amount of the size.
+// NamesSize reports whether the settings specify CPU, memory or storage.
 func (s *Settings) NamesSize() bool { return s.CPU+s.Memory+s.Storage != "" }
 
-// Apply changes what the flags name, and leaves the rest.
+// Apply sets the fields that the flags specify, and leaves the others unchanged.
 func (s *Settings) Apply(e *steading.Environment) error {
 	spec := &e.Spec
 	spec.Version = cmp.Or(s.Version, spec.Version)
@@ -129,7 +130,7 @@ func ensure[T any](section **T) *T {
 	return *section
 }
 
-// applySize completes a size, since the API takes all three amounts or none.
+// applySize applies the size flags and fills in the missing amounts, since the API requires all three amounts or none.
 func (s *Settings) applySize(e *steading.Environment) error {
 	if !s.NamesSize() {
 		return nil

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// Command returns the command share.
+// Command returns the share command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Share{Writer: change.Writer{Caller: c}, May: steading.MayOpen}
 	var work, copies, logs, end bool
@@ -58,7 +58,7 @@ func Command(c *client.Client) *cobra.Command {
 	return project.InFolder(c, cmd)
 }
 
-// HandOverCommand returns the command hand-over.
+// HandOverCommand returns the hand-over command.
 func HandOverCommand(c *client.Client) *cobra.Command {
 	o := &HandOver{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

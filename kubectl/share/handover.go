@@ -13,11 +13,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// HandOver has the options of the command hand-over.
+// HandOver holds the options of the hand-over command.
 type HandOver struct {
 	change.Writer
 	Name, To string
-	// Yes skips the question on a terminal.
+	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
 	// Force also changes an environment that git manages.
 	Force bool

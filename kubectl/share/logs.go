@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ErrLogsUnsupported is the error for a platform from before the permission Logs.
+// ErrLogsUnsupported is the error for a platform that is too old to support the Logs permission.
 var ErrLogsUnsupported = errors.New("this platform cannot share logs alone: ask its operator to upgrade it to v0.6.0 or later")
 
 // LogsWithMembers lets all members read an environment's logs. An existing entry for their group is kept as it is.

@@ -1,4 +1,4 @@
-// Package share changes who may use an environment: the commands share and hand-over. Admission decides who may run them.
+// Package share implements the share and hand-over commands, which change who may use an environment. Admission decides who may run them.
 package share
 
 import (
@@ -16,12 +16,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Share has the options of the command share.
+// Share holds the options of the share command.
 type Share struct {
 	change.Writer
 	Name          string
 	Users, Groups []string
-	// May is what they may do from now on. Empty ends the sharing with them.
+	// May is the permission to give the users and groups. Empty stops sharing with them.
 	May steading.Permission
 }
 
@@ -61,7 +61,7 @@ func (o *Share) Run(ctx context.Context) error {
 func (o *Share) edit(p *steading.People) error {
 	for _, c := range slices.Concat(o.colleagues(rbacv1.UserKind, o.Users), o.colleagues(rbacv1.GroupKind, o.Groups)) {
 		i := indexOf(p.SharedWith, c.Kind, c.Name)
-		if o.May == "" && i < 0 && c.Kind == rbacv1.UserKind { // The name that has begun a sharing also ends it.
+		if o.May == "" && i < 0 && c.Kind == rbacv1.UserKind { // Accept the unprefixed name, as when sharing.
 			i = indexOf(p.SharedWith, c.Kind, names.AccountUser(c.Name))
 		}
 		switch {
@@ -89,7 +89,8 @@ func (o *Share) colleagues(kind string, named []string) (all []steading.Colleagu
 	return all
 }
 
-// write edits an environment's people. It starts anew after a conflict, so that it brings back nobody who was removed meanwhile.
+// write edits an environment's person and sharedWith fields. After a conflict it reads the environment again, so that it does not restore a
+// user who was removed concurrently.
 func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
 	ref, before := client.RefOf(e), e.Spec.Invited()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// identify returns the names to write for those that were typed. It warns of users who cannot use what they are given, as after a typo.
-// That is no error, since they may join later.
+// identify resolves the typed names to the user names to store. It warns about users who cannot use the permission, for example because of
+// a typo. That is not an error, since they may join the tenant later.
 func identify(ctx context.Context, w *change.Writer, e *steading.Environment, may steading.Permission, typed ...string) []string {
 	tenant, err := client.Get[steading.Tenant](ctx, w.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
@@ -37,8 +37,9 @@ func identify(ctx context.Context, w *change.Writer, e *steading.Environment, ma
 	return users
 }
 
-// meant adds the login's prefix to a name that the Tenant has only with it. A name that may also be somebody else's stays as it is, in
-// doubt: the environment has it already, or it may be in one of the cluster's own groups.
+// meant adds the login service's prefix to a name if the Tenant lists the name only with that prefix. It returns the name unchanged, with
+// doubt set, if the unprefixed name could be a different user: if the environment already lists that name, or the Tenant has a group that
+// does not come from the login service.
 func meant(tenant *steading.TenantSpec, people steading.People, name string) (user string, doubt bool) {
 	all := slices.Concat(tenant.Owners, tenant.Members, tenant.Viewers)
 	has := func(user string) bool {
@@ -56,7 +57,8 @@ func meant(tenant *steading.TenantSpec, people steading.People, name string) (us
 	return names.AccountUser(name), false
 }
 
-// isStranger is false for a tenant with subjects other than users, since only the identity provider knows who is in a group.
+// isStranger reports whether a user has no role in the tenant that allows the permission. It returns false if the tenant has subjects other
+// than users, since group membership is known only to the identity provider.
 func isStranger(tenant *steading.TenantSpec, may steading.Permission, user string) bool {
 	able := slices.Concat(tenant.Owners, tenant.Members)
 	if may == steading.MayOpen {

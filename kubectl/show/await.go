@@ -12,14 +12,15 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Await follows a claim until done is true of its last change, and returns its last chain. Each step gets a line on steps.
+// Await watches a claim until its status reflects its last change and done returns true. It returns the last chain, and writes a progress
+// line to steps for each step.
 func Await(
 	ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
 ) (*chain.Chain, error) {
 	return AwaitSince(ctx, time.Now(), c, claim, timeout, steps, done)
 }
 
-// AwaitSince is [Await] for a command that waits more than once, and shows one clock.
+// AwaitSince is like [Await], but shows the time elapsed since began, for a command that waits more than once.
 func AwaitSince(
 	ctx context.Context, began time.Time, c *client.Client, claim client.Claim, timeout time.Duration, steps io.Writer, done func(*chain.Chain) bool,
 ) (*chain.Chain, error) {
@@ -34,7 +35,7 @@ func AwaitSince(
 		if line != "" {
 			s := terminal.NewScreen(steps)
 			s.Block(terminal.Cut, terminal.Rows{{fmt.Sprintf("%5s", s.Age(began)), line}})
-			_ = s.Flush() // The command goes on without its progress.
+			_ = s.Flush() // A failure to print does not fail the command.
 		}
 		last = now
 		return !now.Behind && done(now)

@@ -1,4 +1,4 @@
-// Package show prints what package chain has read of a claim: all at once, or step by step while a command waits.
+// Package show prints the status of a claim that package chain has read, either in full or as progress lines while a command waits.
 package show
 
 import (
@@ -43,7 +43,7 @@ func Why(s *terminal.Screen, c *chain.Chain) {
 	addCause(s, c)
 }
 
-// refusedChange explains why an environment that runs is marked as broken.
+// refusedChange returns a suffix that explains why a running environment is marked as broken, or "".
 func refusedChange(c *chain.Chain) string {
 	if c.Phase == string(steading.EnvironmentRunning) && c.Refused() {
 		return ", change refused"
@@ -116,7 +116,8 @@ func addFacts(s *terminal.Screen, c *chain.Chain) {
 	s.Block(terminal.Wrap, table)
 }
 
-// tree draws a part after a branch, and its parts after a stem. It leaves out the cause's message, which is shown in full elsewhere.
+// tree returns the rows for a part and its descendants. branch is the prefix of the part's own row, and stem is the indentation of its
+// children. It omits the cause's message, which is shown in full elsewhere.
 func tree(p chain.Part, branch, stem string, cause *chain.Cause) terminal.Rows {
 	name := p.Kind + "/" + p.Name
 	if p.Kind == chain.KindCondition {
@@ -147,7 +148,7 @@ func addQuota(s *terminal.Screen, uses []chain.Use) {
 	s.Block(terminal.Cut, table)
 }
 
-// addWarnings shows the latest ones, as long as something is wrong.
+// addWarnings shows the latest warning events, but only if the chain has a cause.
 func addWarnings(s *terminal.Screen, c *chain.Chain) {
 	var table terminal.Rows
 	for _, e := range c.Events {

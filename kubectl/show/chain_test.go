@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// saying is a broken chain with the same text wherever users can put some.
+// saying returns a broken chain that contains text in every field that users control.
 func saying(text string) *chain.Chain {
 	part := chain.Part{Kind: "Pod", Name: "web", State: chain.Broken, Message: text}
 	return &chain.Chain{
@@ -24,7 +24,7 @@ func saying(text string) *chain.Chain {
 	}
 }
 
-// shown returns what a terminal of some width gets. Zero is a pipe.
+// shown returns the output for a terminal of the given width. Zero means a pipe.
 func shown(t *testing.T, width int, add func(*terminal.Screen, *chain.Chain), c *chain.Chain) string {
 	t.Helper()
 	out := &strings.Builder{}
@@ -47,7 +47,7 @@ func TestNoOutputHasControlCharacters(t *testing.T) {
 	if err := errors.Join(s.Flush(), terminal.Encode(out, terminal.JSON, c)); err != nil || strings.ContainsAny(out.String(), controls) {
 		t.Errorf("%v: %q", err, out)
 	}
-	// YAML counts the marks for the direction of writing as printable.
+	// YAML treats bidirectional control characters as printable.
 	if err := terminal.Encode(out, terminal.YAML, c); err != nil || strings.ContainsAny(out.String(), strings.TrimSuffix(controls, "\u202e")) {
 		t.Errorf("%v: %q", err, out)
 	}

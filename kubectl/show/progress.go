@@ -6,14 +6,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/chain"
 )
 
-// progressLines chooses the lines of one wait.
+// progressLines selects the progress lines to print during one wait.
 type progressLines struct {
 	last string
-	// earlier are the parts that have been broken since before the wait. A change is about to replace them.
+	// earlier contains the parts that have been broken since before the wait. The change is about to replace them.
 	earlier map[string]bool
 }
 
-// next returns the line for a chain, or "" if that has no news.
+// next returns the progress line for a chain, or "" if there is nothing new to print.
 func (p *progressLines) next(c *chain.Chain) string {
 	broken := map[string]bool{}
 	addBroken(broken, c.Root)
@@ -53,13 +53,13 @@ func culpritOf(cause *chain.Cause) chain.Part {
 	return cause.Path[len(cause.Path)-1]
 }
 
-// blamesService reports whether a cause has the message of a service, which does not name that.
+// blamesService reports whether a cause's message comes from a broken service. Such a message does not name the service.
 func blamesService(cause *chain.Cause) bool {
 	culprit := culpritOf(cause)
 	return culprit.Kind == chain.KindService && culprit.State == chain.Broken && culprit.Message == cause.Message
 }
 
-// Progress is the line that says where a claim stands.
+// Progress returns a one-line summary of a claim's current state.
 func Progress(c *chain.Chain) string {
 	if c.Behind {
 		return chain.Waiting.Mark() + " Changed: the platform has yet to answer"
@@ -68,9 +68,9 @@ func Progress(c *chain.Chain) string {
 	switch {
 	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
 		return line
-	case c.Cause.Reason == "" && c.Cause.State == chain.Waiting: // Between two steps, the message is a guess or an old note.
+	case c.Cause.Reason == "" && c.Cause.State == chain.Waiting: // Between steps, the message is unreliable or stale.
 		return line
-	case c.Phase == "Deleting": // The message is about what ran. What holds a deletion up has a phase of its own.
+	case c.Phase == "Deleting": // The message is stale, and a blocked deletion has its own phase.
 		return line
 	case c.Phase == chain.Stopping && c.Cause.State != chain.Broken: // The message would repeat the phase.
 		return line

@@ -17,17 +17,17 @@ const (
 	preamble = "# Written by kubectl steading config-ssh, which also removes it. Your own settings for these hosts go into ssh's own file.\n"
 )
 
-// A Config is the user's file, and ours beside it.
+// A Config is the user's SSH configuration file, and the plugin's own file in the same directory.
 type Config struct {
 	User, Own string
-	// include is the line in the user's file.
+	// include is the Include line in the user's file.
 	include string
 }
 
-// At returns the Config of a user's file, or without one of ~/.ssh/config.
+// At returns the Config for the given SSH configuration file, or for ~/.ssh/config if file is empty.
 func At(file string) (Config, error) {
 	if file == "" {
-		// A line without the home's path also suits a file that several computers share.
+		// Use ~ in the Include line, so that it also works in a file that several machines share.
 		home, err := os.UserHomeDir()
 		dir := filepath.Join(home, ".ssh")
 		return Config{User: filepath.Join(dir, "config"), Own: filepath.Join(dir, ownName), include: "Include ~/.ssh/" + ownName}, err
@@ -40,18 +40,18 @@ func At(file string) (Config, error) {
 	return Config{User: file, Own: own, include: `Include "` + filepath.ToSlash(own) + `"`}, err
 }
 
-// A State says what a Config has for a suffix.
+// A State describes whether a Config contains the hosts for a suffix.
 type State int
 
-// States.
+// The possible states.
 const (
 	Missing State = iota
 	Same
-	// Other hosts have the suffix.
+	// Other means that the suffix is already used with a different ProxyCommand.
 	Other
 )
 
-// StateOf compares hosts with those that ssh knows.
+// StateOf compares hosts with the current SSH configuration.
 func (c Config) StateOf(h Hosts) (State, error) {
 	section, err := h.Section()
 	if err != nil {
@@ -80,7 +80,8 @@ func (c Config) Add(h Hosts) error {
 	if err := c.writeOwn(sections); err != nil {
 		return err
 	}
-	// Below a Host, the line would hold for that host only. And of two values for a setting, ssh takes the first.
+	// The Include line must come first. Below a Host line it would apply only to that host, and ssh uses the first value that it finds for
+	// a setting.
 	if first, _, _ := strings.Cut(user, "\n"); strings.TrimSpace(first) == c.include {
 		return nil
 	}
@@ -90,7 +91,7 @@ func (c Config) Add(h Hosts) error {
 	return nil
 }
 
-// Remove removes the hosts with a suffix. With the last of them go our file and the line that includes it.
+// Remove removes the hosts with a suffix. If no hosts remain, it also removes the plugin's file and the line that includes it.
 func (c Config) Remove(suffix string) (found bool, _ error) {
 	sections, user, err := c.read()
 	if err != nil {
@@ -116,7 +117,7 @@ var (
 	proxyLine      = regexp.MustCompile(`ProxyCommand .*`)
 )
 
-// proxyOf returns a section's command without what differs between the releases that may have written it.
+// proxyOf returns a section's ProxyCommand, normalized to remove the differences in quoting and slashes between plugin versions.
 func proxyOf(section string) string {
 	return strings.NewReplacer(`'\''`, "", `'`, "", `"`, "", `\`, "/").Replace(proxyLine.FindString(section))
 }
@@ -153,7 +154,7 @@ func (c Config) without(user string) string {
 	}), "")
 }
 
-// replace writes a file whole or not at all. It keeps the file's permissions, and a link that leads to it.
+// replace writes a file atomically. It preserves the file's permissions, and writes to the target if the file is a symlink.
 func replace(file, content string) error {
 	if target, err := filepath.EvalSymlinks(file); err == nil {
 		file = target

@@ -1,5 +1,5 @@
-// Package sshconfig tells OpenSSH's client how to reach environments. It keeps its settings in a file of its own, which one line of the
-// user's file includes.
+// Package sshconfig configures the OpenSSH client to connect to environments. It stores its settings in a separate file, which the user's
+// configuration includes with one line.
 package sshconfig
 
 import (
@@ -10,28 +10,28 @@ import (
 	"unicode"
 )
 
-// DefaultSuffix ends the host names, as in globex.shop.steading.
+// DefaultSuffix is the last label of the hostnames, as in globex.shop.steading.
 const DefaultSuffix = "steading"
 
-// Hosts are the environments of one platform.
+// Hosts describes the SSH hosts for the environments of one platform.
 type Hosts struct {
 	Suffix string
-	// Proxy is a program and its arguments. The host's name follows them.
+	// Proxy is the ProxyCommand and its arguments. The hostname is appended to them.
 	Proxy []string
-	// System is the computer's, as in runtime.GOOS.
+	// System is the local operating system, as in runtime.GOOS.
 	System string
 }
 
 const windows = "windows"
 
-// fixed are the settings beside ProxyCommand.
+// fixed lists the settings other than ProxyCommand.
 var fixed = []string{
-	// The API server's certificate proves the other side, and the agent has a new key for each connection.
+	// The API server's certificate authenticates the remote side, and the agent has a new host key for each connection.
 	"StrictHostKeyChecking no", "UserKnownHostsFile /dev/null", "GlobalKnownHostsFile /dev/null", "UpdateHostKeys no", "LogLevel ERROR",
-	// A start can take minutes.
+	// Starting an environment can take minutes.
 	"ConnectTimeout 0",
 	"ServerAliveInterval 30",
-	// Processors have instructions for it, which they lack for the client's default.
+	// CPUs have hardware acceleration for this cipher, but not for the client's default.
 	"Ciphers aes128-gcm@openssh.com",
 }
 
@@ -40,7 +40,7 @@ var (
 	plainWord = regexp.MustCompile(`^[A-Za-z0-9_./=:@+-]+$`)
 )
 
-// Section returns the settings for a file.
+// Section returns the settings as a Host section of a configuration file.
 func (h Hosts) Section() (string, error) {
 	settings, err := h.settings()
 	return h.heading() + "\n  " + strings.Join(settings, "\n  ") + "\n", err
@@ -56,15 +56,16 @@ func (h Hosts) Arguments() ([]string, error) {
 	return args, err
 }
 
-// Patterns that leave out the hosts with a quote in their name. Editors read the file with a library that knows only double quotes.
+// Patterns that exclude hostnames containing a quote. Editors read the file with a library that supports only double quotes.
 const (
 	notSingleQuoted = `"!*'*"`
 	notDoubleQuoted = `"!*\"*"`
-	// unreadable is how v0.4.0 and earlier wrote notDoubleQuoted. It empties an editor's list of hosts.
+	// unreadable is how v0.4.0 and earlier wrote notDoubleQuoted. It causes editors to show an empty list of hosts.
 	unreadable = `'!*"*'`
 )
 
-// heading leaves out the names that could end the quotes around %h. Others choose host names too, as in a git submodule's address.
+// heading returns the Host line. It excludes hostnames that could break out of the quotes around %h, because a hostname may come from
+// someone else, for example in the URL of a git submodule.
 func (h Hosts) heading() string {
 	if h.System == windows {
 		return "Host *." + h.Suffix + " " + notDoubleQuoted
@@ -93,8 +94,8 @@ func (h Hosts) settings() ([]string, error) {
 	return append([]string{strings.Join(command, " ") + " -- " + host}, fixed...), nil
 }
 
-// quoteForShell makes one word for the user's shell, which runs a ProxyCommand. Fish too reads this as sh does. VSCodium uses no shell
-// and knows only double quotes, so those are taken wherever they are safe.
+// quoteForShell quotes a word for the user's shell, which runs the ProxyCommand. The result works in both sh and fish. VSCodium uses no
+// shell and supports only double quotes, so those are used wherever they are safe.
 func quoteForShell(word string) string {
 	switch {
 	case plainWord.MatchString(word):
@@ -109,7 +110,7 @@ func quoteForShell(word string) string {
 // windowsPath matches an absolute path, also as the value of a flag.
 var windowsPath = regexp.MustCompile(`^(--[a-z-]+=)?([A-Za-z]:|\\)\\`)
 
-// quoteForWindows writes a path with slashes, since VSCodium drops backslashes.
+// quoteForWindows quotes a word for Windows. It converts paths to forward slashes, since VSCodium drops backslashes.
 func quoteForWindows(word string) string {
 	if windowsPath.MatchString(word) {
 		word = strings.ReplaceAll(word, `\`, "/")
@@ -120,7 +121,8 @@ func quoteForWindows(word string) string {
 	return `"` + strings.ReplaceAll(word, `"`, `\"`) + `"`
 }
 
-// HostOf returns the name that a ProxyCommand has got. VSCodium passes on the quotes that are meant for a shell.
+// HostOf returns the hostname in the argument that a ProxyCommand received. It strips the shell quotes, which VSCodium passes through
+// literally.
 func HostOf(argument string) string {
 	if len(argument) > 1 && argument[0] == '\'' && argument[len(argument)-1] == '\'' {
 		return argument[1 : len(argument)-1]

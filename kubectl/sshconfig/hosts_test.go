@@ -25,7 +25,7 @@ func hostsOf(suffix string, proxy ...string) Hosts {
 	return Hosts{Suffix: suffix, Proxy: proxy, System: "linux"}
 }
 
-// laptops has the hosts of each system, with the paths that people have there.
+// laptops contains Hosts for each operating system, with typical paths.
 var laptops = []Hosts{
 	{System: "linux", Proxy: []string{"/home/ada/.krew/bin/kubectl-steading", "ssh", "--context=arn:aws:eks:eu:1:cluster/a", "--stdio"}},
 	{System: "darwin", Proxy: []string{"/Users/ada/My Tools/kubectl-steading", "ssh", "--kubeconfig=/Users/ada/Ada's config", "--stdio"}},

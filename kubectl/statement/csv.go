@@ -43,7 +43,8 @@ func (s Statement) WriteCSV(out io.Writer) error {
 	return csv.NewWriter(out).WriteAll(rows)
 }
 
-// WriteRunnersCSV writes a row for each runner pool. Among the environments' rows they would change the sums of its columns.
+// WriteRunnersCSV writes a row for each runner pool. They are separate from the environments' rows, where they would distort the column
+// sums.
 func (s Statement) WriteRunnersCSV(out io.Writer) error {
 	rows := [][]string{{"from", "to", "tenant", "tenant_uid", "pool", "pool_uid", "runner_hours"}}
 	for _, t := range s.Tenants {
@@ -62,7 +63,7 @@ func (s Statement) stamp(t time.Time) string {
 	return t.In(s.From.Location()).Format(time.RFC3339)
 }
 
-// used leaves the cells empty without a sample, because a zero would look like a figure.
+// used returns the cells for measured usage. They are empty if there is no sample, because a zero would look like a measurement.
 func used(u *usage.Used) []string {
 	if u == nil {
 		return make([]string, 4)
@@ -70,7 +71,7 @@ func used(u *usage.Used) []string {
 	return numbers(u.MeanCPU, u.PeakCPU, u.MeanMemory, u.PeakMemory)
 }
 
-// numbers have six decimals, which show a second of ten millicores.
+// numbers formats values with six decimals, which is enough to show one second of ten millicores.
 func numbers(all ...float64) []string {
 	cells := make([]string, len(all))
 	for i, n := range all {
@@ -79,11 +80,11 @@ func numbers(all ...float64) []string {
 	return cells
 }
 
-// converted matches what spreadsheets take for a formula, a number, a date, a time or a truth value: =1+1, 007, 1e5, 3-4, dec-1, 5pm.
+// converted matches text that spreadsheets interpret as a formula, number, date, time or boolean: =1+1, 007, 1e5, 3-4, dec-1, 5pm.
 var converted = regexp.MustCompile(`(?i)^(?:[^a-z0-9]|(?:true|false)$|` +
 	`(?:[-0-9 ./:]|[0-9]e|[0-9] ?[ap]m?|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)(?:uary|ruary|ch|il|e|y|ust|t|tember|ober|ember)?)+$)`)
 
-// text keeps a cell text by an apostrophe in front, if a spreadsheet would convert it.
+// text prefixes a cell with an apostrophe if a spreadsheet would otherwise convert it.
 func text(cell string) string {
 	if cell = terminal.Plain(cell); converted.MatchString(strings.TrimRight(cell, " ")) {
 		return "'" + cell

@@ -9,10 +9,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// People says whose each living environment is, by TENANT/NAME.
+// People maps the TENANT/NAME of each existing environment to the user it belongs to.
 type People map[string]string
 
-// readPeople reads the claims that are older than the period's end. Without the right to list claims it knows nobody.
+// readPeople reads the users of the claims that were created before the end of the period. The result is empty if the caller may not list
+// claims.
 func readPeople(ctx context.Context, c *client.Client, scope client.Scope, p Period) People {
 	people := People{}
 	claims, _ := c.Claims(ctx, scope, client.Environments, "")
@@ -24,7 +25,8 @@ func readPeople(ctx context.Context, c *client.Client, scope client.Scope, p Per
 	return people
 }
 
-// of returns whose an environment of the statement is, or "". A later one may have the name of one that was deleted.
+// of returns the user that an environment of the statement belongs to, or "". A deleted environment is not looked up by name, because a
+// newer environment may have reused the name.
 func (p People) of(t *usage.Tenant, e *usage.Environment) string {
 	if !e.Deleted.IsZero() {
 		return e.Person

@@ -6,18 +6,18 @@ import (
 	"time"
 )
 
-// A Period ends just before To.
+// A Period is a time range that includes From and excludes To.
 type Period struct {
 	From time.Time `json:"from"`
 	To   time.Time `json:"to"`
 }
 
-// A Request is a period as people write it. All fields may be empty, which means this month in the local zone.
+// A Request is a period as the user specified it. All fields may be empty, which means the current month in the local time zone.
 type Request struct {
 	Month, From, To, TimeZone string
 }
 
-// Period reads the request. A date in To includes that day. The period ends now at the latest.
+// Period parses the request. A date in To includes that day. The period ends no later than now.
 func (r Request) Period(now time.Time) (Period, error) {
 	zone := time.Local
 	if r.TimeZone != "" {
@@ -65,7 +65,7 @@ func (r Request) bounds(now time.Time) (p Period, err error) {
 	return p, err
 }
 
-// moment reads a time, or a date, to which it adds some days.
+// moment parses a time or a date. For a date, it adds the given number of days and returns midnight.
 func moment(flag, text string, days int, zone *time.Location) (time.Time, error) {
 	if date, err := time.Parse(time.DateOnly, text); err == nil {
 		return Midnight(date.AddDate(0, 0, days), zone), nil
@@ -78,7 +78,7 @@ func moment(flag, text string, days int, zone *time.Location) (time.Time, error)
 	return time.Time{}, fmt.Errorf("%s %q is no date or time: write it as in 2026-12-01 or 2026-12-01T08:30:00+01:00", flag, text)
 }
 
-// Midnight returns when a date begins in a zone. Where summer time skips 0:00, as in Chile, that is at 1:00.
+// Midnight returns the start of a date in a time zone. Where daylight saving time skips 0:00, as in Chile, the day starts at 1:00.
 func Midnight(date time.Time, zone *time.Location) time.Time {
 	t := time.Date(date.Year(), date.Month(), date.Day(), 0, 0, 0, 0, zone)
 	if t.Day() != date.Day() {

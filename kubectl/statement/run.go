@@ -18,7 +18,7 @@ const (
 	FormatCSV   = "csv"
 )
 
-// Options are those of the command usage.
+// Options holds the options of the usage command.
 type Options struct {
 	terminal.Streams
 	Caller *client.Client
@@ -26,7 +26,7 @@ type Options struct {
 	Name    string
 	Request Request
 	Format  string
-	// Runners reports the runner pools alone.
+	// Runners reports only the runner pools.
 	Runners bool
 }
 
@@ -36,7 +36,7 @@ func (o *Options) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	name := strings.TrimPrefix(o.Name, "tenant/") // As status takes it. No tenant may have that name.
+	name := strings.TrimPrefix(o.Name, "tenant/") // Accepted as in status. "tenant" is a reserved name.
 	if o.Runners {
 		return o.showRunners(ctx, name, period)
 	}
@@ -86,7 +86,7 @@ func (o *Options) write(s Statement) error {
 	}
 }
 
-// readUsage looks up no claim, since the name may be that of a deleted one.
+// readUsage returns the statement for a name. It does not look up the claim, which may have been deleted.
 func readUsage(ctx context.Context, c *client.Client, name string, p Period) (Statement, error) {
 	tenant, environment, _ := strings.Cut(name, "/")
 	if _, err := client.ParseName(name); name != "" && (err != nil || strings.Contains(environment, "/")) {

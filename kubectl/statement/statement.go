@@ -1,4 +1,4 @@
-// Package statement reads what tenants reserved and used in a period, for kubectl steading usage and for the page.
+// Package statement reports the resources that tenants reserved and used in a period, for kubectl steading usage and for the web UI.
 package statement
 
 import (
@@ -20,19 +20,20 @@ import (
 
 var usageDays = v1alpha1.GroupVersion.WithResource("usagedays")
 
-// A Statement has the sums of a period.
+// A Statement holds the usage totals of a period.
 type Statement struct {
 	Period
 	Tenants []*usage.Tenant `json:"tenants"`
 	People  People          `json:"people,omitempty"`
 }
 
-// New sums the days.
+// New returns the statement that sums the days over a period.
 func New(days []v1alpha1.UsageDay, p Period) Statement {
 	return Statement{Period: p, Tenants: usage.Sum(days, p.From, p.To)}
 }
 
-// Days reads a period's days. Operators get the originals, which include deleted tenants. Owners get their tenants' copies.
+// Days reads the UsageDays of a period. Operators get the originals, which include deleted tenants. Owners get the copies in their tenants'
+// namespaces.
 func Days(ctx context.Context, c *client.Client, scope client.Scope, p Period) ([]v1alpha1.UsageDay, error) {
 	ref := client.Ref{Resource: usageDays, Namespace: names.SystemNamespace, Labels: usage.Between(p.From, p.To)}
 	if !scope.All {
@@ -59,7 +60,8 @@ func Days(ctx context.Context, c *client.Client, scope client.Scope, p Period) (
 	return days, nil
 }
 
-// Copies reads a period's days in a tenant's namespace. It leaves out those of an earlier tenant, from which the namespace was adopted.
+// Copies reads the UsageDays of a period from a tenant's namespace. It omits those of an earlier tenant from which the namespace was
+// adopted.
 func Copies(ctx context.Context, c *client.Client, namespace string, p Period) ([]v1alpha1.UsageDay, error) {
 	days, err := client.List[v1alpha1.UsageDay](ctx, c, client.Ref{Resource: usageDays, Namespace: namespace, Labels: usage.Between(p.From, p.To)})
 	if err != nil || len(days) == 0 {
@@ -68,7 +70,7 @@ func Copies(ctx context.Context, c *client.Client, namespace string, p Period) (
 	name, _ := names.TenantOf(namespace)
 	tenant, err := client.Get[steading.Tenant](ctx, c, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: name})
 	switch {
-	case kerrors.IsForbidden(err): // A custom role may cover the namespace alone.
+	case kerrors.IsForbidden(err): // A custom role may cover only the namespace.
 		return days, nil
 	case err != nil:
 		return nil, err
@@ -77,7 +79,7 @@ func Copies(ctx context.Context, c *client.Client, namespace string, p Period) (
 	}
 }
 
-// Only drops the pools and the other environments from the days.
+// Only removes the pools, and all environments except the named one, from the days.
 func Only(days []v1alpha1.UsageDay, environment string) {
 	for i := range days {
 		d := &days[i].Spec
@@ -97,7 +99,7 @@ func (s Statement) OnlyRunners() Statement {
 	return only
 }
 
-// Extended returns the names of the extended resources that were held, sorted.
+// Extended returns the sorted names of the extended resources that were reserved.
 func (s Statement) Extended() []string {
 	var all []string
 	for _, t := range s.Tenants {
@@ -109,7 +111,7 @@ func (s Statement) Extended() []string {
 	return slices.Compact(all)
 }
 
-// Number is a figure for people: with two decimals, and never 0 for a little.
+// Number formats a value for display with two decimals. A small positive value is shown as "<0.01" instead of zero.
 func Number(n float64) string {
 	if n > 0 && n < 0.005 {
 		return "<0.01"
@@ -117,7 +119,8 @@ func Number(n float64) string {
 	return strconv.FormatFloat(n, 'f', 2, 64)
 }
 
-// Beside says what an environment really used, beside what it had on average while it ran: "0.20, peak 1.10, of 4".
+// Beside formats an environment's measured CPU and memory usage together with its average reservation while it ran, as in "0.20, peak 1.10,
+// of 4".
 func Beside(e *usage.Environment) (cpu, memory string) {
 	if e.Used == nil {
 		return "-", "-"
@@ -128,7 +131,7 @@ func Beside(e *usage.Environment) (cpu, memory string) {
 	return say(e.Used.MeanCPU, e.Used.PeakCPU, e.RunningCPU), say(e.Used.MeanMemory, e.Used.PeakMemory, e.RunningMemory)
 }
 
-// Gap says how much of an environment's running time has no samples.
+// Gap describes how much of an environment's running time has no samples.
 func Gap(e *usage.Environment) string {
 	if e.Unmeasured == 0 {
 		return "none"

@@ -54,7 +54,7 @@ func showUsage(out io.Writer, st Statement) error {
 	return s.Flush()
 }
 
-// note says when an environment was deleted, and whose it is or was.
+// note returns a description of when an environment was deleted, and of the user it belongs to.
 func (s Statement) note(t *usage.Tenant, e *usage.Environment) string {
 	person := s.People.of(t, e)
 	if e.Deleted.IsZero() {
@@ -77,7 +77,7 @@ func runnerRows(tenants []*usage.Tenant) terminal.Rows {
 	return rows
 }
 
-// namesake tells tenants of one name apart.
+// namesake returns a note that distinguishes tenants with the same name, or "".
 func namesake(tenants []*usage.Tenant, i int) string {
 	t := tenants[i]
 	switch {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// Command returns the command status.
+// Command returns the status command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Options{Caller: c}
 	cmd := &cobra.Command{
@@ -45,7 +45,7 @@ func Command(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// WhyCommand returns the command why.
+// WhyCommand returns the why command.
 func WhyCommand(c *client.Client) *cobra.Command {
 	o := &Why{Caller: c}
 	cmd := &cobra.Command{
@@ -71,7 +71,7 @@ func WhyCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// PSCommand returns the command ps.
+// PSCommand returns the ps command.
 func PSCommand(c *client.Client) *cobra.Command {
 	o := &PS{Caller: c}
 	cmd := &cobra.Command{

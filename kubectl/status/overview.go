@@ -20,16 +20,16 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// maxRows of each kind keep the overview near one screen.
+// maxRows is the maximum number of rows per kind, which keeps the overview to about one screen.
 const maxRows = 20
 
-// maxRemark keeps the messages of healthy claims from drowning the others.
+// maxRemark is the maximum length of a healthy claim's message, so that the other messages stand out.
 const maxRemark = 50
 
-// personColumn is shown once a list has a colleague's environment.
+// personColumn is shown only if the list contains a colleague's environment.
 const personColumn = "PERSON"
 
-// sections of the overview, each with the columns that [details] fills.
+// sections lists the sections of the overview, each with the columns that [details] fills.
 var sections = []struct {
 	kind     string
 	resource schema.GroupVersionResource
@@ -45,11 +45,11 @@ var sections = []struct {
 type entry struct {
 	chain.Summary
 	claim client.Claim
-	// colleagues is whether it belongs to another person than the caller.
+	// colleagues is true if the claim belongs to a user other than the caller.
 	colleagues bool
 }
 
-// readOverview lists the claims of a scope, and nothing else. The most urgent come first.
+// readOverview lists the claims of a scope, most urgent first. It reads no other objects.
 func readOverview(ctx context.Context, c *client.Client, scope client.Scope) ([]entry, error) {
 	claims, errs := make([][]client.Claim, len(sections)), make([]error, len(sections))
 	var lists sync.WaitGroup
@@ -115,7 +115,7 @@ func row(s *terminal.Screen, e entry, columns []string) []string {
 	return slices.Concat([]string{name, e.State.Mark() + " " + e.Phase}, cells, []string{s.Age(e.Created), e.Message})
 }
 
-// details are the cells of a claim's own columns, or none while its status lacks them.
+// details returns the cells of a claim's kind-specific columns, or nil if its status does not have the values yet.
 func details(claim client.Claim) []string {
 	var cells []string
 	switch c := claim.(type) {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// PS has the options of the command ps.
+// PS holds the options of the ps command.
 type PS struct {
 	terminal.Streams
 	Caller *client.Client
@@ -42,7 +42,7 @@ func (p process) isCalled(name string) bool {
 	return name == p.Name || slices.ContainsFunc(p.aliases, func(alias string) bool { return strings.EqualFold(alias, name) })
 }
 
-// Run lists the services of an environment, also those that do not run.
+// Run lists the services of an environment, including those that are not running.
 func (o *PS) Run(ctx context.Context) error {
 	subject, err := o.Files.Find(ctx, o.Caller, o.Args, o.Err)
 	if err != nil {

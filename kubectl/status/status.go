@@ -1,4 +1,4 @@
-// Package status has the commands that only look at claims: status, why and ps.
+// Package status implements the read-only commands status, why and ps.
 package status
 
 import (
@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options are those of the command status.
+// Options holds the options of the status command.
 type Options struct {
 	terminal.Streams
 	Caller *client.Client
@@ -60,7 +60,7 @@ func (o *Options) Run(ctx context.Context) error {
 	return terminal.Exit(1)
 }
 
-// isSettled reports whether a watch is over. A paused environment stays Ready, although its programs do not answer.
+// isSettled reports whether a watch can end. A paused environment is not settled: it stays Ready, but its processes do not respond.
 func isSettled(c *chain.Chain) bool {
 	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue {
 		return false
@@ -68,7 +68,8 @@ func isSettled(c *chain.Chain) bool {
 	return c.State.Urgency() == 0 || hasFailed(c)
 }
 
-// hasFailed reports whether a fault lasts until the claim's next change, as a refusal need not.
+// hasFailed reports whether a claim has a failure that persists until its next change. A rejection by admission does not count, since it
+// may be temporary.
 func hasFailed(c *chain.Chain) bool { return wasRolledBack(c) || c.RestoreFailed() }
 
 // wasRolledBack reports whether an environment's last change was undone.

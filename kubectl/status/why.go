@@ -12,18 +12,18 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Why has the options of the command why.
+// Why holds the options of the why command.
 type Why struct {
 	terminal.Streams
 	Caller *client.Client
 	// Name is [KIND/][TENANT/]NAME.
 	Name   string
 	Format string
-	// Timeout for the platform's answer to a change. Zero is the default.
+	// Timeout limits the wait for the platform to process a change. Zero selects the default.
 	Timeout time.Duration
 }
 
-// Run shows the cause of what a claim waits for, or of what is wrong with it.
+// Run shows why a claim is waiting or has failed.
 func (o *Why) Run(ctx context.Context) error {
 	claim, err := findClaim(ctx, o.Caller, o.Name)
 	if err != nil {
@@ -47,17 +47,17 @@ func (o *Why) Run(ctx context.Context) error {
 	return s.Flush()
 }
 
-// answerTimeout is short, because people also ask why when the platform does not answer at all.
+// answerTimeout is short, because users also run why when the platform is not responding at all.
 const answerTimeout = 5 * time.Second
 
-// readAnswered reads a claim's chain. Right after a change, it gives the platform a moment to admit or refuse that change.
+// readAnswered reads a claim's chain. Right after a change, it waits up to timeout for the platform to admit or reject that change.
 func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration) (*chain.Chain, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
 	var last *chain.Chain
 	err := chain.Follow(waiting, c, client.RefOf(claim), func(now *chain.Chain) bool {
 		if last == nil {
-			time.AfterFunc(timeout, giveUp) // The first reading has no limit.
+			time.AfterFunc(timeout, giveUp) // The first read has no time limit.
 		}
 		last = now
 		return !now.Behind && !isUndecided(now.Cause)
@@ -68,7 +68,7 @@ func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, tim
 	return last, ctx.Err()
 }
 
-// isUndecided reports whether admission may still refuse. While it decides on a change, the claim is unready without a reason.
+// isUndecided reports whether admission may still reject a change. While admission is deciding, the claim is unready without a reason.
 func isUndecided(cause *chain.Cause) bool {
 	return cause != nil && cause.State == chain.Waiting && (cause.Reason == "" || cause.Reason == string(steading.ReasonPendingDecision))
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/status"
 )
 
-// changedEnvironment serves an environment whose status is about an earlier spec. If the platform answers, it refuses the change once
+// changedEnvironment serves an environment whose status is for an earlier spec. If answers is true, the platform rejects the change once
 // the environment is watched.
 func changedEnvironment(t *testing.T, answers bool) string {
 	t.Helper()

@@ -6,7 +6,7 @@ import (
 	"runtime"
 )
 
-// OpenBrowser shows a URL or a file in the user's browser. It may return only when the browser ends.
+// OpenBrowser opens a URL or a file in the user's browser. It may block until the browser exits.
 func OpenBrowser(ctx context.Context, target string) error {
 	args := []string{"xdg-open", target}
 	switch runtime.GOOS {

@@ -5,8 +5,8 @@ import (
 	"io"
 )
 
-// Keyboard returns the keys of a raw terminal on a system, as in runtime.GOOS. On Windows, Go takes Ctrl-Z for the end of the input, although
-// a console has no end.
+// Keyboard returns a reader for the keys of a raw terminal. system is a runtime.GOOS value. On Windows, Go reports Ctrl-Z as EOF although
+// the console is still open, so the reader converts EOF back to Ctrl-Z.
 func Keyboard(raw io.Reader, system string) io.Reader {
 	if system == "windows" {
 		return console{raw}

@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// typed gives one text for each read, as a console does: an empty one is Ctrl-Z. Then it is closed.
+// typed returns one string for each read, as a console does. An empty string is Ctrl-Z. After the last string, the input is closed.
 type typed []string
 
 func (keys *typed) Read(p []byte) (int, error) {

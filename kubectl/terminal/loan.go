@@ -5,8 +5,8 @@ import (
 	"sync"
 )
 
-// Lend returns an input for a remote command, and the function that takes it back for a question. A library that copies the input is
-// still reading when the command ends, and would otherwise swallow the answer.
+// Lend returns a reader of in for a remote command, and a function that takes the input back for a later prompt. A library that copies the
+// input is still blocked in a read when the command exits, and would otherwise consume the user's answer.
 func Lend(in io.Reader) (lent io.Reader, takeBack func() io.Reader) {
 	shared := &sharedInput{from: in, chunks: make(chan chunk)}
 	over := make(chan struct{})
@@ -21,7 +21,7 @@ type chunk struct {
 	err  error
 }
 
-// A sharedInput has at most one read under way, whose result goes to whoever waits by then.
+// A sharedInput has at most one read in progress. The result goes to the reader that is waiting when the read completes.
 type sharedInput struct {
 	from   io.Reader
 	chunks chan chunk
@@ -37,10 +37,11 @@ type loan struct {
 	over <-chan struct{}
 }
 
-// Fd keeps a terminal a terminal for [Descriptor].
+// Fd returns the descriptor of the underlying input, so that [Descriptor] still recognizes a terminal.
 func (l *loan) Fd() uintptr { return uintptr(Descriptor(l.from)) } //nolint:gosec,nolintlint // The conversion is undone there.
 
-// Read never returns once the loan is over, as if nobody typed any more. Libraries would print an error, or read again.
+// Read blocks forever once the input has been taken back, as if the user had stopped typing. If it returned, libraries would print an error
+// or read again.
 func (l *loan) Read(p []byte) (int, error) {
 	n, lasts, err := l.read(p)
 	if !lasts {

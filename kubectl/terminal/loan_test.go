@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// keys is an input that tells when somebody waits for it.
+// keys is an input that signals when a reader is waiting.
 type keys struct {
 	waiting chan struct{}
 	typed   chan string

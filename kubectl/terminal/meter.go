@@ -9,13 +9,13 @@ import (
 )
 
 const (
-	// A transfer that is over within quietFor shows no progress.
+	// A transfer that completes within quietFor shows no progress.
 	quietFor = time.Second
-	// A terminal's line is drawn anew often. A log gets a further line now and then.
+	// On a terminal the line is redrawn every redrawEvery. Other outputs get a new line every logEvery.
 	redrawEvery, logEvery = 200 * time.Millisecond, 5 * time.Second
 )
 
-// A Meter shows how far a transfer is. A failure to print does not fail the transfer.
+// A Meter shows the progress of a transfer. A failure to print does not fail the transfer.
 type Meter struct {
 	// Files and Bytes count what has been transferred.
 	Files, Bytes atomic.Int64
@@ -24,7 +24,8 @@ type Meter struct {
 	drawing sync.WaitGroup
 }
 
-// StartMeter shows the progress towards so many files and bytes, behind a word such as Sending. With a nil writer it only counts.
+// StartMeter starts showing the progress toward the given totals of files and bytes, after a label such as Sending. With a nil writer it
+// only counts.
 func StartMeter(to io.Writer, doing string, files, bytes int64) *Meter {
 	m, began := &Meter{over: make(chan struct{})}, time.Now()
 	line := func() string {
@@ -58,7 +59,7 @@ func (m *Meter) draw(to io.Writer, live bool, line func() string) {
 	}
 }
 
-// Stop clears a terminal's line. Nothing is printed once it has returned.
+// Stop stops the meter, and clears its line on a terminal. Nothing is printed after it has returned.
 func (m *Meter) Stop() {
 	close(m.over)
 	m.drawing.Wait()

@@ -13,13 +13,13 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 )
 
-// colours are those of the marks of states.
+// colours adds ANSI colors to the state symbols.
 var colours = strings.NewReplacer("✓", "\x1b[32m✓\x1b[0m", "◌", "\x1b[33m◌\x1b[0m", "✗", "\x1b[1;31m✗\x1b[0m")
 
 // minLastColumn keeps the last column readable on a narrow terminal.
 const minLastColumn = 20
 
-// A Screen is blocks of aligned rows. Every cell passes through [Plain].
+// A Screen collects blocks of aligned rows. Every cell is escaped with [Plain].
 type Screen struct {
 	out io.Writer
 	// Width of the terminal. It is zero for a file or a pipe, where nothing is cut or wrapped.
@@ -41,20 +41,20 @@ func NewScreen(out io.Writer) *Screen {
 	if Is(out) {
 		s.Width, _, _ = term.GetSize(Descriptor(out))
 	}
-	// Of Windows' consoles, only Windows Terminal shows colours without being set up.
+	// Among the Windows consoles, only Windows Terminal shows colors without configuration.
 	capable := os.Getenv("TERM") != "dumb" && (runtime.GOOS != "windows" || os.Getenv("WT_SESSION") != "")
 	s.colour = s.Width > 0 && capable && os.Getenv("NO_COLOR") == ""
 	return s
 }
 
-// WriteTable writes aligned rows, without colours and without fitting them to the terminal's width.
+// WriteTable writes aligned rows, without colors and without fitting them to the terminal's width.
 func WriteTable(out io.Writer, table Rows) error {
 	s := &Screen{out: out}
 	s.Block(Cut, table)
 	return s.Flush()
 }
 
-// Block adds rows. Fit says what becomes of a last cell that is too long for the terminal.
+// Block adds rows. fit shortens or wraps a last cell that is too long for the terminal.
 func (s *Screen) Block(fit func(text string, width int) []string, table Rows) {
 	widths := map[int]int{}
 	for _, row := range table {
@@ -93,7 +93,7 @@ func Cut(text string, width int) []string {
 	return []string{text}
 }
 
-// Wrap breaks at spaces only, so that names can be copied.
+// Wrap wraps text to a width. It breaks only at spaces, so that names can be copied.
 func Wrap(text string, width int) []string {
 	var lines []string
 	for word := range strings.FieldsSeq(text) {

@@ -1,5 +1,5 @@
-// Package terminal is how the plugin's commands talk to people and to scripts: streams, lines, tables, JSON and exit codes.
-// It escapes control characters, since much of the text comes from other users.
+// Package terminal provides input and output for the plugin's commands, for both users and scripts: streams, lines, tables, JSON and exit
+// codes. It escapes control characters, since much of the text comes from other users.
 package terminal
 
 import (
@@ -18,7 +18,7 @@ type Streams struct {
 	Out, Err io.Writer
 }
 
-// Descriptor returns the file descriptor of a stream, or -1 if the stream is no file.
+// Descriptor returns the file descriptor of a stream, or -1 if the stream is not a file.
 func Descriptor(stream any) int {
 	if f, ok := stream.(interface{ Fd() uintptr }); ok {
 		return int(f.Fd()) //nolint:gosec,nolintlint // Descriptors are small.
@@ -29,11 +29,11 @@ func Descriptor(stream any) int {
 // Is reports whether a stream is a terminal.
 func Is(stream any) bool { return term.IsTerminal(Descriptor(stream)) }
 
-// Confirm asks a question, and reports whether the answer is yes.
+// Confirm prompts the user with a yes/no question, and reports whether the answer is yes.
 func (s Streams) Confirm(ctx context.Context, question string) (bool, error) {
 	_, _ = fmt.Fprintf(s.Err, "%s [y/N] ", Plain(question))
 	answers := make(chan string, 1)
-	go func() { // Ctrl-C does not end a read.
+	go func() { // Ctrl-C does not interrupt a read.
 		line, _ := bufio.NewReader(s.In).ReadString('\n')
 		answers <- strings.ToLower(strings.TrimSpace(line))
 	}()

@@ -18,20 +18,20 @@ import (
 )
 
 const (
-	// keepAwake is how long its button overrides hours and idleness.
+	// keepAwake is how long the "Keep awake" button overrides the scheduled hours and the idle timeout.
 	keepAwake = 8 * time.Hour
-	// actionTimeout ends a change that the platform does not answer, before a proxy gives the request up.
+	// actionTimeout cancels a change that the platform does not respond to, before a proxy times the request out.
 	actionTimeout = 50 * time.Second
 	maxForm       = 1 << 10
 )
 
-// An action is a button of an environment. It does what the command of the same name does, without the wait.
+// An action is a button on an environment's page. It behaves like the command of the same name, but does not wait.
 type action struct {
 	Name, Label string
-	// Interrupts is true if it ends what people do in the environment.
+	// Interrupts is true if the action interrupts users' work in the environment.
 	Interrupts bool
 
-	// verb completes "Cannot", around the environment's name.
+	// verb and after form the error title: "Cannot", verb, the environment's name, and after.
 	verb, after string
 	do          func(context.Context, *client.Client, *steading.Environment) error
 }
@@ -67,7 +67,7 @@ func switchTo(to power.Change) func(context.Context, *client.Client, *steading.E
 	}
 }
 
-// actionsFor returns the buttons that fit an environment's state. Who may press them is the API server's matter.
+// actionsFor returns the buttons that apply to an environment's state. The API server decides who may use them.
 func actionsFor(e *steading.Environment) []*action {
 	stays := power.Change{State: e.Spec.State}
 	if stays.Check(e) != nil {
@@ -86,7 +86,7 @@ func actionsFor(e *steading.Environment) []*action {
 	return append(all, backUp)
 }
 
-// mayChange asks the API server, by a dry run, whether the caller may change an environment. It returns only a refusal.
+// mayChange uses a dry run to check whether the caller may change an environment. It returns an error only if the change is forbidden.
 func (s *server) mayChange(ctx context.Context, c *chain.Chain) error {
 	if !s.frame.Changes || c == nil || c.Kind != steading.EnvironmentKind {
 		return nil
@@ -99,7 +99,7 @@ func (s *server) mayChange(ctx context.Context, c *chain.Chain) error {
 	return nil
 }
 
-// act answers a button, and leads to the environment's page, which shows what follows.
+// act handles the form of a button, and redirects to the environment's page, which shows the progress.
 func (s *server) act(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 	r.Body = http.MaxBytesReader(w, r.Body, maxForm)
 	i := slices.IndexFunc(actions, func(a *action) bool { return a.Name == r.PostFormValue("action") })
@@ -130,7 +130,8 @@ func (s *server) act(w http.ResponseWriter, r *http.Request, ref client.Ref) {
 	})
 }
 
-// explain drops what the API server says around a policy's message, and puts a refusal by RBAC in plain words.
+// explain returns an error message for users. It strips the API server's prefix from a policy's message, and replaces an RBAC denial with a
+// simple explanation.
 func explain(err error) string {
 	_, policy, _ := strings.Cut(err.Error(), " denied request: ")
 	if policy == "" && kerrors.IsForbidden(err) {

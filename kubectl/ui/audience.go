@@ -8,17 +8,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// An audience is the caller's role, as far as it selects what is shown. The API server enforces the permissions.
+// An audience describes the caller's role, and is used only to select what is shown. The API server enforces the permissions.
 type audience struct {
 	// operator is true if the caller may list the claims of all tenants.
 	operator bool
-	// viewerIn has the tenants in which the caller may not create environments.
+	// viewerIn lists the tenants in which the caller may not create environments.
 	viewerIn []string
-	// onlyViewer is true if those are all of the caller's tenants.
+	// onlyViewer is true if viewerIn contains all of the caller's tenants.
 	onlyViewer bool
 }
 
-// readAudience treats a failed review as permitted, so that an outage hides nothing.
+// readAudience determines the caller's role with access reviews. It treats a failed review as allowed, so that an outage hides nothing.
 func readAudience(ctx context.Context, c *client.Client, scope client.Scope) audience {
 	a := audience{operator: scope.All}
 	for _, namespace := range scope.Namespaces {

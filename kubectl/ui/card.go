@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A card is a claim that is not an environment, with what other claims add to it.
+// A card is a claim other than an environment, together with data derived from related claims.
 type card struct {
 	*claim
 	// Builders of a tenant use its CPU, memory and storage, but do not count as environments.

@@ -17,10 +17,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A kind of claim is a section of the page.
+// A kind describes a kind of claim, which has its own section in the web UI.
 type kind struct {
 	Title string
-	// Purpose and Help fill an empty list.
+	// Purpose and Help are shown in place of an empty list.
 	Purpose, Help string
 
 	resource schema.GroupVersionResource
@@ -47,20 +47,20 @@ var (
 	kinds = []*kind{environments, pools, contexts, tenants}
 )
 
-// Path of the kind's list.
+// Path returns the URL path of the kind's list.
 func (k *kind) Path() string { return "/" + k.resource.Resource }
 
-// A claim is what lists show of one. It never changes once it is made.
+// A claim holds the fields of a claim that lists show. It is immutable.
 type claim struct {
 	chain.Summary
-	// Path of its page.
+	// Path is the URL path of the claim's page.
 	Path string
-	// About is an environment's context, a pool's server and labels, a context's address, or a tenant's display name.
+	// About is an environment's context, a pool's server and labels, a context's endpoint, or a tenant's display name.
 	About   string
 	Version string
 	Quota   []chain.Use
 	Queue   *steading.RunnerPoolObservation
-	// Workspace is nil for all but environments.
+	// Workspace is set only for environments.
 	Workspace *workspace
 
 	builder bool
@@ -68,7 +68,7 @@ type claim struct {
 	subjects []string
 }
 
-// decode a claim. One that does not fit our types is shown as broken, so that it hides no other.
+// decode decodes a claim. A claim that cannot be decoded is shown as broken, so that it does not prevent other claims from being shown.
 func (k *kind) decode(raw []byte) *claim {
 	object := k.empty()
 	err := json.Unmarshal(raw, object)
@@ -142,7 +142,7 @@ func room(name string, used, limit int32) []chain.Use {
 	return []chain.Use{{Name: name, Used: *resource.NewScaledQuantity(int64(used), 0), Limit: *resource.NewScaledQuantity(int64(limit), 0)}}
 }
 
-// mentions reports whether the claim's text has all the words, which are in lower case.
+// mentions reports whether the claim's text contains all the words, which must be in lower case.
 func (c *claim) mentions(words []string) bool {
 	if len(words) == 0 {
 		return true

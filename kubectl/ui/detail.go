@@ -17,7 +17,7 @@ import (
 // maxBackups is how many backups an environment's page lists.
 const maxBackups = 5
 
-// shownAbove are the facts that an environment's page shows in sections of their own.
+// shownAbove lists the facts that an environment's page shows in dedicated sections.
 var shownAbove = []string{"Pull request", "Branch", "Commit", "Address", "Last backup"}
 
 // A detail is the page of one claim.
@@ -26,16 +26,16 @@ type detail struct {
 	Gone, Forbidden bool
 	// Noun is the claim's kind, or Preview or Builder.
 	Noun string
-	// Viewer hides what only helps those who can change the claim.
+	// Viewer hides information that is useful only to users who can change the claim.
 	Viewer bool
 	// Failed expands the conditions and the events.
 	Failed bool
 	Root   node
 	Facts  []chain.Fact
-	// Tenant is nil for all but tenants.
+	// Tenant is set only for tenants.
 	Tenant *card
 
-	// Workspace is nil for all but environments, as are the fields below.
+	// Workspace and the fields below are set only for environments.
 	Workspace *workspace
 	// MayWork shows the buttons and the commands.
 	MayWork bool
@@ -121,17 +121,17 @@ func newBackupList(all []client.Backup) *backupList {
 	return l
 }
 
-// A node is a box in the picture of a chain.
+// A node is a box in the diagram of a chain.
 type node struct {
 	chain.Part
-	// Path of the part's own page, which only a Context has.
+	// Path is the URL path of the part's own page. Only a Context has one.
 	Path string
-	// OnPath marks the nodes from the claim to the cause, Culprit the last of them.
+	// OnPath marks the nodes on the path from the claim to the cause, and Culprit marks the last of them.
 	OnPath, Culprit bool
 	Children        []node
 }
 
-// newNode takes the rest of the path to the cause, from the part's depth on.
+// newNode returns the node for a part. path is the remaining path to the cause, starting at the part's depth.
 func newNode(p chain.Part, path []chain.Part) node {
 	n := node{Part: p, OnPath: len(path) > 0 && path[0].Kind == p.Kind && path[0].Name == p.Name}
 	if tenant, ok := names.TenantOf(p.Namespace); ok && p.Kind == steading.ContextKind {

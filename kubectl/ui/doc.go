@@ -1,10 +1,10 @@
-// Package ui is the page about the claims that a person may read. kubectl steading ui serves it to its caller, and [Hosted] to everybody
-// who signs in at the platform's login.
+// Package ui implements the web UI, which shows the claims that a user may read. kubectl steading ui serves it to its caller, and [Hosted]
+// serves it to every user who signs in at the platform's login service.
 //
-// Each person has a server, which reads and acts with that person's credential alone. Its store watches the claims and keeps what lists
-// show of them. The page of one claim follows its chain, pods and events only while it is open. The server renders all HTML. Each address
-// also answers as an event stream, which sends the page again when it has changed; static/page.js merges that into the document.
+// Each user has a separate server, which uses only that user's credential. Its store watches the claims and caches the fields that lists
+// show. The chain, pods and events of a claim are watched only while that claim's page is open. The server renders all HTML. Each URL is
+// also available as an event stream, which sends the page again when it changes; static/page.js merges the new HTML into the document.
 //
-// The login service's process hosts the web UI, so it needs no image of its own. Users who receive identical JSON for a claim share that
-// copy in memory, and nothing else. A dry run decides whether a user is shown a button.
+// The login service's process hosts the web UI, so the web UI needs no image of its own. Users who receive identical JSON for a claim share
+// one copy of it in memory, and share nothing else. A dry run decides whether a user is shown a button.
 package ui

@@ -21,11 +21,11 @@ type filter struct {
 }
 
 func parseFilter(query url.Values) filter {
-	page, _ := strconv.Atoi(query.Get("page")) // Anything else is the first page.
+	page, _ := strconv.Atoi(query.Get("page")) // An invalid value selects the first page.
 	return filter{Text: query.Get("q"), Tenant: query.Get("tenant"), State: chain.State(query.Get("state")), Page: page}
 }
 
-// query is the relative address of the list with this filter.
+// query returns the relative URL of the list with this filter.
 func (f filter) query() string {
 	query := url.Values{}
 	for key, value := range map[string]string{"q": f.Text, "tenant": f.Tenant, "state": string(f.State)} {
@@ -39,24 +39,24 @@ func (f filter) query() string {
 	return "?" + query.Encode()
 }
 
-// WithState is the address of the first page with another state.
+// WithState returns the URL of the first page, filtered by another state.
 func (f filter) WithState(state chain.State) string {
 	return filter{Text: f.Text, Tenant: f.Tenant, State: state}.query()
 }
 
-// WithoutTenant is the address of the first page for all tenants.
+// WithoutTenant returns the URL of the first page for all tenants.
 func (f filter) WithoutTenant() string { return filter{Text: f.Text, State: f.State}.query() }
 
 // A list is one page of the claims that a filter selects.
 type list struct {
 	Filter filter
 	Claims []*claim
-	// Counts and AnyState count what the filter selects apart from its state.
+	// Counts and AnyState count the claims that match the filter, ignoring its State.
 	Counts   []count
 	AnyState int
-	// First and Last are the page's positions among the Selected, from 1.
+	// First and Last are the 1-based positions of the page's first and last claims. Selected is the number of matching claims.
 	First, Last, Selected int
-	// Previous and Next are addresses, empty at the ends.
+	// Previous and Next are URLs. They are empty on the first and last page respectively.
 	Previous, Next string
 }
 
@@ -83,7 +83,7 @@ func (f filter) apply(all []*claim) *list {
 	return l
 }
 
-// A count says how many claims are in a state.
+// A count is the number of claims in a state.
 type count struct {
 	State chain.State
 	N     int

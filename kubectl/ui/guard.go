@@ -7,11 +7,12 @@ import (
 	"strings"
 )
 
-// contentPolicy allows the page's own files and no inline code.
+// contentPolicy allows only the web UI's own files, and no inline code.
 const contentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; " +
 	"base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types page"
 
-// protect sets the headers of every answer. A form of the page has its origin only if the page may send itself a referrer.
+// protect sets the security headers of every response. The referrer policy is same-origin, because browsers send the Origin of the web UI's
+// forms only if they may also send a referrer.
 func protect(h http.Header) {
 	h.Set("Content-Security-Policy", contentPolicy)
 	h.Set("Referrer-Policy", "same-origin")
@@ -23,10 +24,10 @@ func protect(h http.Header) {
 
 const refusedForeign = "Other pages may not load this one."
 
-// guard passes on requests whose path begins with the secret, without that part.
+// guard passes on only the requests whose path begins with the secret, and strips that prefix.
 //
-// Every local user reaches the port, so each request needs the secret. A cookie would leak it: browsers send cookies to all ports of
-// a host.
+// Every local user can reach the port, so each request needs the secret. A cookie would leak it, because browsers send cookies to all ports
+// of a host.
 func guard(secret string, next http.Handler) http.Handler {
 	next = http.StripPrefix("/"+secret, next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -47,14 +48,15 @@ func guard(secret string, next http.Handler) http.Handler {
 	})
 }
 
-// loopback reports whether a Host header names this machine in a way that DNS cannot rebind. Any port will do, for ssh -L.
+// loopback reports whether a Host header names this machine in a way that is safe from DNS rebinding. Any port is accepted, to support ssh
+// -L.
 func loopback(host string) bool {
 	name := (&url.URL{Host: host}).Hostname()
 	return name == "127.0.0.1" || name == "::1" || strings.EqualFold(name, "localhost")
 }
 
-// foreign reports whether a page of another origin may have made the request. Following a link does not count, but sending a form does:
-// environments share the hosted page's site, so browsers add its cookie to their requests.
+// foreign reports whether a request may have been sent by a page of another origin. Following a link is allowed, but submitting a form is
+// not: environments are on the same site as the hosted web UI, so browsers add its cookie to their requests.
 func foreign(r *http.Request, own string) bool {
 	origin, site := r.Header.Get("Origin"), r.Header.Get("Sec-Fetch-Site")
 	switch {

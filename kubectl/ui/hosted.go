@@ -18,30 +18,32 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// sessionInterval is how long an open page outlives its session.
+// sessionInterval is the interval at which the session of an open page is checked, and so the longest time that the page outlives its
+// session.
 const sessionInterval = 5 * time.Second
 
-// Hosted serves the page to all who have signed in at the platform's login.
+// Hosted serves the web UI to all users who have signed in at the platform's login service.
 type Hosted struct {
-	// URL of the login, without a path.
+	// URL is the URL of the login service, without a path.
 	URL string
-	// PluginURL is where the plugin is downloaded. A folder that is named after a version has a release's archives. Optional.
+	// PluginURL is the optional download URL of the plugin. If its last element is a version, it is a directory with the archives of that
+	// release.
 	PluginURL string
-	// SessionOf returns who has sent a request, or [ErrSignedOut]. Any other error means that the session cannot be checked now.
+	// SessionOf returns the session of a request, or [ErrSignedOut]. Any other error means that the session cannot be checked now.
 	SessionOf func(*http.Request) (Session, error)
 }
 
 // ErrSignedOut means that a request has no valid session.
 var ErrSignedOut = errors.New("you are not signed in")
 
-// A Session is one person's sign-in.
+// A Session is the session of a signed-in user.
 type Session struct {
 	ID, User string
-	// Connect returns the credential with which the page reads and acts. It may fail with [client.ErrNoTenant].
+	// Connect returns the credential that the web UI uses for this user. It may fail with [client.ErrNoTenant].
 	Connect func(context.Context) (*rest.Config, error)
 }
 
-// Handler serves the page. It stops following claims when ctx ends.
+// Handler returns the handler of the web UI. It stops watching claims when ctx is done.
 func (h Hosted) Handler(ctx context.Context) http.Handler {
 	s := newSite("", frame{Changes: true, Hosted: true})
 	page := &hosted{Hosted: h, site: s, visitors: newVisitors(ctx, s), join: newJoin(h.URL, h.PluginURL)}
@@ -96,7 +98,7 @@ func (h *hosted) serve(w http.ResponseWriter, r *http.Request) {
 	pages.ServeHTTP(w, r.WithContext(ctx))
 }
 
-// welcome answers somebody who is not signed in, and brings them back to the same page afterwards.
+// welcome shows the sign-in page to a user who is not signed in. After signing in, the user returns to the requested page.
 func (h *hosted) welcome(w http.ResponseWriter, r *http.Request) {
 	status := http.StatusUnauthorized
 	if r.URL.Path == "/" && r.Header.Get("Accept") != eventStream {
@@ -129,11 +131,11 @@ func (h *hosted) refuse(w http.ResponseWriter, r *http.Request, user string, err
 	h.notify(w, status, n)
 }
 
-// A join tells a newcomer how to get the plugin and sign in with it.
+// A join holds the instructions for a new user to download the plugin and sign in with it.
 type join struct {
 	// Downloads may be empty.
 	Downloads []download
-	// Archives is true if the downloads are those of a release.
+	// Archives is true if the downloads are the archives of a release.
 	Archives bool
 	Login    string
 }

@@ -25,11 +25,11 @@ const (
 	shopPath  = "/environments/acme/shop"
 )
 
-// A platform is an API server with one environment. It refuses the changes of all but Ada, and notes hers.
+// A platform is a fake API server with one environment. It records Ada's changes, and rejects those of all other users.
 type platform struct {
 	mu      sync.Mutex
 	patches []string
-	// removed takes every role away.
+	// removed revokes all roles.
 	removed atomic.Bool
 }
 
@@ -61,7 +61,7 @@ func (p *platform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// hostedOn serves the page to whoever is named in the header Cookie.
+// hostedOn returns a hosted web UI that takes the user's name from the Cookie header.
 func hostedOn(t *testing.T, p *platform) http.Handler {
 	t.Helper()
 	api := httptest.NewServer(p)
@@ -149,7 +149,7 @@ func TestALoadedPageFollowsARemovalAtOnce(t *testing.T) {
 		t.Fatalf("before the removal: %+v", now)
 	}
 	p.removed.Store(true)
-	for looked := false; !looked; { // The first lists can arrive before the first look has ended.
+	for looked := false; !looked; { // The first lists can arrive before the initial sync has finished.
 		s.store.change(func() {
 			looked = !s.store.scopeAt.IsZero()
 			if looked {

@@ -20,11 +20,11 @@ const (
 	// paramRolledBack, with any value, selects the stored log of the last version that was rolled back.
 	paramRolledBack = "rolled-back"
 	logLines        = 200
-	// logInterval is the time between two readings of a log. For a member, each takes an AccessRequest.
+	// logInterval is the time between two reads of a log. For a member, each read needs an AccessRequest.
 	logInterval = 5 * time.Second
 	// logWait is how long a page waits for the log before it is shown without it.
 	logWait = 10 * time.Second
-	// logTimeout limits a reading in the background.
+	// logTimeout limits each background read of a log.
 	logTimeout = time.Minute
 )
 
@@ -32,13 +32,13 @@ const (
 type logView struct {
 	Service, Text string
 	Err           error
-	// Late is true if the reading has not finished in time. Text is then empty, or from an earlier reading.
+	// Late is true if the read did not finish in time. Text is then empty, or comes from an earlier read.
 	Late bool
 }
 
 func (r request) showsLog() bool { return r.log != "" && r.kind == environments }
 
-// logName returns what the heading calls the requested log.
+// logName returns the name of the requested log, for the heading.
 func (r request) logName() string {
 	switch {
 	case r.rolledBack:
@@ -50,7 +50,7 @@ func (r request) logName() string {
 	}
 }
 
-// readLog returns nil for a page that shows no log.
+// readLog reads the requested log. It returns nil for a page that shows no log.
 func (s *server) readLog(ctx context.Context, req request, timeout time.Duration) *logView {
 	if !req.showsLog() {
 		return nil
@@ -58,7 +58,8 @@ func (s *server) readLog(ctx context.Context, req request, timeout time.Duration
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	tenant, _ := names.TenantOf(req.claim.Namespace)
-	// A tenant chooses the address of its Context. Only provider-runtime checks where that leads, so a hosted page never connects itself.
+	// A tenant chooses the URL of its Context, and only provider-runtime validates its destination, so the hosted web UI never connects to
+	// it directly.
 	selector := client.Selector{ForceRelay: s.frame.Hosted}
 	if !req.rolledBack && req.log != names.RuntimeContainer {
 		selector.Service = req.log
@@ -78,8 +79,8 @@ func (s *server) readLog(ctx context.Context, req request, timeout time.Duration
 	return &logView{Service: req.logName(), Text: cmp.Or(strings.Join(lines, "\n"), "The log is empty.")}
 }
 
-// followLog reads a log repeatedly in the background, so that a slow reading does not delay the updates of the page. It returns the first
-// reading, or a late view after logWait, and a channel with the further readings.
+// followLog reads a log repeatedly in the background, so that a slow read does not delay updates of the page. It returns the first result,
+// or a late view after logWait, and a channel with the subsequent results.
 func followLog(ctx context.Context, name string, read func(context.Context) *logView) (first *logView, further <-chan *logView) {
 	views := make(chan *logView)
 	var lastText string

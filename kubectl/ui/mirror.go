@@ -16,14 +16,14 @@ import (
 )
 
 const (
-	// listLimit bounds how many whole claims are in memory at once.
+	// listLimit is the page size of a list request, which limits how many complete claims are in memory at once.
 	listLimit = "100"
-	// listTimeout keeps one person's request from holding up the lists of others.
+	// listTimeout prevents one user's request from blocking the list requests of other users.
 	listTimeout = 30 * time.Second
 )
 
-// mirror keeps a source current until ctx ends. It is not client-go's reflector, which retries a refused connection silently and
-// backs off for up to a minute: the page has to say that it is stale, and recover at once.
+// mirror keeps a source up to date until ctx is done. It does not use client-go's reflector, which silently retries a refused connection
+// and backs off for up to a minute. The web UI has to report that its data is stale, and recover immediately.
 func (s *store) mirror(ctx context.Context, c *client.Client, src *source) {
 	wait.UntilWithContext(ctx, func(ctx context.Context) {
 		err := s.listAndWatch(ctx, c, src)
@@ -39,7 +39,8 @@ func (s *store) mirror(ctx context.Context, c *client.Client, src *source) {
 	}, retryInterval)
 }
 
-// listAndWatch returns nil when the watch ends, for whatever reason. The next list shows whether something is wrong.
+// listAndWatch lists a source and then watches it. It returns nil when the watch ends for any reason, because the next list request reveals
+// any error.
 func (s *store) listAndWatch(ctx context.Context, c *client.Client, src *source) error {
 	api, err := c.REST()
 	if err != nil {
@@ -93,7 +94,7 @@ func (s *store) listPage(ctx context.Context, r *rest.Request, src *source, into
 	result := r.Do(ctx)
 	raw, err := result.Raw()
 	if err != nil {
-		return metav1.ListMeta{}, result.Error() // Unlike err, it has the API server's message.
+		return metav1.ListMeta{}, result.Error() // Unlike err, this includes the API server's message.
 	}
 	var page struct {
 		Metadata metav1.ListMeta   `json:"metadata"`

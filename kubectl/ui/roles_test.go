@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// environmentJSON takes a name, annotations, a spec and more conditions.
+// environmentJSON is a format string that takes a name, annotations, a spec and additional conditions.
 const environmentJSON = `{"metadata": {"namespace": "tenant-acme", "name": %q, "creationTimestamp": "2026-01-02T03:04:05Z", "annotations": {%s}},
 	"spec": {"type": "runtime", "state": "Running", %s},
 	"status": {"phase": "Running", "power": "Running", "context": {"name": "platform"}, "conditions": [{"type": "Ready", "status": "True"}%s],
@@ -78,7 +78,7 @@ func teamChain(t *testing.T, name string) *chain.Chain {
 	return c
 }
 
-// TestEachRoleSeesWhatItCanUse writes its pages into the folder that STEADING_SCREENSHOTS names, to be opened in a browser.
+// TestEachRoleSeesWhatItCanUse also writes its pages to the directory in STEADING_SCREENSHOTS, for inspection in a browser.
 func TestEachRoleSeesWhatItCanUse(t *testing.T) {
 	var (
 		reviewer = teamSnapshot("login:rita", audience{viewerIn: []string{"acme"}, onlyViewer: true})

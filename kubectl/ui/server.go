@@ -18,17 +18,18 @@ import (
 //go:embed static
 var static embed.FS
 
-// timeout is how long a request waits for the API server. After that the page says that it is loading, and its stream fills it.
+// timeout is how long a request waits for the API server. After that, the page is shown as loading, and its event stream delivers the
+// content later.
 const timeout = 3 * time.Second
 
-// A server has the pages of one person.
+// A server serves the pages of one user.
 type server struct {
 	*site
 	caller *client.Client
 	store  *store
 }
 
-// routes returns the handler of all pages, whose paths lack the site's root.
+// routes returns the handler for all pages. It expects paths without the site's root prefix.
 func (s *server) routes() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("GET /static/{file}", http.FileServerFS(static))
@@ -57,7 +58,7 @@ type request struct {
 	kind   *kind
 	filter filter
 	claim  *client.Ref
-	// log names the service of an environment whose log is asked for.
+	// log names the service whose log is requested.
 	log string
 	// rolledBack selects the stored log of the last version that was rolled back instead.
 	rolledBack bool
@@ -96,7 +97,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 		read.Usage = s.readUsage(ctx, req)
 		read.Log = s.readLog(r.Context(), req, logWait)
 	}
-	if read.Chain == nil { // A chain was read with the caller's rights of this moment, and the store's claims were not.
+	if read.Chain == nil { // Reading a chain checks the caller's current permissions, but the store's claims are cached.
 		s.store.recheck(ctx)
 	}
 	html, err := s.render(req, s.store.loaded(ctx), read)
@@ -120,13 +121,13 @@ func (s *server) render(req request, now snapshot, read reading) ([]byte, error)
 	return b.Bytes(), err
 }
 
-// A notice is a page that stays as it is: a refusal, or the welcome.
+// A notice is a static page: an error or the welcome page.
 type notice struct {
 	frame
 	Title, Text string
-	// Link leads on, with the label Next.
+	// Link is the URL of the page's link, and Next is its label.
 	Link, Next string
-	// User is empty before the sign-in.
+	// User is empty if the user is not signed in.
 	User string
 	Join *join
 }
@@ -135,5 +136,5 @@ func (s *site) notify(w http.ResponseWriter, status int, n notice) {
 	n.frame = s.frame
 	w.Header().Set("Content-Type", "text/html; charset=utf-8")
 	w.WriteHeader(status)
-	_ = s.templates.ExecuteTemplate(w, "notice.html", n) // It fails only when the browser has left.
+	_ = s.templates.ExecuteTemplate(w, "notice.html", n) // It fails only if the browser has disconnected.
 }

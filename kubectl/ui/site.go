@@ -11,10 +11,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// How many large answers of the API server are in memory at once, however many people ask.
+// These limit how many large API server responses are in memory at once, regardless of the number of users.
 const listsAtOnce, usagesAtOnce = 4, 2
 
-// A site is what the servers of all people share.
+// A site holds the state that the servers of all users share.
 type site struct {
 	frame     frame
 	root      string
@@ -24,12 +24,12 @@ type site struct {
 	decoded       decoded
 }
 
-// A frame says how the page is served.
+// A frame describes how the web UI is served.
 type frame struct {
 	Cluster string
-	// Changes is whether the page has buttons.
+	// Changes is true if the web UI has buttons that change environments.
 	Changes bool
-	// Hosted is true at the login's address.
+	// Hosted is true if the login service serves the web UI.
 	Hosted bool
 }
 
@@ -38,14 +38,14 @@ func newSite(root string, f frame) *site {
 	return &site{frame: f, root: root, templates: parseTemplates(root), lists: make(turns, listsAtOnce), usages: make(turns, usagesAtOnce)}
 }
 
-// open returns the server of one person. Its store follows their claims until ctx ends.
+// open returns the server for one user. Its store watches that user's claims until ctx is done.
 func (s *site) open(ctx context.Context, c *client.Client) *server {
 	claims := newStore(s)
 	go claims.run(ctx, c)
 	return &server{site: s, caller: c, store: claims}
 }
 
-// turns bounds how many do something at once.
+// turns is a semaphore that limits the number of concurrent operations.
 type turns chan struct{}
 
 func (t turns) take(ctx context.Context, do func() error) error {
@@ -58,10 +58,10 @@ func (t turns) take(ctx context.Context, do func() error) error {
 	}
 }
 
-// decoded has one claim for each text that some store still holds. Everybody gets a claim from the API server with their own rights,
-// and those who get the same text share its memory.
+// decoded caches one decoded claim for each JSON text that a store still references. Every user reads claims from the API server with their
+// own permissions, and users who receive the same text share the decoded claim.
 type decoded struct {
-	claims sync.Map // by the text's digest
+	claims sync.Map // Keyed by the digest of the text.
 }
 
 func (d *decoded) claim(k *kind, raw []byte) *claim {

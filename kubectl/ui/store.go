@@ -16,24 +16,24 @@ import (
 )
 
 const (
-	// retryInterval follows a request that failed, or a watch that ended.
+	// retryInterval is the delay after a request fails or a watch ends.
 	retryInterval = 2 * time.Second
-	// scopeInterval is how often the caller's tenants are looked up. Rights cannot be watched.
+	// scopeInterval is how often the caller's tenants are looked up, since permissions cannot be watched.
 	scopeInterval = 30 * time.Second
-	// scopeAge is how old that look may be for a page that is being loaded.
+	// scopeAge is the maximum age of that lookup when a page is loaded.
 	scopeAge = 2 * time.Second
 )
 
 // A store holds the claims that the caller may list.
 type store struct {
 	site *site
-	// due asks for a look at the caller's tenants ahead of time.
+	// due triggers an early lookup of the caller's tenants.
 	due chan struct{}
 
 	mu       sync.Mutex
 	sources  []*source
 	scopeErr error
-	// scopeAt is when the last look ended, and zero during the first.
+	// scopeAt is when the last lookup finished. It is zero during the first lookup.
 	scopeAt time.Time
 	// user is the caller's name, or "" until it is known.
 	user     string
@@ -47,7 +47,7 @@ type store struct {
 type source struct {
 	kind *kind
 	ref  client.Ref
-	// claims by path. Nil before the first list.
+	// claims is keyed by path. It is nil until the first list has been read.
 	claims map[string]*claim
 	err    error
 }
@@ -56,7 +56,7 @@ type source struct {
 type snapshot struct {
 	// claims are sorted: the user's own first, then broken ones, then waiting ones, then by tenant and name.
 	claims map[*kind][]*claim
-	// builders are environments that only build images. They are not among claims.
+	// builders are environments that only build images. They are not included in claims.
 	builders []*claim
 	loading  bool
 	problem  error
@@ -70,23 +70,23 @@ func newStore(s *site) *store {
 	return &store{site: s, due: make(chan struct{}), outdated: make(chan struct{})}
 }
 
-// run keeps the store current until ctx ends.
+// run keeps the store up to date until ctx is done.
 func (s *store) run(ctx context.Context, c *client.Client) {
 	var watched client.Scope
 	stop, user := func() {}, ""
 	for {
 		if user == "" {
-			who, _ := c.User(ctx) // The next round tries again.
+			who, _ := c.User(ctx) // The next iteration retries.
 			user = who.Username
 			s.change(func() { s.user, s.groups = who.Username, who.Groups })
 		}
 		scope, err := c.Scope(ctx)
-		if err == nil { // This precedes the lists, so that no page is rendered for the wrong role.
+		if err == nil { // Do this before listing, so that no page is rendered for the wrong role.
 			role := readAudience(ctx, c, scope)
 			s.change(func() { s.audience = role })
 		}
 		pause := scopeInterval
-		if err != nil { // The API server checks a watch only when it begins, so none may outlast the caller's rights.
+		if err != nil { // Watches are authorized only at their start, so stop them in case permissions were revoked.
 			stop()
 			watched, pause = client.Scope{}, retryInterval
 		} else if scope.All != watched.All || !slices.Equal(scope.Namespaces, watched.Namespaces) {
@@ -108,7 +108,7 @@ func (s *store) run(ctx context.Context, c *client.Client) {
 	}
 }
 
-// recheck returns once the caller's tenants have been looked up lately, or ctx has ended.
+// recheck waits until the caller's tenants have been looked up within scopeAge, or until ctx is done.
 func (s *store) recheck(ctx context.Context) {
 	since := time.Now().Add(-scopeAge)
 	for ctx.Err() == nil {
@@ -126,7 +126,7 @@ func (s *store) recheck(ctx context.Context) {
 	}
 }
 
-// isRefusal tells a caller without rights from an API server that does not answer.
+// isRefusal reports whether err means that the caller has no access, as opposed to the API server not responding.
 func isRefusal(err error) bool {
 	return errors.Is(err, client.ErrNoTenant) || errors.As(err, new(signin.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
 }
@@ -181,7 +181,7 @@ func (s snapshot) rank(c *claim) int {
 	return 1
 }
 
-// loaded returns a snapshot once the first lists have arrived, one has failed, or ctx has ended.
+// loaded returns a snapshot once the first lists have arrived, a list has failed, or ctx is done.
 func (s *store) loaded(ctx context.Context) snapshot {
 	for {
 		now := s.snapshot()

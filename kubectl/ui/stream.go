@@ -19,27 +19,28 @@ import (
 
 const (
 	eventStream = "text/event-stream"
-	// minInterval between two renderings gathers the changes of a burst.
+	// minInterval is the minimum time between two renderings, which batches a burst of changes.
 	minInterval = 250 * time.Millisecond
-	// hostedInterval takes its place where many people's pages are rendered.
+	// hostedInterval replaces minInterval in the hosted web UI, which renders pages for many users.
 	hostedInterval = time.Second
-	// maxInterval between two renderings keeps ages current, and proxies from closing the stream.
+	// maxInterval is the maximum time between two renderings. It keeps the displayed ages current, and prevents proxies from closing the
+	// stream.
 	maxInterval = 10 * time.Second
 )
 
-// A reading is a claim's chain, or why it cannot be read. The zero value is still loading.
+// A reading is a claim's chain, or the error from reading it. The zero value means that the chain is still loading.
 type reading struct {
 	Chain *chain.Chain
 	Err   error
-	// Refusal says why the caller may not change an environment.
+	// Refusal is the reason why the caller may not change an environment, or nil.
 	Refusal error
-	// Usage is nil for a kind that has none.
+	// Usage is nil for a kind that has no usage.
 	Usage *usageView
-	// Log is nil unless it is asked for.
+	// Log is nil unless a log was requested.
 	Log *logView
 }
 
-// stream sends the page now, and again whenever it differs, until the browser leaves.
+// stream sends the page as an event immediately, and again whenever it changes, until the browser disconnects.
 func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request) {
 	w.Header().Set("Content-Type", eventStream)
 	w.Header().Set("X-Accel-Buffering", "no") // For nginx.
@@ -87,7 +88,7 @@ func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request)
 	}
 }
 
-// events sends a browser each page that differs from the last.
+// events writes an event stream. It sends a page only if it differs from the previous one.
 type events struct {
 	to   http.ResponseWriter
 	sent [sha256.Size]byte
@@ -95,7 +96,7 @@ type events struct {
 
 func (e *events) send(html []byte) error {
 	control, digest := http.NewResponseController(e.to), sha256.Sum256(html)
-	_ = control.SetWriteDeadline(time.Now().Add(time.Minute)) // Not every connection has one.
+	_ = control.SetWriteDeadline(time.Now().Add(time.Minute)) // Not every connection supports deadlines.
 	var err error
 	if digest == e.sent {
 		_, err = io.WriteString(e.to, ":\n\n")
@@ -106,7 +107,8 @@ func (e *events) send(html []byte) error {
 	return errors.Join(err, control.Flush())
 }
 
-// follow delivers a claim's latest chain. It goes on after an error, since both the claim and the API server may come back.
+// follow watches a claim, and delivers its latest chain on the returned channel. It retries after an error, since the claim may be
+// recreated and the API server may recover.
 func (s *server) follow(ctx context.Context, ref client.Ref) <-chan reading {
 	latest := make(chan reading, 1)
 	replace := func(r reading) {
@@ -118,7 +120,7 @@ func (s *server) follow(ctx context.Context, ref client.Ref) <-chan reading {
 	}
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		var refusal error
-		asked := int64(-1) // The generation: sharing and handing over change the spec.
+		asked := int64(-1) // The generation last checked. Sharing and handing over change it.
 		err := chain.Follow(ctx, s.caller, ref, func(c *chain.Chain) bool {
 			if generation := c.Claim.GetGeneration(); generation != asked {
 				refusal, asked = s.mayChange(ctx, c), generation

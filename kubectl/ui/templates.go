@@ -34,7 +34,7 @@ func parseTemplates(root string) *template.Template {
 	}).ParseFS(templates, "templates/*.html"))
 }
 
-// capital makes an error's text the beginning of a sentence.
+// capital capitalizes the first letter of an error's text, so that it can start a sentence.
 func capital(text string) string {
 	first, size := utf8.DecodeRuneInString(text)
 	return string(unicode.ToUpper(first)) + text[size:]
@@ -58,7 +58,7 @@ func newHint(text string) hint {
 	return hint{Text: text}
 }
 
-// share is a stage's part of the time of all, in percent.
+// share returns a stage's percentage of the total time of all stages.
 func share(stage chain.Stage, all []chain.Stage) int64 {
 	var total int64
 	for _, s := range all {

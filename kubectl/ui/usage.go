@@ -18,24 +18,24 @@ const (
 	chartDays = 30
 	// maxUsers is how many environments the table below the charts lists.
 	maxUsers = 10
-	// usageInterval is the time between two readings of a live page's usage.
+	// usageInterval is how often an open page refreshes its usage.
 	usageInterval = time.Minute
 )
 
-// A usageView is the last days of a tenant or an environment, in the time zone of the computer that serves the page.
+// A usageView is the recent usage of a tenant or an environment, in the time zone of the machine that serves the web UI.
 type usageView struct {
 	// Name is the argument of kubectl steading usage.
 	Name   string
 	Err    error
 	From   time.Time
 	Charts []chart
-	// Users hold the most CPU, and More are left out.
+	// Users are the environments that reserved the most CPU, and More is the number of environments that are omitted.
 	Users []user
 	More  int
 	Pools []poolHours
 }
 
-// Late reports whether the API server has not answered in time.
+// Late reports whether the API server did not respond in time.
 func (v *usageView) Late() bool { return errors.Is(v.Err, context.DeadlineExceeded) }
 
 type poolHours struct{ Name, Hours string }
@@ -45,14 +45,14 @@ type chart struct {
 	Bars               []bar
 }
 
-// A bar is one day. Its height is in percent of the highest.
+// A bar is one day of a chart. Its height is a percentage of the highest bar.
 type bar struct {
 	Day    time.Time
 	Value  string
 	Height float64
 }
 
-// Y is the bar's top, since SVG counts downwards.
+// Y returns the coordinate of the bar's top, since the y axis of SVG points down.
 func (b bar) Y() float64 { return 100 - b.Height }
 
 type user struct {
@@ -60,7 +60,7 @@ type user struct {
 	Deleted                               bool
 }
 
-// readUsage returns nil for a page that has no usage.
+// readUsage reads the usage for a page. It returns nil for a page that shows no usage.
 func (s *server) readUsage(ctx context.Context, req request) *usageView {
 	if req.claim == nil || req.kind != tenants && req.kind != environments {
 		return nil

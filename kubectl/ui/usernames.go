@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// usernames has the names without the login service's prefix that the caller's claims contain.
+// usernames is the set of names in the caller's claims that do not have the login service's prefix.
 type usernames map[string]bool
 
 func usernamesIn(now snapshot) usernames {
@@ -28,7 +28,7 @@ func usernamesIn(now snapshot) usernames {
 	return bare
 }
 
-// Short omits the prefix of a user or group, unless another one has the resulting name.
+// Short removes the login service's prefix from the name of a user or group, unless another user or group has the resulting name.
 func (bare usernames) Short(name string) string {
 	if short := strings.TrimPrefix(name, names.AccountPrefix); !bare[short] {
 		return short
@@ -36,7 +36,7 @@ func (bare usernames) Short(name string) string {
 	return name
 }
 
-// ShortIn shortens each name in a text. It is not for commands, which need the whole name.
+// ShortIn shortens each name in a text. Do not use it for commands, which need the full name.
 func (bare usernames) ShortIn(text string) string {
 	words := strings.Split(text, " ")
 	for i, word := range words {

@@ -6,14 +6,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/chain"
 )
 
-// The overview shows this much, and links to the rest.
+// The overview shows at most these numbers of items, and links to the rest.
 const (
 	maxOwn      = 6
 	maxTroubled = 8
 	maxTenants  = 12
 )
 
-// A view is what the templates get. One of Overview, List and Detail is set.
+// A view is the data that is passed to the templates. One of Overview, List and Detail is set.
 type view struct {
 	frame
 	Title, User string
@@ -21,7 +21,7 @@ type view struct {
 	Kind        *kind
 	Loading     bool
 	Problem     error
-	// Outsider is true on a hosted page for somebody who has no role.
+	// Outsider is true in the hosted web UI for a user who has no role.
 	Outsider bool
 	// Viewer is true for a user who is only a viewer in all tenants.
 	Viewer bool
@@ -60,7 +60,7 @@ func newView(f frame, req request, now snapshot, read reading) view {
 		v.Cards = now.cards(v.List.Claims)
 	default:
 		v.Title, v.Overview = "Overview", newOverview(now)
-		// A platform that cannot be read is not known to be empty.
+		// Do not show the platform as empty if it could not be read.
 		v.Loading = v.Loading || v.Overview.Empty && v.Problem != nil
 	}
 	return v
@@ -69,11 +69,11 @@ func newView(f frame, req request, now snapshot, read reading) view {
 type overview struct {
 	// Empty is true if the caller sees no claim at all.
 	Empty bool
-	// Environments counts them by state. It is empty for a viewer.
+	// Environments counts the environments by state. It is empty for a viewer.
 	Environments []count
 	// Own are the user's environments, and Previews the newest previews of others.
 	Own, Previews, Troubled []*claim
-	// Newest are other environments with a URL, for a user who has none, such as a reviewer.
+	// Newest are the newest other environments with a URL. They are shown to a user who has no environment, such as a reviewer.
 	Newest  []*claim
 	Tenants []card
 
@@ -82,7 +82,7 @@ type overview struct {
 
 func newOverview(now snapshot) *overview {
 	claims := now.claims
-	// Tenants and contexts come first: their trouble is often the cause of the others'.
+	// Tenants and contexts come first, because their problems often cause those of other claims.
 	all := slices.Concat(claims[tenants], claims[contexts], claims[pools], claims[environments])
 	o := &overview{Empty: len(all) == 0}
 	o.Own, o.MoreOwn = head(where(claims[environments], func(c *claim) bool { return now.rank(c) == 0 }), maxOwn)

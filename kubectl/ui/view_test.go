@@ -86,7 +86,7 @@ func TestTheOverviewBeginsWithTheUsersOwnEnvironments(t *testing.T) {
 	}
 }
 
-// everyPage renders each page with the text in all fields that come from outside.
+// everyPage renders every page, with text in all fields that come from untrusted input.
 func everyPage(t *testing.T, s *server, text string) []byte {
 	t.Helper()
 	summary := chain.Summary{Kind: text, Tenant: text, Name: text, Person: text, Phase: text, State: chain.Broken, Message: text}

@@ -10,13 +10,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// The limits of one replica keep it within its memory. A page that is open counts as one request, and a hidden tab as none.
+// These limits keep one replica within its memory. An open page counts as one request, and a hidden tab as none.
 const (
-	// MaxSessions is how many sessions a hosted page serves at once.
+	// MaxSessions is the number of sessions that the hosted web UI serves at once.
 	MaxSessions = 200
-	// maxRequests are those of all people, and maxOwnRequests those of one.
+	// maxRequests limits the concurrent requests of all users, and maxOwnRequests those of one user.
 	maxRequests, maxOwnRequests = 300, 12
-	// linger is how long a session's claims are followed after its last request.
+	// linger is how long a session's claims are still watched after its last request.
 	linger = 2 * time.Minute
 )
 
@@ -26,9 +26,9 @@ var (
 	errTabs = fmt.Errorf("one person can have %d open at once. Close some of them", maxOwnRequests)
 )
 
-// visitors has a server for each session that has lately asked for a page.
+// visitors holds a server for each session that has recently requested a page.
 type visitors struct {
-	// follow starts a person's server, which lasts until stop is called.
+	// follow starts a user's server, which runs until stop is called.
 	follow func(*client.Client) (pages http.Handler, stop func())
 
 	mu       sync.Mutex
@@ -39,7 +39,7 @@ type visitor struct {
 	user  string
 	pages http.Handler
 	stop  func()
-	// requests are under way, and left is when the last one ended.
+	// requests is the number of requests in progress, and left is when the last request finished.
 	requests int
 	left     time.Time
 }
@@ -51,7 +51,7 @@ func newVisitors(ctx context.Context, s *site) *visitors {
 	}}
 }
 
-// enter returns the pages of a session, and counts a request until leave is called.
+// enter returns the handler for a session's pages, and counts a request until leave is called.
 func (vs *visitors) enter(ctx context.Context, s Session) (pages http.Handler, leave func(), _ error) {
 	v, err := vs.admit(s, nil)
 	if v == nil && err == nil {
@@ -67,7 +67,7 @@ func (vs *visitors) enter(ctx context.Context, s Session) (pages http.Handler, l
 	return v.pages, func() { vs.leave(s.ID, v) }, nil
 }
 
-// admit counts a request of a session. A new session needs its caller, and without one the result is nil.
+// admit counts a request of a session. A new session needs a client: if c is nil, admit returns nil for it.
 func (vs *visitors) admit(s Session, c *client.Client) (*visitor, error) {
 	vs.mu.Lock()
 	defer vs.mu.Unlock()
@@ -93,7 +93,7 @@ func (vs *visitors) admit(s Session, c *client.Client) (*visitor, error) {
 	return v, nil
 }
 
-// count returns the requests of all people and of one, and the session that has been without any for longest.
+// count returns the number of requests of all users and of the given user, and the session that has been idle longest.
 func (vs *visitors) count(user string) (all, own int, idlest string) {
 	for id, v := range vs.sessions {
 		all += v.requests

@@ -13,27 +13,27 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A workspace is what a developer needs of an environment: its addresses, its services, and the ways in.
+// A workspace holds the details of an environment that a developer needs: its URLs, its services, and the commands to connect to it.
 type workspace struct {
 	// Preview is nil unless the environment belongs to a pull request.
 	Preview   *chain.Preview
 	Addresses []address
 	Services  []service
-	// RolledBackLog is the path of the page with that log, if the last change was rolled back.
+	// RolledBackLog is the path of the page with the log of the rolled-back version. It is set only if the last change was rolled back.
 	RolledBackLog string
-	// Commands are empty for an environment that is only a record.
+	// Commands are the commands to connect to the environment. They are empty if the environment is only a record, with nothing deployed.
 	Commands []string
-	// More are the commands for what the page has no button for.
+	// More are the commands for operations that have no button.
 	More    []string
 	Actions []*action
-	// AwakeUntil is when hours and idleness apply again. It may be past.
+	// AwakeUntil is when the scheduled hours and the idle timeout apply again. It may be in the past.
 	AwakeUntil time.Time
 }
 
-// KeptAwake reports whether hours and idleness are overridden now.
+// KeptAwake reports whether the scheduled hours and the idle timeout are currently overridden.
 func (w *workspace) KeptAwake() bool { return time.Now().Before(w.AwakeUntil) }
 
-// previewText returns what the filter searches of a preview. It is empty for a nil workspace.
+// previewText returns the text of a preview that the filter searches. It is empty for a nil workspace.
 func (w *workspace) previewText() string {
 	if w == nil || w.Preview == nil {
 		return ""
@@ -43,20 +43,20 @@ func (w *workspace) previewText() string {
 
 type address struct{ URL, Audience string }
 
-// Host is the URL without its scheme.
+// Host returns the URL without its scheme.
 func (a address) Host() string { return a.URL[strings.LastIndex(a.URL, "/")+1:] }
 
 // A service is one of spec.services, or the runtime.
 type service struct {
 	Name, Phase string
 	State       chain.State
-	// Log is the path of the page with its log. It is empty if the user may not read it.
+	// Log is the path of the page with the service's log. It is empty if the user may not read the log.
 	Log string
 }
 
 func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 	w := &workspace{Preview: chain.PreviewOf(e), Actions: actionsFor(e)}
-	w.AwakeUntil, _ = time.Parse(time.RFC3339, e.Annotations[names.AnnotationAwakeUntil]) // The condition Scheduled reports a bad one.
+	w.AwakeUntil, _ = time.Parse(time.RFC3339, e.Annotations[names.AnnotationAwakeUntil]) // The Scheduled condition reports an invalid value.
 	for _, a := range chain.Addresses(e) {
 		w.Addresses = append(w.Addresses, address{a.URL, chain.Audience(e.Spec.People, a)})
 	}
@@ -107,7 +107,7 @@ func serviceToEnter(e *steading.Environment) string {
 	return ""
 }
 
-// moreCommands are for an environment's own page.
+// moreCommands returns the additional commands that are shown on an environment's own page.
 func moreCommands(e *steading.Environment) []string {
 	var all []string
 	for _, verb := range []string{"share %s --with NAME", "backups %s", "restore %s", "clone %s COPY", "delete %s"} {

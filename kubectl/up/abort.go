@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Abort makes up follow the logs until a service exits, and then stop the services. The zero value does not.
+// Abort makes up follow the logs until a service exits, and then stop the services. The zero value disables this.
 type Abort struct {
 	// OnExit aborts at any exit, and OnFailure only at one whose code is not 0. They exclude each other.
 	OnExit, OnFailure bool
@@ -70,7 +70,8 @@ func (o *Options) checkRollback(stored, e *steading.Environment) error {
 	return power.CheckRollback(stored)
 }
 
-// checkEarlierPlatform is for a platform before v0.6.0, which starts a service with its previous command until it has admitted the change.
+// checkEarlierPlatform rejects an up that could return the exit code of the previous version on a platform before v0.6.0. Such a platform
+// starts a service with its previous command until it has admitted the change.
 func (o *Options) checkEarlierPlatform(stored, e *steading.Environment) error {
 	restarts := func(name string) bool {
 		return slices.Contains(o.restarts.containers, name) && project.HasService(stored, name)
@@ -81,25 +82,25 @@ func (o *Options) checkEarlierPlatform(stored, e *steading.Environment) error {
 	return errors.New("this platform is older than v0.6.0, and could return the exit code of the previous version: run kubectl steading down first")
 }
 
-// An attachment is an up that has written its claim, and stays until a service exits.
+// An attachment is the state of an up that has written its claim, and keeps running until a service exits.
 type attachment struct {
 	env          *steading.Environment
 	stack        *compose.Stack
 	began        time.Time
 	earlierExits []enter.Exit
-	// await waits until the services run, and reports why they do not.
+	// await waits until the services are running, or reports why they are not.
 	await func(context.Context) (*steading.Environment, error)
 
 	// monitor is nil until the environment has a namespace.
 	monitor *enter.Monitor
-	// exits are those since the claim was written, oldest first.
+	// exits lists the exits since the claim was written, oldest first.
 	exits []enter.Exit
 }
 
 // runUntilExit follows the services until one exits, stops them, and returns the exit code.
 func (o *Options) runUntilExit(ctx context.Context, a attachment) error {
 	sayStreamsAreMerged(o.Streams)
-	var mu sync.Mutex // The logs and the progress are written concurrently, possibly to the same stream.
+	var mu sync.Mutex // Logs and progress are written concurrently, possibly to the same stream.
 	o.Out = lockedWriter{&mu, o.Out}
 	o.Err = lockedWriter{&mu, o.Err}
 	defer func() {
@@ -134,7 +135,7 @@ func (o *Options) runUntilExit(ctx context.Context, a attachment) error {
 	return terminal.Exit(code)
 }
 
-// awaitAbort returns the exit that aborts the up, or nil if all services have ended without one.
+// awaitAbort returns the exit that aborts the up, or nil if all services have finished without such an exit.
 func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *enter.Exit, _ error) {
 	starting, cancel := context.WithCancel(ctx)
 	var background sync.WaitGroup
@@ -148,7 +149,7 @@ func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *enter.E
 	started := false
 	err := client.Poll(ctx, 0, func() (bool, error) {
 		var failure error
-		select { // This comes before the poll, so that a failed start is reported as an exit if it was one.
+		select { // Check this first, so that a start that failed by exiting is reported as an exit.
 		case failure = <-outcome:
 			started = true
 		default:

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// showAddresses ends with how to reach each service.
+// showAddresses prints how to reach each service, as the last output of up.
 func (o *Options) showAddresses(p *project.Project, e *steading.Environment) error {
 	out := o.Out
 	if o.Format != "" {
@@ -44,7 +44,8 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	return s.Flush()
 }
 
-// checkAddresses refuses a reference to an address that the claim does not ask for. The service would get it as it is written.
+// checkAddresses rejects a reference to a URL or hostname that the claim does not expose. The service would otherwise receive the reference
+// unexpanded.
 func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error {
 	var known []string
 	hosts := spec.Expose.Hosts()
@@ -64,7 +65,8 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 	return nil
 }
 
-// comingPublic warns of addresses that the status does not have yet. Until the platform has begun them, it lacks the tenant's default too.
+// comingPublic returns a warning about public URLs that are not in the status yet, or "". Until the platform starts to expose them, the
+// status does not show the tenant's default access either.
 func comingPublic(e *steading.Environment) string {
 	if len(chain.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
 		return ""
@@ -72,7 +74,7 @@ func comingPublic(e *steading.Environment) string {
 	return "Its URLs will be public, unless the tenant requires sign-in. Pass --access Owners to require it."
 }
 
-// exposes reports whether a claim asks for a URL. The API server defaults expose.services to mcp, which only some containers serve.
+// exposes reports whether a claim requests a URL. The API server defaults expose.services to mcp, which only some containers serve.
 func exposes(spec steading.EnvironmentSpec) bool {
 	if enabled := spec.Expose.Enabled; enabled != nil && !*enabled {
 		return false

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// BringBack runs the command of run or exec, and then fetches the project's files that it has made, changed or deleted. Without a
-// terminal it only names them, unless they were requested. Outside of the project's folder and in a colleague's environment, it just
+// BringBack runs the command of run or exec, and then fetches the project files that the command has created, changed or deleted. Without a
+// terminal it only lists them, unless --back requested them. Outside of the project's directory and in a colleague's environment, it just
 // runs the command.
 func BringBack(ctx context.Context, cmd enter.UserCommand, run func(terminal.Streams) error) error {
 	requested := cmd.Back != nil && *cmd.Back
@@ -50,7 +50,7 @@ func BringBack(ctx context.Context, cmd enter.UserCommand, run func(terminal.Str
 	return outcome
 }
 
-// lookBefore notes what has changed in the environment before the command, which is not the command's.
+// lookBefore takes a snapshot of the changes in the environment before the command runs, so that they are not attributed to the command.
 func lookBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*projectFolder, folder.Snapshot, error) {
 	if steading.SyncedVolume(c.env.Spec.Volumes) == nil {
 		return nil, nil, errors.New("the environment has no copy of the project's folder")
@@ -74,7 +74,7 @@ func lookBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*pro
 		return nil, nil, err
 	}
 	err = c.dial(ctx)
-	if errors.Is(err, errNoReceiver) && c.reload(ctx) == nil { // The command may just have woken the environment.
+	if errors.Is(err, errNoReceiver) && c.reload(ctx) == nil { // The command may just have started the environment.
 		err = c.dial(ctx)
 	}
 	if err != nil {
@@ -85,7 +85,8 @@ func lookBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*pro
 	return f, before, err
 }
 
-// checkMounted fails for a service without a bind mount of the project. People who use develop.watch instead may expect files back.
+// checkMounted returns an error for a service without a bind mount of the project. If the service uses develop.watch instead, it prints a
+// note, since the user may expect files to be fetched.
 func (f *projectFolder) checkMounted(c *connection, cmd enter.UserCommand) error {
 	i := slices.IndexFunc(c.env.Spec.Services, func(s steading.Service) bool { return s.Name == cmd.Service })
 	if i < 0 {
@@ -123,6 +124,6 @@ func (f *projectFolder) lookAfter(ctx context.Context, c *connection, before fol
 		f.sayInside(c, changes)
 		return nil
 	}
-	_, err = f.fetch(ctx, c, changes, f.askAtTerminal(ctx, c.Streams), c.Err) // The standard output is the command's.
+	_, err = f.fetch(ctx, c, changes, f.askAtTerminal(ctx, c.Streams), c.Err) // Standard output is reserved for the command.
 	return err
 }

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// generated is a checkout whose application has changed two files before the command.
+// generated returns a checkout whose application has changed two files before the command.
 func generated(t *testing.T) (*site, enter.UserCommand) {
 	t.Helper()
 	s := newSite(t, map[string]string{"compose.yaml": mountingFile, "routes": "1", "old": "1", "version": "1"})
@@ -28,7 +28,7 @@ func generated(t *testing.T) (*site, enter.UserCommand) {
 	return s, enter.UserCommand{Streams: terminal.Streams{Out: io.Discard, Err: s}, Caller: s.by, Environment: s.env, Service: "web"}
 }
 
-// generate fails, as a generator may after it has written its files.
+// generate simulates a code generator that writes its files and then fails.
 func (s *site) generate(cmd enter.UserCommand) {
 	s.t.Helper()
 	err := BringBack(s.t.Context(), cmd, func(streams terminal.Streams) error {
@@ -44,7 +44,7 @@ func (s *site) generate(cmd enter.UserCommand) {
 	}
 }
 
-// wantHere takes "" for a file that is missing.
+// wantHere checks the contents of local files. "" means that the file must not exist.
 func (s *site) wantHere(files map[string]string) {
 	s.t.Helper()
 	for name, content := range files {

@@ -23,11 +23,11 @@ var serviceMarks = map[steading.ServiceState]chain.State{
 	steading.ServiceWaiting: chain.Waiting, steading.ServiceStarting: chain.Waiting,
 }
 
-// awaitServices prints each service's steps until all run, and returns the claim as it then is.
+// awaitServices prints each service's progress until all are running, and returns the latest claim.
 func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environment, switches power.Switches, began time.Time) (*steading.Environment, error) {
 	shown := map[string]string{}
 	start := power.Change{State: steading.StateRunning}
-	// A platform before v0.5.0 stops no service, so only those that start are waited for.
+	// A platform before v0.5.0 cannot stop individual services, so wait only for those that start.
 	switches = maps.Clone(switches)
 	maps.DeleteFunc(switches, func(_ string, runs bool) bool { return !runs })
 	runs := func(c *chain.Chain) bool {
@@ -37,7 +37,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
-		// Until a service starts, their states are still those of the version before.
+		// Until a service starts, the states are still those of the previous version.
 		begun := len(shown) > 0 || runs(c) ||
 			slices.ContainsFunc(c.Services, func(s steading.ServiceStatus) bool { return s.State == steading.ServiceStarting })
 		ends := runs(c) || c.Failed() && !o.othersFailed(stored, e) || refusesChange(e) || c.BundleRefused()
@@ -52,7 +52,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 			}
 		}
 		s.Block(terminal.Cut, table)
-		_ = s.Flush() // The command goes on without its progress.
+		_ = s.Flush() // A failure to print does not fail the command.
 		return ends
 	})
 	if err != nil {
@@ -80,7 +80,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
 }
 
-// isOutdated reports whether a service still has the state that it had before a change, which is about to end that state.
+// isOutdated reports whether a service's status still shows its state from before a change that is about to replace that state.
 func isOutdated(now steading.ServiceStatus, stored, e *steading.Environment) bool {
 	same := slices.ContainsFunc(stored.Status.Services, func(s steading.ServiceStatus) bool { return s.Name == now.Name && s.State == now.State })
 	switch now.State {
@@ -93,7 +93,8 @@ func isOutdated(now steading.ServiceStatus, stored, e *steading.Environment) boo
 	}
 }
 
-// inWordsOfFiles explains the fields of the claim that a cause names, since the caller has written other files.
+// inWordsOfFiles translates the claim fields that a cause mentions to the terms of the compose file or devcontainer.json, since those are
+// the files that the user wrote.
 func inWordsOfFiles(e *steading.Environment, cause *chain.Cause) string {
 	if cause == nil {
 		return ""
@@ -113,7 +114,7 @@ func inWordsOfFiles(e *steading.Environment, cause *chain.Cause) string {
 	}
 }
 
-// refusesChange is also true while the environment runs on as it was.
+// refusesChange reports whether admission has rejected the last change, even if the environment keeps running as before.
 func refusesChange(e *steading.Environment) bool {
 	return chain.Fails(e.Status.GetCondition(steading.ConditionAdmitted))
 }

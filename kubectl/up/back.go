@@ -13,7 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// fetch brings back what programs have made, changed or deleted. It fails if a file that the user has named stays.
+// fetch applies locally the files that were created, changed or deleted in the environment. It fails if a file that the user has named is
+// not fetched.
 func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error {
 	named, err := o.namedPaths()
 	if err != nil {
@@ -50,7 +51,7 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 	return err
 }
 
-// namedPaths makes the paths absolute, in the way of a [folder.Plan].
+// namedPaths returns the paths in the absolute form that a [folder.Plan] uses.
 func (o *Sync) namedPaths() (all []string, _ error) {
 	here, err := os.Getwd()
 	if err == nil {
@@ -65,7 +66,7 @@ func (o *Sync) namedPaths() (all []string, _ error) {
 	return all, err
 }
 
-// fetch names on out what has come back, and warns of the rest.
+// fetch fetches changes, lists the applied ones on out, and prints a warning for each of the others.
 func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []folder.Change, o folder.BackOptions, out io.Writer) ([]*folder.Incoming, error) {
 	if len(changes) == 0 {
 		return nil, nil

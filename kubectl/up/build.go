@@ -19,23 +19,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Build says where built images go, and for which nodes they are.
+// Build configures where built images are pushed, and which platforms they are built for.
 type Build struct {
 	// Registry is a prefix such as ghcr.io/acme. Default: the Tenant's.
 	Registry string
 	// Platforms default to those of the nodes.
 	Platforms []string
-	// Afresh also builds unchanged images, and also in a dry run.
+	// Afresh rebuilds images even if they are unchanged, and even in a dry run.
 	Afresh bool
-	// Never keeps the images that the environment has.
+	// Never skips all builds, and keeps the environment's current images.
 	Never bool
 	// Builder is [InCluster] or [ByDocker]. Default: the cluster, if the Tenant allows that and no registry is named.
 	Builder string
-	// Scope chooses another of the caller's builders, with its own cache and repositories.
+	// Scope selects a separate builder of the caller, with its own cache and repositories.
 	Scope string
-	// Untrusted builds get no secrets and no SSH agents, and never run on this computer.
+	// Untrusted builds get no secrets and no SSH agents, and never run on the local machine.
 	Untrusted bool
-	// OwnImages serve this environment alone, so their build arguments may use its URLs.
+	// OwnImages is true if the images are used only by this environment, so that their build arguments may use its URLs.
 	OwnImages bool
 }
 
@@ -45,7 +45,7 @@ const (
 	ByDocker  = "docker"
 )
 
-// keepBuiltImages adds the images of the stored claim for all services that --no-build keeps from being built.
+// keepBuiltImages adds the stored claim's images to images, for all services whose builds --no-build skips.
 func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, images map[string]string) error {
 	if !o.Build.Never {
 		return nil
@@ -121,7 +121,7 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 
 var linuxPlatform = regexp.MustCompile(`^linux/[a-z0-9]+(/v[0-9]+)?$`)
 
-// askTenant completes the flags from the Tenant, and checks them.
+// askTenant fills in the unset build options from the Tenant, and validates them.
 func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environment) error {
 	tenant := &steading.Tenant{}
 	if b.Registry == "" || len(b.Platforms) == 0 {
@@ -156,12 +156,13 @@ func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environme
 	return nil
 }
 
-// contextOf returns where an environment runs or is asked to, or "".
+// contextOf returns the context on which an environment runs or is requested to run, or "".
 func contextOf(e *steading.Environment, flag string) string {
 	return cmp.Or(cmp.Or(e.Status.Context, &steading.PlacedContext{}).Name, flag, cmp.Or(e.Spec.ContextRef, &steading.ContextReference{}).Name)
 }
 
-// platformsOf returns those of a context, or of all on which a new environment may land.
+// platformsOf returns the platforms of a context. If on is empty, it returns those of all contexts on which a new environment may be
+// placed.
 func platformsOf(known []steading.ContextArchitectures, on string) []string {
 	var all []string
 	for _, c := range known {

@@ -74,9 +74,9 @@ func currentAddresses(e *steading.Environment) map[string]string {
 	return values
 }
 
-// plannedAddresses requests the variables from the platform, which alone has the zone and the ingress settings.
+// plannedAddresses requests the variables from the platform, because only the platform has the zone and the ingress settings.
 func (o *Options) plannedAddresses(ctx context.Context, e *steading.Environment, registry string) (map[string]string, error) {
-	// The services keep only their names and ports: a member may not refer to the Secret by the name that it has at this point.
+	// Keep only the services' names and ports, because a member may not refer to the Secret by its current, unprefixed name.
 	subject := e.DeepCopy()
 	subject.Spec.Volumes = nil
 	for i, s := range subject.Spec.Services {

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// chooseBuilder sets the default of --builder, and checks it. The Tenant is empty if the flags say all that docker needs.
+// chooseBuilder sets the default of --builder, and validates it. tenant is empty if the flags provide everything that docker needs.
 func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 	if b.Untrusted || b.Builder == "" && b.Registry == "" && tenant.Spec.Builds != nil {
 		b.Builder = InCluster
@@ -29,7 +29,7 @@ func (b *Build) chooseBuilder(tenant *steading.Tenant) error {
 	}
 }
 
-// cluster returns the caller's builder for an environment, as that is about to be written.
+// cluster returns the caller's in-cluster builder for an environment. e is the claim as it is about to be written.
 func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.Cluster, error) {
 	c := &build.Cluster{
 		Caller: o.Caller, Namespace: e.Namespace, Person: o.Caller.UserName(ctx), Untrusted: o.Build.Untrusted, Timeout: o.Timeout, Log: o.Err,
@@ -52,12 +52,12 @@ func (o *Options) cluster(ctx context.Context, e *steading.Environment) (*build.
 	return c, nil
 }
 
-// assign gives a recipe to the builder in the cluster, if there is one that can build it.
+// assign assigns a recipe to the in-cluster builder, if there is one and it can build the recipe.
 func (o *Options) assign(to *build.Cluster, registry, project string, r *build.Recipe) error {
 	switch {
 	case to == nil:
 	case r.DevContainer == "":
-		r.Image = names.BuilderScope(cmp.Or(names.ServiceImage(project, r.Name), "image")) // It has the same form.
+		r.Image = names.BuilderScope(cmp.Or(names.ServiceImage(project, r.Name), "image")) // Image names have the same format as scopes.
 		r.Repository = to.Repository(registry, r.Image)
 	case to.Untrusted || o.Build.Builder == InCluster:
 		return fmt.Errorf("%s has features, which only docker can build: install them in a Dockerfile, or pass --image %[1]s=IMAGE", r.Name)

@@ -14,16 +14,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// bystanders are the running services that an up of the whole project leaves as they are, as docker compose does: those behind a profile
-// that is off, and those of compose files that this up does not read.
+// bystanders are the running services that an up of the whole project leaves unchanged, as docker compose does: those in a disabled
+// profile, and those from compose files that this up does not read.
 type bystanders struct {
-	// services are the bystanders and all that they depend on, by their names in the claim.
+	// services lists the unchanged services and their dependencies, by their names in the claim.
 	services []string
 	// enabled are the services that this up does change, by their names in the compose files.
 	enabled []string
 }
 
-// findBystanders also enables their profiles, so that their secret values and their files are still sent.
+// findBystanders finds the running services that this up leaves unchanged. It also enables their profiles, so that their secret values and
+// files are still sent.
 func (o *Options) findBystanders(ctx context.Context, p *project.Project, e *steading.Environment) error {
 	if len(o.Services) > 0 {
 		return nil
@@ -55,7 +56,8 @@ func (o *Options) findBystanders(ctx context.Context, p *project.Project, e *ste
 	return o.addProfiles(ctx, p, profiles)
 }
 
-// hasUnreadFile tells a service of another compose file from one that was deleted from the files.
+// hasUnreadFile reports whether a service comes from an existing compose file that this up does not read, as opposed to having been deleted
+// from the files.
 func hasUnreadFile(p *project.Project, s source) bool {
 	return slices.ContainsFunc(s.Files, func(file string) bool {
 		_, err := os.Stat(filepath.Join(p.Folder, filepath.FromSlash(file)))
@@ -63,8 +65,8 @@ func hasUnreadFile(p *project.Project, s source) bool {
 	})
 }
 
-// isSelfContained reports whether a service can stay although up does not know its definition. Each up replaces the synced folder and a
-// member's Secret as a whole.
+// isSelfContained reports whether a service can be kept although up has not read its definition. It must use neither the synced volume nor
+// a member's Secret, since each up replaces those entirely.
 func isSelfContained(s steading.Service) bool {
 	return !slices.Contains(s.MountedVolumes(), names.ProjectVolume) &&
 		!slices.ContainsFunc(s.References(), func(from steading.VariablesFrom) bool { return names.IsPersonal(from.Name) })

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// translate turns the project into a stack. The images are by service, and lack those that are not built yet.
+// translate converts the project to a stack. images is keyed by service, and does not contain the images that are not built yet.
 func (o *Options) translate(p *project.Project, e *steading.Environment, images map[string]string) (*compose.Stack, error) {
 	stack := compose.NewStack(e.Name)
 	switch {
@@ -30,7 +30,7 @@ func (o *Options) translate(p *project.Project, e *steading.Environment, images 
 	return stack, o.narrow(stack, e)
 }
 
-// apply writes the stack and the flags into a claim. What neither of them names stays as it is.
+// apply writes the stack and the flags into a claim. Fields that neither specifies are left unchanged.
 func (o *Options) apply(e *steading.Environment, p *project.Project, stack *compose.Stack) error {
 	spec, from := &e.Spec, stack.Spec.DeepCopy()
 	o.selection.complete(from, *spec)
@@ -38,7 +38,7 @@ func (o *Options) apply(e *steading.Environment, p *project.Project, stack *comp
 		e.Annotations = map[string]string{}
 	}
 	e.Annotations[names.AnnotationProject] = p.Name
-	// A service that leaves takes its address along.
+	// Remove the URLs and routes of services that are removed.
 	leaves := func(text string) bool {
 		name, _, _ := strings.Cut(text, ":")
 		called := func(s steading.Service) bool { return s.Name == name }

@@ -28,24 +28,24 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// A cluster is a claimStore that also keeps Secrets, and gives each running service of the environment shop a pod. A container's log
-// is its ID, which changes with each restart. It refuses to run commands.
+// A cluster is a claimStore that also stores Secrets, and has a pod for each running service of the environment shop. A container's log is
+// its ID, which changes with each restart. Requests to run commands are rejected.
 type cluster struct {
 	*claimStore
-	// exits has the exit code of each service that ends, and oldCrash names a service that has crashed before its present run.
+	// exits contains the exit code of each service that exits. oldCrash names a service that crashed before its current run.
 	exits    map[string]int32
 	oldCrash string
 	// lagging names a service whose pod shows its exit while the kubelet already starts the next container.
 	lagging string
 	// unready names a service whose pod never gets ready.
 	unready string
-	// predatesRetries rejects that field, as a platform before v0.6.0 does.
+	// predatesRetries rejects the retries field, as a platform before v0.6.0 does.
 	predatesRetries bool
 	// tty is the terminal at which commands run, or nil.
 	tty *os.File
-	// intercept reports whether it has answered a request, unless it is nil.
+	// intercept is an optional hook that reports whether it has handled a request.
 	intercept func(http.ResponseWriter, *http.Request) bool
-	// heard is called after each request, unless it is nil.
+	// heard is an optional hook that is called after each request.
 	heard func(*http.Request)
 
 	lock     sync.Mutex
@@ -73,7 +73,7 @@ func (c *cluster) write(files map[string]string) {
 	}
 }
 
-// run returns the output and the exit code of a command, whose flags for the platform come first.
+// run runs a command with the flags for the platform prepended, and returns its output and exit code.
 func (c *cluster) run(ctx context.Context, line string) (string, int) {
 	c.t.Helper()
 	ctx, cancel := context.WithTimeout(ctx, timeout.Call)

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command up.
+// Command returns the up command.
 func Command(c *client.Client) *cobra.Command {
 	o := &Options{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
@@ -53,12 +53,13 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
   kubectl steading up globex/shop --secret-only`,
 		ValidArgsFunction: cmdline.CompleteEnvironment(c),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			// Docker writes --pull always, and a flag whose value may be left out takes only --pull=always.
+			// Docker's syntax is --pull always, but a flag with an optional value accepts only --pull=always, so take the policy from the
+			// arguments.
 			if i := slices.IndexFunc(args, func(word string) bool { return slices.Contains(pullPolicies, word) }); i >= 0 && o.Pull == PullAlways {
 				o.Pull = args[i]
 				args = slices.Delete(args, i, i+1)
 			}
-			if detach, _ := cmd.Flags().GetBool("detach"); detach && o.Abort.enabled() { // The flag is that of docker compose.
+			if detach, _ := cmd.Flags().GetBool("detach"); detach && o.Abort.enabled() { // The flag comes from docker compose.
 				return terminal.UsageError("--abort-on-container-exit, --abort-on-container-failure and --exit-code-from wait for a service: leave out -d")
 			}
 			o.Streams = cmdline.Streams(cmd)
@@ -107,7 +108,7 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 	return cmd
 }
 
-// DownCommand returns the command down.
+// DownCommand returns the down command.
 func DownCommand(c *client.Client) *cobra.Command {
 	o := &Down{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{

@@ -156,7 +156,7 @@ func TestADevContainerComesAfterAComposeFile(t *testing.T) {
 	wantClaim(t, up+" --devcontainer --image dev=node:24", "image: node:24")
 }
 
-// shopPlatform has the environment acme/shop, which a user has brought up and whose service web crashes. The caller is ada.
+// shopPlatform serves the environment acme/shop, which the given user has deployed and whose service web crashes. The caller is ada.
 func shopPlatform(t *testing.T, by string) (flags string) {
 	t.Helper()
 	shop := `{"metadata": {"name": "shop", "namespace": "tenant-acme", "uid": "1",
@@ -206,7 +206,7 @@ func TestCommandsInTheProjectsFolderNeedNoEnvironment(t *testing.T) {
 		"ps shop cache" + own:                "has no service cache",
 		"logs" + own:                         "root-db | said by root-db",
 		"logs root_db" + own:                 "said by root-db",
-		"logs shop" + own:                    "web | said by web", // The environment goes before the service of that name.
+		"logs shop" + own:                    "web | said by web", // The environment takes precedence over the service.
 		"logs web root_db" + own:             "web | said by web \x1b[2J root-db | said by root-db",
 		"logs cache" + own:                   `"cache" not found`,
 		"exec web" + own:                     "has no running container",

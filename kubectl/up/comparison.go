@@ -24,13 +24,14 @@ type comparison struct {
 	caller *client.Client
 	stored *steading.Environment
 	stack  *compose.Stack
-	// secrets are those that the claim refers to, by name. One that cannot be read is nil.
+	// secrets caches the Secrets that the claim refers to, by name. An unreadable Secret is nil.
 	secrets map[string]*corev1.Secret
 	// unverified names the settings that could not be compared.
 	unverified []string
 }
 
-// check fails if the command's container, or a service that it depends on, differs in a setting that the command cannot be given.
+// check fails if the command's container, or a service that it depends on, differs in a setting that cannot be applied to a one-off
+// command.
 func (c *comparison) check(ctx context.Context, need enter.Need) error {
 	needed := power.Needed(c.stack.Spec, []string{need.Service})
 	for _, now := range c.stack.Spec.Services {
@@ -89,8 +90,8 @@ func (c *comparison) containerKeys(ctx context.Context, was, now steading.Servic
 	})
 }
 
-// processKeys returns the compose keys of the differences that a one-off command can apply to itself, but not to another service.
-// Variables that cannot be compared are noted only if flags have selected other files.
+// processKeys returns the compose keys of the differences that a one-off command can apply to itself, but not to another service. Variables
+// that cannot be compared are added to unverified only if note is true, which means that flags have selected other files.
 func (c *comparison) processKeys(ctx context.Context, was, now steading.Service, note bool) []string {
 	what := ""
 	if note {
@@ -99,7 +100,7 @@ func (c *comparison) processKeys(ctx context.Context, was, now steading.Service,
 	sameVariable := func(a, b steading.ServiceVariable) bool {
 		return a.Name == b.Name && c.same(ctx, what, a.Value, a.From, b.Value, b.From)
 	}
-	// Only up asks the registry for the image's own command, and may have written it out.
+	// Only up reads the image's own command from the registry, and it may have written that command into the claim.
 	writtenOut := len(now.Command) == 0 && compose.InCloudRegistry(now.Image)
 	return differing(map[string]bool{
 		"environment": slices.EqualFunc(uncorrected(was).Env, uncorrected(now).Env, sameVariable),
@@ -114,8 +115,8 @@ func differing(same map[string]bool) []string {
 	return slices.Collect(maps.Keys(same))
 }
 
-// same compares a stored value with a translated one. A stored value that cannot be read counts as the same, and is noted under what,
-// unless that is empty.
+// same compares a stored value with a translated one. A stored value that cannot be read counts as equal, and the label in what is then
+// added to unverified, unless it is empty.
 func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steading.KeyReference, now string, nowFrom *steading.KeyReference) bool {
 	stored := []byte(was)
 	if wasFrom != nil {
@@ -134,7 +135,7 @@ func (c *comparison) same(ctx context.Context, what, was string, wasFrom *steadi
 func (c *comparison) secret(ctx context.Context, name string) *corev1.Secret {
 	if _, asked := c.secrets[name]; !asked {
 		secret, err := client.Get[corev1.Secret](ctx, c.caller, secretRef(c.stored, name))
-		if err != nil { // A member may read no Secret.
+		if err != nil { // Members may not read Secrets.
 			secret = nil
 		}
 		c.secrets[name] = secret
@@ -149,7 +150,8 @@ func (c *comparison) value(plain string, from *steading.KeyReference) []byte {
 	return []byte(plain)
 }
 
-// definition passes all variables, changed or not, since a member cannot read the stored ones.
+// definition returns the definition of a service for a one-off command. It includes all variables, changed or not, since a member cannot
+// read the stored ones.
 func (c *comparison) definition(service string) (*enter.Definition, error) {
 	d := &enter.Definition{Container: containerIn(c.stack, service), CommandIsEntrypoint: slices.Contains(c.stack.Entrypoints, service)}
 	for _, v := range containerOf(c.stored, service).Env {

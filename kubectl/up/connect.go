@@ -21,25 +21,25 @@ import (
 
 const (
 	dialEvery = 200 * time.Millisecond
-	// attempts is how often a command connects. Each attempt goes on where the last was cut off.
+	// attempts is the maximum number of times that a command connects. Each attempt resumes where the previous one was interrupted.
 	attempts = 3
-	// afterFailure is how long the pod that receives files may still take once a service has failed.
+	// afterFailure is how long to keep waiting for the sync pod, which receives the files, once a service has failed.
 	afterFailure = 20 * time.Second
 )
 
-// errNoReceiver means that the pod that receives files is not coming. The environment's status says why.
+// errNoReceiver means that the sync pod, which receives the files, is not available. The environment's status shows why.
 var errNoReceiver = errors.New("the environment cannot receive files")
 
-// A connection is a command's way to an environment's services and its synced volume.
+// A connection gives a command access to an environment's services and its synced volume.
 type connection struct {
 	change.Writer
 	env *steading.Environment
-	// stack is nil until the environment has been deployed, and client while there is no connection.
+	// stack is nil until the environment has been deployed. client is nil while there is no connection.
 	stack  *enter.Stack
 	client *filesync.Client
-	// hangUp ends the client's stream.
+	// hangUp closes the client's stream.
 	hangUp context.CancelFunc
-	// silence is how long a request may go without an answer. Zero is no limit.
+	// silence is how long a request may wait for a response. Zero means no limit.
 	silence time.Duration
 }
 
@@ -53,7 +53,8 @@ func (c *connection) close() {
 
 func (c *connection) syncCommand() string { return "kubectl steading sync " + client.NameOf(c.env) }
 
-// logIn fails with an error of [enter.Lacks] while there is no namespace to log in to.
+// logIn opens access to the environment's services. While the environment has no namespace, it returns an error for which [enter.Lacks] is
+// true.
 func (c *connection) logIn(ctx context.Context) (err error) {
 	if c.stack == nil {
 		c.stack, err = enter.OpenStack(ctx, c.Caller, c.env, c.Err)
@@ -61,7 +62,7 @@ func (c *connection) logIn(ctx context.Context) (err error) {
 	return err
 }
 
-// dial connects if the pod that receives files runs now.
+// dial connects to the sync pod if that pod is currently running.
 func (c *connection) dial(ctx context.Context) error {
 	if c.client != nil {
 		return nil
@@ -79,7 +80,7 @@ func (c *connection) dial(ctx context.Context) error {
 	return err
 }
 
-// open limits only the search for the pod, since the stream lasts as long as its context.
+// open opens the sync stream. The timeout applies only to finding the pod, since the stream lives as long as its context.
 func (c *connection) open(ctx context.Context) error {
 	searching, done := c.answering(ctx)
 	defer done()
@@ -97,7 +98,7 @@ func (c *connection) open(ctx context.Context) error {
 	return nil
 }
 
-// answering returns the context for one request.
+// answering returns the context for one request, which times out after c.silence.
 func (c *connection) answering(ctx context.Context) (context.Context, context.CancelFunc) {
 	if c.silence == 0 {
 		return context.WithCancel(ctx)
@@ -105,7 +106,7 @@ func (c *connection) answering(ctx context.Context) (context.Context, context.Ca
 	return context.WithTimeoutCause(ctx, c.silence, filesync.ErrSilent)
 }
 
-// await connects as soon as that pod runs, and shows the environment's progress meanwhile.
+// await connects as soon as the sync pod is running, and shows the environment's progress in the meantime.
 func (c *connection) await(ctx context.Context) error {
 	if err := c.dial(ctx); !errors.Is(err, errNoReceiver) {
 		return err
@@ -115,7 +116,7 @@ func (c *connection) await(ctx context.Context) error {
 		showing sync.WaitGroup
 	)
 	following, stop := context.WithCancelCause(ctx)
-	defer showing.Wait() // It writes to the same stream as what follows.
+	defer showing.Wait() // The goroutine shares the output stream with the caller.
 	defer stop(nil)
 	claim, soundAt := c.env, time.Now()
 	showing.Go(func() {
@@ -138,12 +139,12 @@ func (c *connection) await(ctx context.Context) error {
 	})
 }
 
-// neverReceives reports whether waiting for that pod is in vain.
+// neverReceives reports whether the sync pod will not start, so that waiting for it is pointless.
 func (c *connection) neverReceives(now *chain.Chain) bool {
 	return refusesChange(c.env) || now.BundleRefused() || c.env.Spec.State != steading.StateRunning || c.env.Status.Rollback != nil && now.Failed()
 }
 
-// attempt waits for a connection, and runs a round. After a failure it connects again.
+// attempt waits for a connection, and runs a sync round. After a failure it reconnects and retries.
 func (c *connection) attempt(ctx context.Context, round func() error) (err error) {
 	for range attempts {
 		if err := c.await(ctx); err != nil {
@@ -157,7 +158,7 @@ func (c *connection) attempt(ctx context.Context, round func() error) (err error
 	return err
 }
 
-// start starts the environment as it is stored, if it is stopped or asleep.
+// start starts the environment with its stored spec, if it is stopped or asleep.
 func (c *connection) start(ctx context.Context) error {
 	_, err := c.Caller.SetPower(ctx, c.env.DeepCopy(), client.PowerOptions{To: power.Change{State: steading.StateRunning}})
 	return err

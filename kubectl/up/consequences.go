@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// changedContainers names those that the stored claim has otherwise, or lacks.
+// changedContainers returns the names of the containers that differ from the stored claim, or are missing from it.
 func changedContainers(stored, e *steading.Environment) (all []string) {
 	for _, c := range e.Spec.Containers() {
 		if !equality.Semantic.DeepEqual(c, containerOf(stored, c.Name)) {
@@ -27,7 +27,8 @@ func changedContainers(stored, e *steading.Environment) (all []string) {
 	return all
 }
 
-// sayWhatChanges names the services that an existing environment gains and loses. A dry run also names those that would restart.
+// sayWhatChanges prints the services that are added to and removed from an existing environment. In a dry run it also prints those that
+// would restart.
 func (o *Options) sayWhatChanges(stored, e *steading.Environment) {
 	if stored.UID == "" {
 		return
@@ -39,12 +40,12 @@ func (o *Options) sayWhatChanges(stored, e *steading.Environment) {
 	if len(added) > 0 && stored.Status.Power == steading.PowerRunning {
 		terminal.Say(o.Err, "This adds "+some(added)+". If the size has no room left, the other services restart once with smaller parts of it")
 	}
-	if o.IsDryRun() { // A real up prints this once the files are sent, which may restart further services.
+	if o.IsDryRun() { // A real up prints this after sending files, which may restart more services.
 		sayRestarts(o.Err, stored, e)
 	}
 }
 
-// sayRestarts names the existing containers whose settings, image or mounted files have changed.
+// sayRestarts prints the existing containers whose settings, image or mounted files have changed.
 func sayRestarts(to io.Writer, stored, e *steading.Environment) {
 	var restarted []string
 	for _, name := range changedContainers(stored, e) {
@@ -57,7 +58,7 @@ func sayRestarts(to io.Writer, stored, e *steading.Environment) {
 	}
 }
 
-// servicesBeyond names the user's services that e has and other lacks.
+// servicesBeyond returns the names of the user's services that are in e but not in other.
 func servicesBeyond(e, other *steading.Environment) (all []string) {
 	for _, s := range e.Spec.Services {
 		if s.Name != names.SyncService && !slices.ContainsFunc(other.Spec.Services, func(o steading.Service) bool { return o.Name == s.Name }) {
@@ -67,7 +68,7 @@ func servicesBeyond(e, other *steading.Environment) (all []string) {
 	return all
 }
 
-// comingRollback says what follows a change that fails, or returns "". The claim e has the status of that failure.
+// comingRollback returns a note about the rollback that follows a failed change, or "". e is the claim with the status of that failure.
 func comingRollback(stored, e *steading.Environment, cause *chain.Cause) string {
 	failures := []string{string(steading.ReasonContainerCrashing), string(steading.ReasonCheckFailing), string(steading.ReasonImagePull)}
 	const limits = "A rollback runs no task, and leaves data and files as they are. "
@@ -83,14 +84,14 @@ func comingRollback(stored, e *steading.Environment, cause *chain.Cause) string 
 	}
 }
 
-// annotateForRun tells the command run which commands are entrypoints, and removes the holds that an interrupted run has left.
+// annotateForRun records for the run command which commands are entrypoints, and removes the holds that an interrupted run has left behind.
 func annotateForRun(e *steading.Environment, stack *compose.Stack) {
 	delete(e.Annotations, names.AnnotationEntrypoints)
 	if len(stack.Entrypoints) > 0 {
 		e.Annotations[names.AnnotationEntrypoints] = strings.Join(stack.Entrypoints, " ")
 	}
 	maps.DeleteFunc(e.Annotations, func(key, value string) bool {
-		since, _ := time.Parse(time.RFC3339, value) // What is no time holds nothing.
+		since, _ := time.Parse(time.RFC3339, value) // An invalid time counts as expired.
 		return strings.HasPrefix(key, names.AnnotationHoldOf("")) && (time.Since(since) > service.HoldExpiry || e.Status.Power == steading.PowerStopped)
 	})
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// copyData lets a new environment start from the newest backup of the one in --data-from. One that exists keeps its data, so that CI
-// can run the same line for each commit.
+// copyData makes a new environment start from the newest backup of the environment in --data-from. An existing environment keeps its data,
+// so that CI can run the same command for each commit.
 func (o *Options) copyData(ctx context.Context, e *steading.Environment) error {
 	if o.DataFrom == "" || o.SecretOnly {
 		return nil

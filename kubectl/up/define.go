@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Define translates the project's files for the command run, and compares the result with the environment. It is an [enter.Define].
+// Define translates the project's files for the run command, and compares the result with the environment. It is an [enter.Define].
 func Define(ctx context.Context, w change.Writer, need enter.Need, s project.Subject) (*enter.Definition, error) {
 	p, e := s.Project, s.Environment
 	if p == nil {
@@ -47,7 +47,7 @@ func Define(ctx context.Context, w change.Writer, need enter.Need, s project.Sub
 	return c.definition(need.Service)
 }
 
-// writtenName returns the name that the compose files have for a service of the claim, or "". A dev container's runtime has none, since
+// writtenName returns the name in the compose files of a service of the claim, or "". It returns "" for a dev container's runtime, since
 // most of its settings come from other files.
 func writtenName(p *project.Project, e *steading.Environment, service string) string {
 	if p == nil || service == names.RuntimeContainer {
@@ -61,7 +61,8 @@ func writtenName(p *project.Project, e *steading.Environment, service string) st
 	return ""
 }
 
-// useStoredSettings rejects flags that would have no effect, and says which settings apply where the folder's files could be expected to.
+// useStoredSettings rejects flags that would have no effect. If the user could expect the directory's files to apply, it prints a note that
+// the stored settings are used instead.
 func useStoredSettings(w change.Writer, need enter.Need, p *project.Project, e *steading.Environment) error {
 	selectsSettings := len(need.Files.Compose.Files)+len(need.Files.Compose.EnvFiles) > 0
 	if selectsSettings {
@@ -74,14 +75,14 @@ func useStoredSettings(w change.Writer, need enter.Need, p *project.Project, e *
 	return nil
 }
 
-// translateAsStored translates the selected services as an up would that builds nothing, and that sends files only if the last up did.
+// translateAsStored translates the selected services like an up that builds nothing, and that syncs files only if the last up did.
 func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *steading.Environment) (*compose.Stack, error) {
 	if err := o.enableProfiles(ctx, p, e); err != nil {
 		return nil, err
 	}
 	p.Compose.Bind(compose.Binding{Synced: p.DevContainer == nil && steading.SyncedVolume(e.Spec.Volumes) != nil, Volumes: volumesOf(e)})
 	o.inspect = func(image string) (compose.Image, bool) {
-		if !compose.InCloudRegistry(image) { // The platform knows the command of any other image.
+		if !compose.InCloudRegistry(image) { // The platform can read the command of any other image.
 			return compose.Image{}, false
 		}
 		found, err := build.Inspect(ctx, image)
@@ -105,14 +106,14 @@ func (o *Options) translateAsStored(ctx context.Context, p *project.Project, e *
 	return stack, nil
 }
 
-// keepsImage reports whether the stored image stands for a service's image in the files: up has built it, was given it, or has added the
-// service's bind mounts to the image that the files name.
+// keepsImage reports whether to use the stored image instead of the service's image in the files. That is the case if up has built the
+// image, received it from --image, or added the service's bind mounts to the image that the files name.
 func keepsImage(p *project.Project, service, stored string, s source) bool {
 	if p.Compose.BuildOf(service) != nil || s.ImageGiven {
 		return true
 	}
 	base := baseImageOf(p, service)
-	if len(s.Files) == 0 { // Without a record, it is only known whether up has replaced the image.
+	if len(s.Files) == 0 { // Without a source record, only check whether up replaced the image.
 		return base != "" && stored != base && !strings.HasPrefix(stored, base+"@")
 	}
 	return base != "" && base == s.BaseImage

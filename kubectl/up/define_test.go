@@ -37,7 +37,7 @@ func newDatabaseCluster(t *testing.T) *cluster {
 	return c
 }
 
-// variables returns those that a one-off command in the service app gets.
+// variables returns the environment variables of a one-off command in the service app.
 func (c *cluster) variables(source compose.Source) []string {
 	c.t.Helper()
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
@@ -52,7 +52,7 @@ func (c *cluster) variables(source compose.Source) []string {
 	return d.Variables
 }
 
-// command runs run or exec, and returns its request to start the command, or "" if it has made none.
+// command runs run or exec, and returns the request that starts the command, or "" if there was none.
 func (c *cluster) command(line string, phrases ...string) string {
 	c.t.Helper()
 	c.takeRequests()

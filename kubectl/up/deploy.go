@@ -75,7 +75,7 @@ func (o *Options) deploy(ctx context.Context, p *project.Project, stored *steadi
 		return fmt.Errorf("cannot bring %s up: %w", e.Name, err)
 	}
 	start.Edit(e)
-	if err := o.validate(ctx, p, stored, e, stack); err != nil { // So that an invalid claim leaves no Secret behind.
+	if err := o.validate(ctx, p, stored, e, stack); err != nil { // Validate first, so that an invalid claim leaves no Secret behind.
 		return err
 	}
 	if o.DryRun == client.DryRunServer {
@@ -128,7 +128,7 @@ func (o *Options) guarded(ctx context.Context, write func() error) error {
 	return o.Guard(ctx, write)
 }
 
-// write creates or changes the claim, and says which in kubectl's words.
+// write creates or patches the claim, and returns kubectl's verb for the result: created, configured or unchanged.
 func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dryRun bool) (verb string, _ error) {
 	if stored.UID == "" {
 		creation := change.Writer{Caller: o.Caller, DryRun: client.DryRunServer}

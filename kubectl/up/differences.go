@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// scanBothSides scans here while the environment looks for what programs have made or changed there.
+// scanBothSides scans the local directory, and concurrently lists the files that were created or changed in the environment.
 func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]folder.Change, error) {
 	scanned := make(chan error)
 	go func() { scanned <- f.scan(ctx) }()
@@ -27,7 +27,7 @@ func (f *projectFolder) inside(ctx context.Context, c *connection) (changes []fo
 	return changes, err
 }
 
-// sayInside names what programs have made, changed or removed.
+// sayInside prints the files that were created, changed or removed in the environment.
 func (f *projectFolder) sayInside(c *connection, changes []folder.Change) {
 	var made, changed, removed []string
 	for _, change := range changes {

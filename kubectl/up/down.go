@@ -15,17 +15,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Down has the options of the command down.
+// Down holds the options of the down command.
 type Down struct {
 	change.Writer
 	Files project.Files
 	// Arguments are [NAME] [SERVICE...]. Default: the project's environment.
 	Arguments []string
-	// Volumes deletes the environment, and Yes does so without a question.
+	// Volumes deletes the environment, and Yes skips the confirmation prompt for that.
 	Volumes, Yes bool
-	// Force takes the environment even if it comes from git or from another project.
+	// Force acts on the environment even if it comes from git or from another project.
 	Force bool
-	// SkipBackup deletes it without a last backup.
+	// SkipBackup deletes the environment without a final backup.
 	SkipBackup bool
 }
 
@@ -61,8 +61,8 @@ func (o *Down) Run(ctx context.Context) error {
 	return secretsOf(ctx, &role{caller: o.Caller}, e).remove(ctx)
 }
 
-// stopServices reports whether the arguments name services, and then stops those. With --volumes it refuses them, so that no service's name
-// ever deletes an environment.
+// stopServices stops the services that the arguments name, and reports whether they named any. With --volumes it rejects service names, so
+// that a service's name can never delete an environment.
 func (o *Down) stopServices(ctx context.Context) (bool, error) {
 	if len(o.Arguments) == 0 {
 		return false, nil
@@ -72,7 +72,7 @@ func (o *Down) stopServices(ctx context.Context) (bool, error) {
 	case len(s.Rest) > 0 && o.Volumes:
 		return false, terminal.UsageError(fmt.Sprintf("%s is a service, and --volumes would delete the data of all services. "+
 			"To delete one volume, remove it from the compose file, run up, and then purge it. For an environment of that name, write TENANT/%[1]s", s.Rest[0]))
-	case len(s.Rest) == 0 && errors.As(err, new(*client.NotFoundError)): // Its Secrets may be left.
+	case len(s.Rest) == 0 && errors.As(err, new(*client.NotFoundError)): // Its Secrets may still exist.
 		return false, nil
 	case len(s.Rest) == 0 || err != nil:
 		return false, err
@@ -82,7 +82,7 @@ func (o *Down) stopServices(ctx context.Context) (bool, error) {
 	return true, stop.Run(ctx)
 }
 
-// target reads the project's files only if the environment is not named.
+// target returns the environment to act on. It reads the project's files only if the environment is not named.
 func (o *Down) target(ctx context.Context) (*steading.Environment, error) {
 	target := project.Target{Name: cmp.Or(o.Arguments...), Force: o.Force}
 	if len(o.Arguments) == 0 {

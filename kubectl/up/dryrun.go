@@ -11,12 +11,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// forGit reports whether the result is a manifest for git, or the images for one. Nobody sends files to such an environment.
+// forGit reports whether the result is a manifest for git, or the images for one. No files are synced to such an environment.
 func (o *Options) forGit() bool {
 	return o.DryRun == client.DryRunClient && (o.Format != "" || o.Build.Afresh)
 }
 
-// sayHowUpDiffers follows the report of a dry run with all that a real up would do otherwise.
+// sayHowUpDiffers prints, after the report of a dry run, what a real up would do differently.
 func (o *Options) sayHowUpDiffers(p *project.Project, e *steading.Environment) error {
 	if !o.IsDryRun() {
 		return nil

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// stopRolledBack adds switches that stop the unselected services which do not run after a rollback. The claim still has them, so this
-// change would start them again, and be rolled back too.
+// stopRolledBack adds switches that stop the unselected services that are not running after a rollback. They are still in the claim, so
+// this change would otherwise start them again and be rolled back too.
 func (o *Options) stopRolledBack(stored, e *steading.Environment, switches power.Switches) {
 	if o.watching || stored.Spec.State != steading.StateRunning || power.CheckRollback(stored) == nil {
 		return
@@ -58,8 +58,9 @@ func changesPods(stored, now *steading.Environment) bool {
 	return len(changedContainers(stored, now)) > 0 || !equality.Semantic.DeepEqual(stored.Spec.Size, now.Spec.Size)
 }
 
-// othersFailed reports whether the environment has failed only in services that this up does not select, and that had failed before it.
-// If containers have changed, the platform decides whether those failures count, and may roll the change back.
+// othersFailed reports whether the environment has failed only in services that this up does not select, and that had already failed
+// before. It returns false if containers have changed, because the platform then decides whether those failures count, and may roll the
+// change back.
 func (o *Options) othersFailed(stored, now *steading.Environment) bool {
 	reason := now.Status.GetCondition(steading.ConditionDeployed).Reason
 	if changesPods(stored, now) || now.Status.Phase != steading.EnvironmentFailed || reason != steading.ReasonContainerCrashing || refusesChange(now) {
@@ -78,8 +79,8 @@ func (o *Options) selectedRun(e *steading.Environment) bool {
 	})
 }
 
-// checkFailed fails if a selected service has failed although the environment is ready, as when an earlier change has started it. It
-// names the other failed services.
+// checkFailed returns an error if a selected service has failed although the environment is ready, for example because an earlier change
+// started it. It prints a note for each other failed service.
 func (o *Options) checkFailed(e *steading.Environment) error {
 	for _, s := range failedServices(e) {
 		if o.selection.has(s.Name) && !o.watching && !o.forRun {

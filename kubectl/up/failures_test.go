@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// setFailure makes the claim's condition Deployed false.
+// setFailure sets the claim's Deployed condition to false.
 func (c *cluster) setFailure(phase steading.EnvironmentPhase, reason string) {
 	c.t.Helper()
 	c.edit(func(e *steading.Environment) {

@@ -36,7 +36,7 @@ func (c *cluster) check(errs ...error) {
 	}
 }
 
-// atTerminal runs the commands at a terminal at which the user has answered no. The terminal's mode during an exec counts as a request.
+// atTerminal runs the commands on a terminal where the user has answered no. The terminal's mode during an exec is recorded as a request.
 func atTerminal(c *cluster) {
 	keyboard, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
 	c.check(err, unix.IoctlSetPointerInt(terminal.Descriptor(keyboard), unix.TIOCSPTLCK, 0))
@@ -58,7 +58,7 @@ func atTerminal(c *cluster) {
 	}
 }
 
-// onContext places the environment on a Context whose cluster is the same server, and answers requests for its tokens.
+// onContext places the environment on a Context whose cluster is the same server, and responds to requests for its tokens.
 func onContext(c *cluster) {
 	c.edit(func(e *steading.Environment) { e.Status.Context.Name = "edge" })
 	var mu sync.Mutex
@@ -80,7 +80,7 @@ func onContext(c *cluster) {
 	}
 }
 
-// encrypt returns nil for a request without a recipient, which asks for no token.
+// encrypt encrypts text for a recipient. It returns nil without a recipient, since such a request needs no token.
 func (c *cluster) encrypt(recipient, text string) []byte {
 	key, err := age.ParseX25519Recipient(recipient)
 	if err != nil {
@@ -94,7 +94,7 @@ func (c *cluster) encrypt(recipient, text string) []byte {
 	return ciphertext.Bytes()
 }
 
-// withFiles answers each exec as the agent's SSH server does, with an empty file system in memory.
+// withFiles handles each exec like the agent's SSH server, with an empty in-memory file system.
 func withFiles(c *cluster) {
 	c.intercept = func(w http.ResponseWriter, r *http.Request) bool {
 		if path.Base(r.URL.Path) != "exec" {

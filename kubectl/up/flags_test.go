@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/habits"
 )
 
-// composeCommands have the arguments that each command runs with, unless a trial has others.
+// composeCommands contains the arguments that each command runs with, unless a trial overrides them.
 var composeCommands = map[string]string{
 	"up": "", "down": "", "stop": "db", "start": "tests", "restart": "db", "ps": "", "logs": "", "wait": "seed", "config": "",
 	"run": "web -- true", "exec": "web -- true", "attach": "web", "cp": "web.env web:/copy", "version": "", "rm": "--stop db",
@@ -54,7 +54,7 @@ func inGit(state steading.EnvironmentState) func(*cluster) {
 	}
 }
 
-// trials are by "COMMAND FLAG", or else by "FLAG". A boolean flag that acts on the usual arguments needs none.
+// trials is keyed by "COMMAND FLAG", or else by "FLAG". A boolean flag that has an effect with the default arguments needs no entry.
 var trials = map[string]trial{
 	"file": {value: "=other/compose.yaml"}, "env-file": {value: "=renamed.env"}, "project-directory": {value: "=other"}, "profile": {value: "=tools"},
 	"output": {value: "=yaml"}, "wait": {value: "=false"}, "timeout": {value: "=1ns"}, "wait-timeout": {value: "=0.000000002"},
@@ -150,7 +150,7 @@ func behavior(t *testing.T, line string, before func(*cluster)) string {
 	return fmt.Sprintf("exit code %d\n%s\n%s", code, varying.ReplaceAllString(out, "_"), strings.Join(slices.Compact(requests), "\n"))
 }
 
-// stableBehavior fails for a command that behaves differently each time, since any flag would then seem to have an effect.
+// stableBehavior fails the test if a command behaves differently on each run, since any flag would then appear to have an effect.
 func stableBehavior(t *testing.T, line string, before func(*cluster)) string {
 	t.Helper()
 	first, second := behavior(t, line, before), behavior(t, line, before)

@@ -19,30 +19,31 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// maxNamed is how many paths a line names.
+// maxNamed is the maximum number of paths that one line lists.
 const maxNamed = 8
 
-// A projectFolder is what is sent to an environment.
+// A projectFolder is the project directory that is synced to an environment.
 type projectFolder struct {
 	*folder.Folder
 	sync *compose.Sync
 	tree *folder.Tree
-	// answer is for the annotation that remembers whether ignored files are sent. It is empty while nobody was asked.
+	// answer is the value of the annotation that stores whether ignored files are sent. It is empty until the user has chosen.
 	answer string
 	// delivered is the last scan that was sent, or nil.
 	delivered *folder.Tree
-	// failed are the files that the last round could not send, and toldTasks the tasks whose files have changed. Each is said once.
+	// failed contains the files that the last round could not send, and toldTasks the one-off services whose files have changed. Each is
+	// reported only once.
 	failed    map[string]bool
 	toldTasks []string
 }
 
-// syncs reports whether bind mounts become paths of a synced volume. Nobody sends files for a manifest in git, and a preview runs the
-// images that it is given. A dev container has its clone.
+// syncs reports whether bind mounts become paths of a synced volume. They do not for a manifest in git, to which no files are sent, for a
+// preview, which runs the images that it is given, or for a dev container, which has its own clone.
 func (o *Options) syncs(p *project.Project, e *steading.Environment) bool {
 	return !o.forGit() && o.wouldSync(p, e)
 }
 
-// wouldSync is [Options.syncs] for a real up with the same flags.
+// wouldSync returns what [Options.syncs] would return for a real up with the same flags.
 func (o *Options) wouldSync(p *project.Project, e *steading.Environment) bool {
 	if o.NoSync || o.SecretOnly || p.Compose == nil || p.DevContainer != nil {
 		return false
@@ -50,13 +51,13 @@ func (o *Options) wouldSync(p *project.Project, e *steading.Environment) bool {
 	return len(o.Images) == 0 || o.Watch || steading.SyncedVolume(e.Spec.Volumes) != nil
 }
 
-// bind tells the project what its bind mounts become in this environment.
+// bind configures how the project's bind mounts are translated for this environment.
 func (o *Options) bind(ctx context.Context, p *project.Project, e *steading.Environment) {
 	if p.Compose == nil {
 		return
 	}
 	volumes := volumesOf(e)
-	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != client.DryRunClient { // Its data will be in volumes of the same names.
+	if from := e.Spec.From; e.UID == "" && from != nil && o.DryRun != client.DryRunClient { // The restored data uses the source's volume names.
 		if source, err := client.Get[steading.Environment](ctx, o.Caller, client.Ref{Resource: client.Environments, Namespace: e.Namespace, Name: from.Environment}); err == nil {
 			volumes = volumesOf(source)
 		}
@@ -64,7 +65,7 @@ func (o *Options) bind(ctx context.Context, p *project.Project, e *steading.Envi
 	p.Compose.Bind(compose.Binding{Synced: o.syncs(p, e), Volumes: volumes})
 }
 
-// volumesOf also returns those that are kept and no longer mounted.
+// volumesOf returns the names of an environment's volumes, including retained volumes that are no longer mounted.
 func volumesOf(e *steading.Environment) (all []string) {
 	for _, v := range e.Spec.Volumes {
 		all = append(all, v.Name)
@@ -77,7 +78,7 @@ func volumesOf(e *steading.Environment) (all []string) {
 	return all
 }
 
-// sayLeavingVolumes names the volumes whose data the services will no longer see.
+// sayLeavingVolumes prints a warning for each volume that the services will no longer mount.
 func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 	for _, v := range stored.Spec.Volumes {
 		if slices.ContainsFunc(e.Spec.Volumes, func(now steading.Volume) bool { return now.Name == v.Name }) {
@@ -95,7 +96,7 @@ func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 	}
 }
 
-// newFolder takes the flag --send-ignored, or nil.
+// newFolder returns the projectFolder for a sync. ignored is the value of --send-ignored, or nil if the flag is not given.
 func newFolder(sync *compose.Sync, e *steading.Environment, ignored *bool) *projectFolder {
 	f := &projectFolder{Folder: folder.New(&sync.Plan), sync: sync, answer: e.Annotations[names.AnnotationSendIgnored]}
 	if ignored != nil {
@@ -113,7 +114,7 @@ func (f *projectFolder) scan(ctx context.Context) error {
 	return err
 }
 
-// askAboutIgnored asks once for each environment, and only a person.
+// askAboutIgnored prompts whether to send the files that git ignores. It prompts once for each environment, and only on a terminal.
 func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams, e *steading.Environment) error {
 	ignored := f.tree.Left[folder.Ignored]
 	if f.answer != "" || len(ignored) == 0 || !canAsk(s) {
@@ -128,7 +129,7 @@ func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams,
 	return f.scan(ctx)
 }
 
-// showLeftOut names what the services would see under docker, and do not.
+// showLeftOut prints the paths that are not sent, although the services would see them under docker.
 func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	table := terminal.Rows{}
 	for _, why := range folder.Reasons() {
@@ -153,7 +154,7 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	return screen.Flush()
 }
 
-// survey finds what is to be sent, and refuses what cannot be, before anything is built or written.
+// survey scans for the files to send, and rejects a directory that cannot be sent, before anything is built or written.
 func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	o.serviceNames = stack.Names
 	if o.folder = nil; stack.Sync == nil {
@@ -163,7 +164,7 @@ func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *co
 	if err := o.folder.scan(ctx); err != nil {
 		return err
 	}
-	if o.leavesFiles { // The watch has named what it leaves out, and checks the room.
+	if o.leavesFiles { // The watch reports excluded files and checks the size itself.
 		return nil
 	}
 	if !o.IsDryRun() && !o.watching {
@@ -177,7 +178,7 @@ func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *co
 	return o.checkRoom(ctx, e, stack)
 }
 
-// checkRoom refuses a folder that no volume of this environment could hold. Admission judges the size either way.
+// checkRoom rejects a directory that is too large for any volume that this environment could have. Admission checks the size in any case.
 func (o *Options) checkRoom(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	f := o.folder
 	tooLarge := func(remedy string) error {
@@ -201,14 +202,14 @@ func (o *Options) checkRoom(ctx context.Context, e *steading.Environment, stack 
 			all.Add(*cmp.Or(v.Size, steading.DefaultVolumeSize).Quantity())
 		}
 	}
-	if most := tenant.Spec.Quota.WithDefaults().PerEnvironment.Storage; all.Cmp(most) >= 0 { // The home needs room too.
+	if most := tenant.Spec.Quota.WithDefaults().PerEnvironment.Storage; all.Cmp(most) >= 0 { // The home also needs storage.
 		return tooLarge(fmt.Sprintf("ask an operator for more than %s of storage an environment; their volume would have %s", &most, size))
 	}
 	return nil
 }
 
-// sizeIn returns the size of the synced volume. It leaves programs as much room as the files take, and grows only when it has to, since
-// not every storage class lets it.
+// sizeIn returns the size of the synced volume. It leaves as much free space as the files use, and grows only when necessary, since not
+// every StorageClass supports expansion.
 func (f *projectFolder) sizeIn(e *steading.Environment) steading.Bytes {
 	if f.sync.Size != "" {
 		return f.sync.Size
@@ -220,7 +221,7 @@ func (f *projectFolder) sizeIn(e *steading.Environment) steading.Bytes {
 	return steading.Bytes(strconv.FormatInt(2*f.tree.Bytes>>30+1, 10) + "Gi")
 }
 
-// fit gives the stack's volume its size, and its mounts the revisions that they have in the stored claim.
+// fit sets the size of the stack's synced volume, and copies the revisions of its mounts from the stored claim.
 func (f *projectFolder) fit(stack *compose.Stack, stored *steading.Environment) {
 	if f == nil {
 		return
@@ -235,14 +236,14 @@ func (f *projectFolder) fit(stack *compose.Stack, stored *steading.Environment) 
 	revise(&stack.Spec, revisions)
 }
 
-// remember writes the answer about ignored files into the claim.
+// remember stores the user's choice about ignored files in an annotation of the claim.
 func (f *projectFolder) remember(e *steading.Environment) {
 	if f != nil && f.answer != "" {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationSendIgnored, f.answer)
 	}
 }
 
-// revise reports whether a mount has got another revision.
+// revise sets the revisions of the synced mounts, and reports whether any of them changed.
 func revise(spec *steading.EnvironmentSpec, revisions map[string]string) (changed bool) {
 	for _, m := range syncedMounts(spec) {
 		changed = changed || m.Revision != revisions[m.SubPath]
@@ -262,7 +263,7 @@ func syncedMounts(spec *steading.EnvironmentSpec) (all []*steading.Mount) {
 	return all
 }
 
-// some lists the first of many.
+// some joins items with commas. It abbreviates a list of more than maxNamed items.
 func some(all []string) string {
 	if len(all) <= maxNamed {
 		return strings.Join(all, ", ")

@@ -15,17 +15,17 @@ import (
 )
 
 const (
-	// imageTimeout is how long up waits for a hint that the real claim would also give.
+	// imageTimeout is how long up waits for the early image check, whose result the real claim would also report.
 	imageTimeout = 3 * time.Minute
-	// imageSilence is how long it waits without saying so.
+	// imageSilence is how long up waits for that check before it prints a message.
 	imageSilence = 5 * time.Second
 )
 
-// askAboutImages adds the platform's refusal of images to the report, so that people read all refusals at once, and before a build.
+// askAboutImages adds the platform's rejection of images to the report, so that the user sees all rejections at once, and before a build.
 func (o *Options) askAboutImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
 	probe := &steading.Environment{ObjectMeta: e.ObjectMeta, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime}}
 	for _, s := range stack.Spec.Services {
-		// A stack with a build would otherwise wait for this answer at each up.
+		// Skip images that are already admitted. A stack with a build would otherwise wait for this check on every up.
 		admitted := !refusesChange(e) && slices.ContainsFunc(e.Spec.Services, func(old steading.Service) bool { return old.Image == s.Image })
 		if s.Image != "" && !admitted {
 			probe.Spec.Services = append(probe.Spec.Services, steading.Service{Name: s.Name, Image: s.Image})
@@ -42,7 +42,7 @@ func (o *Options) askAboutImages(ctx context.Context, e *steading.Environment, s
 	}
 }
 
-// warnOfUnsentFiles names the folders that only a build would have filled, for the services whose image was given with --image.
+// warnOfUnsentFiles prints a warning for each service whose files would have been copied by a build that --image has replaced.
 func (o *Options) warnOfUnsentFiles(p *project.Project, given map[string]string) {
 	for _, b := range p.Builds() {
 		if len(b.Copies) > 0 && given[b.Service] != "" {

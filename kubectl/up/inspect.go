@@ -11,8 +11,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// allowInspection lets the translation ask registries about images, each once. A dry run asks none, so that the same files give the
-// same manifest.
+// allowInspection lets the translation query registries about images, once for each image. A dry run queries no registry, so that the same
+// files always produce the same manifest.
 func (o *Options) allowInspection(ctx context.Context, p *project.Project, e *steading.Environment) {
 	type answer struct {
 		compose.Image
@@ -38,7 +38,8 @@ func (o *Options) allowInspection(ctx context.Context, p *project.Project, e *st
 	}
 }
 
-// onMachine is false if the Context cannot be read. Admission then says what a machine refuses.
+// onMachine reports whether the environment's Context is a machine. It returns false if the Context cannot be read, in which case admission
+// reports the settings that a machine does not support.
 func (o *Options) onMachine(ctx context.Context, e *steading.Environment) bool {
 	name := contextOf(e, o.Settings.Context)
 	if name == "" || name == steading.PlatformContext {

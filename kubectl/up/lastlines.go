@@ -13,12 +13,13 @@ import (
 )
 
 const (
-	// maxLastLines of a log follow the cause of a failure.
+	// maxLastLines is the number of log lines that are printed after the cause of a failure.
 	maxLastLines = 20
 	logTimeout   = 15 * time.Second
 )
 
-// lastLines returns the end of the log of the container at fault. It is empty if the log cannot be read: the cause says how to try again.
+// lastLines returns the end of the failed container's log. It is empty if the log cannot be read, since the cause already explains how to
+// try again.
 func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause *chain.Cause) terminal.Rows {
 	if !hasLog(e, cause) {
 		return nil

@@ -7,8 +7,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// sayStreamsAreMerged is for an up that prints the services' output. Docker compose up keeps their two streams apart, which is visible
-// only if the command's own streams go to different places.
+// sayStreamsAreMerged notes that the services' standard output and standard error are merged, for an up that prints their output. Docker
+// compose up keeps them separate. The difference is visible only if the command's own streams have different destinations, so only then is
+// the note printed.
 func sayStreamsAreMerged(s terminal.Streams) {
 	out, errs := fileOf(s.Out), fileOf(s.Err)
 	if out != nil && errs != nil && !os.SameFile(out, errs) && (!terminal.Is(s.Out) || !terminal.Is(s.Err)) { // Windows has two handles for one console.
@@ -16,7 +17,7 @@ func sayStreamsAreMerged(s terminal.Streams) {
 	}
 }
 
-// fileOf returns nil for a stream that is not an open file.
+// fileOf returns the FileInfo of a stream, or nil if the stream is not an open file.
 func fileOf(stream any) fs.FileInfo {
 	file, isFile := stream.(*os.File)
 	if !isFile {

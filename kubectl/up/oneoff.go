@@ -8,9 +8,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
-// Provide is the up that the command run needs first, for a service that the environment lacks. The services that it adds are stopped.
+// Provide runs the up that the run command needs first, for a service that the environment does not have yet. The services that it adds are
+// left stopped.
 func Provide(ctx context.Context, w change.Writer, need enter.Need) (*steading.Environment, error) {
-	w.Out = w.Err // The standard output is the command's alone.
+	w.Out = w.Err // Standard output is reserved for the command.
 	o := &Options{Writer: w, Files: need.Files, Services: []string{need.Service}, Build: Build{Afresh: need.Build}, forRun: true}
 	if err := o.Run(ctx); err != nil {
 		return nil, err

@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// wantHold runs a one-off command until it asks for its pod, and expects the services at that moment.
+// wantHold runs a one-off command until it requests its pod, and checks the services at that moment.
 func (s *claimStore) wantHold(flags, service, services string) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), timeout.Call)

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/plugintest"
 )
 
-// A team is an API server with environments of the project shop. The caller is ada. It records writes, and does not carry them out.
+// A team is a fake API server with environments of the project shop. The caller is ada. The server records writes, but does not apply them.
 type team struct {
 	member       bool
 	environments []*steading.Environment
@@ -68,7 +68,7 @@ func (p *team) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	_ = json.NewEncoder(w).Encode(answer) //nolint:errchkjson // The command fails without its answer.
 }
 
-// run returns the command's output, and what it has written.
+// run returns the command's output, and its writes to the API server.
 func (p *team) run(t *testing.T, line string) (output, writes string) {
 	t.Helper()
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": "{name: shop, services: {web: {image: web, environment: {API_KEY: hush}}}}"})

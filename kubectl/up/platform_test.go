@@ -23,25 +23,25 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// A claimStore is an API server that keeps the environments of the tenant acme, and at once shows each as it asks. It has no pods.
-// The caller is the owner ada.
+// A claimStore is a fake API server that stores the environments of the tenant acme, and immediately reports each as being in its requested
+// state. It has no pods. The caller is the owner ada.
 type claimStore struct {
 	t      *testing.T
 	server *httptest.Server
 	mu     sync.Mutex
 	claims map[string]*steading.Environment
-	// stored hears the annotations of each write, unless it is nil.
+	// stored is an optional hook that receives the annotations of each write.
 	stored func(map[string]string)
 }
 
-// newClaimStore also changes to a folder with stackFile.
+// newClaimStore returns a claimStore, and changes to a directory that contains stackFile.
 func newClaimStore(t *testing.T) *claimStore {
 	t.Helper()
 	plugintest.InFolderWith(t, map[string]string{"compose.yaml": stackFile})
 	s := &claimStore{t: t, claims: map[string]*steading.Environment{}}
 	s.server = httptest.NewServer(s)
 	t.Cleanup(s.server.Close)
-	t.Setenv("APP_IMAGE", s.server.Listener.Addr().String()+"/app") // Up may ask an image's registry.
+	t.Setenv("APP_IMAGE", s.server.Listener.Addr().String()+"/app") // up may query an image's registry.
 	return s
 }
 
@@ -110,7 +110,7 @@ func (s *claimStore) store(text []byte, dryRun bool) *steading.Environment {
 	return e
 }
 
-// add stores an environment with the service app, which a person has created.
+// add stores an environment with the service app, created by the given user.
 func (s *claimStore) add(name, person string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -118,7 +118,8 @@ func (s *claimStore) add(name, person string) {
 		"spec": {"type": "runtime", "state": "Running", "services": [{"name": "app", "image": "app"}]}}`), false)
 }
 
-// want runs a command, and expects phrases in its output, and then the services that each environment has. Stopped ones are in brackets.
+// want runs a command, and checks for phrases in its output, and then the services of each environment. Stopped services are written in
+// brackets.
 func (s *claimStore) want(line, services string, phrases ...string) {
 	s.t.Helper()
 	ctx, cancel := context.WithTimeout(s.t.Context(), timeout.Call)

@@ -14,11 +14,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A publishedPort is one that the project's files want on localhost.
+// A publishedPort is a port that the project's files publish on localhost.
 type publishedPort struct {
-	// service is its name in those files.
+	// service is the service's name in those files.
 	service string
-	// local is zero if any port will do.
+	// local is zero if any local port is acceptable.
 	target, local uint16
 }
 
@@ -27,7 +27,7 @@ func publishedPorts(p *project.Project) (all []publishedPort) {
 	for _, name := range p.Services() {
 		for _, port := range p.Compose.Services[name].Ports {
 			if port.Protocol == "" || port.Protocol == "tcp" {
-				local, _ := strconv.ParseUint(port.Published, 10, 16)                                              // For none or a range, any port will do.
+				local, _ := strconv.ParseUint(port.Published, 10, 16)                                              // Zero, meaning any port, if unset or a range.
 				all = append(all, publishedPort{service: name, target: uint16(port.Target), local: uint16(local)}) //nolint:gosec // The translation has checked it.
 			}
 		}
@@ -44,7 +44,7 @@ func publishedPorts(p *project.Project) (all []publishedPort) {
 	return all
 }
 
-// forwardPorts puts each published port on localhost, at its number if that is free.
+// forwardPorts forwards each published port to localhost, using its published number if that port is free.
 func (o *Options) forwardPorts(ctx context.Context, p *project.Project, c *connection) error {
 	table := terminal.Rows{}
 	for _, port := range publishedPorts(p) {

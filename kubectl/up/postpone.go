@@ -14,9 +14,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A correction is a setting that v0.5.0 did not derive from the same compose file.
+// A correction is a setting that this version derives from a compose file, but that v0.5.0 did not.
 type correction struct {
-	// without describes the services that do not have the setting. It has a %s for their names.
+	// without is a format string that describes the behavior of services without the setting. Its %s is for their names.
 	without string
 	// remove takes the setting out of a service, without modifying the service's slices.
 	remove func(*steading.Service)
@@ -56,8 +56,8 @@ func lacksCorrection(written, translated steading.Service) bool {
 	return slices.ContainsFunc(corrections, func(c correction) bool { return c.isIn(translated) && !c.isIn(written) })
 }
 
-// postponeCorrections leaves a container as an earlier release has deployed it, until it restarts for another reason. The first up after an
-// upgrade then restarts nothing.
+// postponeCorrections keeps each container as an earlier release deployed it, until the container restarts for another reason. The first up
+// after an upgrade therefore restarts nothing.
 func (o *Options) postponeCorrections(stored, e *steading.Environment, stack *compose.Stack) {
 	if stored.Spec.State != steading.StateRunning {
 		return
@@ -113,7 +113,8 @@ func (c correction) affected(services []steading.Service) string {
 // unknownCorrection matches the error of a platform before v0.6.0.
 var unknownCorrection = regexp.MustCompile(`unknown field \\?"spec\.services\[\d+\]\.(retries|unsetEnv)`)
 
-// validate has the API server check the claim. For a platform before v0.6.0, it removes the fields that the services can run without.
+// validate checks the claim with a server-side dry run. For a platform before v0.6.0, it removes the unsupported fields that the services
+// can run without.
 func (o *Options) validate(ctx context.Context, p *project.Project, stored, e *steading.Environment, stack *compose.Stack) error {
 	_, err := o.write(ctx, stored, e, true)
 	if err == nil || !unknownCorrection.MatchString(err.Error()) {

@@ -15,14 +15,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// PullAlways is the value of --pull that asks for the newest images.
+// PullAlways is the value of --pull that requests the newest images.
 const PullAlways = "always"
 
-// pullPolicies are docker's words for --pull.
+// pullPolicies are docker's values for --pull.
 var pullPolicies = []string{PullAlways, "missing", "never"}
 
-// pinImages pulls by writing a tag's digest into the claim, since a node keeps the image that it has for a tag. A digest stays until the
-// next pull, as docker's image does.
+// pinImages implements pulling by writing a tag's digest into the claim, since a node reuses the image that it has cached for a tag. The
+// digest is kept until the next pull, as docker keeps its local image.
 func (o *Options) pinImages(ctx context.Context, stored *steading.Environment, stack *compose.Stack) error {
 	for _, c := range stack.Spec.Containers() {
 		image, followed := &c.Image, c.Update != nil
@@ -53,7 +53,7 @@ func (o *Options) pinImages(ctx context.Context, stored *steading.Environment, s
 	return nil
 }
 
-// keepUpdates keeps what somebody has added to the claim by hand, since a compose file has no key for it.
+// keepUpdates preserves the update policies that were added to the claim by hand, since a compose file has no key for them.
 func (o *Options) keepUpdates(stored *steading.Environment, stack *compose.Stack) {
 	for i, s := range stack.Spec.Services {
 		switch update := containerOf(stored, s.Name).Update; {
@@ -67,7 +67,7 @@ func (o *Options) keepUpdates(stored *steading.Environment, stack *compose.Stack
 }
 
 func hasOnlyDigest(image string) bool {
-	parsed, _ := reference.Parse(image) // The platform refuses what is no image.
+	parsed, _ := reference.Parse(image) // The platform rejects an invalid image.
 	_, tagged := parsed.(reference.Tagged)
 	return !tagged && strings.Contains(image, "@")
 }

@@ -17,10 +17,11 @@ import (
 // maxDiffed is the size of the largest file whose lines are compared.
 const maxDiffed = 1 << 20
 
-// canAsk reports whether a person sees a question, and can answer it.
+// canAsk reports whether the streams are a terminal, so that the user can see a prompt and answer it.
 func canAsk(s terminal.Streams) bool { return terminal.Is(s.In) && terminal.Is(s.Err) }
 
-// askAtTerminal puts all deletions, and all files that the computer would act on, into one question. Without a terminal none comes back.
+// askAtTerminal returns options that confirm, in a single prompt, all deletions and all files that the local machine could run or
+// interpret. Without a terminal, none of those changes is fetched.
 func (f *projectFolder) askAtTerminal(ctx context.Context, s terminal.Streams) folder.BackOptions {
 	return folder.BackOptions{
 		Offers: func(folder.Change) bool { return canAsk(s) },
@@ -52,7 +53,7 @@ func (f *projectFolder) question(asked []*folder.Incoming) string {
 	}
 }
 
-// showChanges shows what each file would become. The deletions come last, next to the question.
+// showChanges prints a diff for each file. The deletions come last, directly before the prompt.
 func (f *projectFolder) showChanges(to io.Writer, asked []*folder.Incoming) error {
 	for _, in := range asked {
 		if in.Kind == 0 {
@@ -96,7 +97,7 @@ func showDiff(to io.Writer, shown string, in *folder.Incoming) error {
 	return nil
 }
 
-// linesOf ends each line, also the last.
+// linesOf splits text into lines that each end in a newline, including the last.
 func linesOf(text []byte) (all []string) {
 	for line := range strings.Lines(string(text)) {
 		all = append(all, strings.TrimSuffix(line, "\n")+"\n")

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// react does what follows a round outside of up: the rules of develop.watch, and a new try for services that have crashed. Fired are
-// the rules whose files are not sent, and have changed.
+// react runs the follow-up actions of a sync round outside of up: it applies the rules of develop.watch, and restarts services that have
+// crashed. fired lists the rules whose files have changed but are not sent.
 func (f *projectFolder) react(ctx context.Context, c *connection, r folder.Result, fired []compose.Trigger) (err error) {
 	if len(r.Sent)+len(r.Removed)+len(fired) == 0 {
 		return nil
@@ -67,7 +67,7 @@ func sees(s steading.Service, r folder.Result) bool {
 	})
 }
 
-// restart does not wait, since the next edit may come at any moment.
+// restart requests a restart of services. It does not wait, since the next edit may come at any moment.
 func (c *connection) restart(ctx context.Context, services []string) error {
 	if len(services) == 0 {
 		return nil

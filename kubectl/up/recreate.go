@@ -25,7 +25,7 @@ type Recreate struct {
 	Dependencies bool
 }
 
-// restarts are requested by annotations, as the command restart does.
+// restarts lists the containers whose restart is requested through annotations, as with the restart command.
 type restarts struct {
 	containers []string
 	// asked is the value of the annotations.
@@ -43,7 +43,7 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 	for _, c := range e.Spec.Containers() {
 		isDependency := len(named) > 0 && !slices.Contains(named, c.Name)
 		forced := o.Recreate.Services && !isDependency || o.Recreate.Dependencies && isDependency && !c.IsRuntime()
-		// The claim's status shows an exit later than the pod's.
+		// The pod shows an exit sooner than the claim's status does.
 		exited := slices.ContainsFunc(earlierExits, func(exit enter.Exit) bool { return exit.Service == c.Name && !exit.Superseded })
 		if o.selection.has(c.Name) && (forced || exited || o.startsAgain(stored, c)) {
 			o.restarts.containers = append(o.restarts.containers, c.Name)
@@ -52,14 +52,14 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 	}
 }
 
-// startsAgain reports whether a service that does not run needs a new pod to run. A completed task without ports runs again only if up
-// waits for an exit, since its last result must not pass for a new one.
+// startsAgain reports whether a service that is not running needs a new pod in order to run. A completed one-off service without ports runs
+// again only if up waits for an exit, since its previous result must not be mistaken for a new one.
 func (o *Options) startsAgain(stored *steading.Environment, c steading.Container) bool {
 	state := power.StateOf(stored, c.Name)
 	if o.Abort.enabled() {
 		return state == steading.ServiceFailed || state != steading.ServiceRunning && mayExit(c)
 	}
-	if state == steading.ServiceCompleted { // A server that was shut down from within is not a completed task.
+	if state == steading.ServiceCompleted { // A server that shut itself down is not a completed job.
 		return !c.Once && len(c.Ports) > 0
 	}
 	return state == steading.ServiceFailed && containerOf(stored, c.Name).Retries != nil
@@ -84,7 +84,7 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 		now, err := client.Get[steading.Environment](ctx, o.Caller, client.RefOf(e))
 		return err == nil && !slices.ContainsFunc(o.restarts.containers, func(name string) bool { return power.StateOf(now, name) == steading.ServiceFailed }), err
 	})
-	if errors.Is(err, client.ErrTimeout) { // The new pod has failed too, which the wait for the services reports.
+	if errors.Is(err, client.ErrTimeout) { // The new pod failed too; the wait for the services reports that.
 		return nil
 	}
 	return err

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// showReport prints the keys that behave differently than under docker, and fails if one is refused. A full report also lists the files
-// that were read and the keys that are kept.
+// showReport prints the keys that behave differently than under docker, and fails if a key is rejected. A full report also lists the files
+// that were read and the keys that work unchanged.
 func showReport(out io.Writer, p *project.Project, report compose.Report, full bool) error {
 	refused := findingRows(report.With(compose.Refused))
 	var table terminal.Rows
@@ -54,7 +54,7 @@ func sayFindings(out io.Writer, report compose.Report, key string, shown compose
 	}
 }
 
-// keptRows has one row for each service.
+// keptRows returns one row for each service, listing the keys that work unchanged.
 func keptRows(report compose.Report) (table terminal.Rows) {
 	var services []string
 	kept := map[string][]string{}
@@ -68,7 +68,8 @@ func keptRows(report compose.Report) (table terminal.Rows) {
 	return table
 }
 
-// reportTo spares people the same report at each rebuild.
+// reportTo returns the writer for the report. It discards the report of a rebuild unless a key is rejected, so that the same report is not
+// repeated each time.
 func (o *Options) reportTo(report compose.Report) io.Writer {
 	if o.leavesFiles && len(report.With(compose.Refused)) == 0 {
 		return io.Discard
@@ -76,7 +77,7 @@ func (o *Options) reportTo(report compose.Report) io.Writer {
 	return o.Err
 }
 
-// findingRows has one row for all services with the same finding.
+// findingRows returns one row for each distinct finding, listing all the services that it applies to.
 func findingRows(findings []compose.Finding) terminal.Rows {
 	var order []compose.Finding
 	services := map[compose.Finding][]string{}

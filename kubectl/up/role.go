@@ -11,13 +11,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A role tells members from owners by reading the stack's Secret, which only owners may. An owner's up needs that Secret anyway, and gets
-// the same answer later, so it costs no further request.
+// A role distinguishes members from owners by reading the stack's Secret, which only owners may do. An owner's up needs that Secret anyway
+// and reuses the response, so this costs no additional request.
 type role struct {
 	caller *client.Client
 	// member is nil until it is known.
 	member *bool
-	// ahead is the answer that nobody has used yet.
+	// ahead is the cached response, until it has been used.
 	ahead *secretAnswer
 }
 

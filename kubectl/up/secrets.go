@@ -18,7 +18,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/compose"
 )
 
-// composeSecrets are those that up writes for an environment. It does not own them: its copies and previews refer to them too.
+// composeSecrets manages the Secrets that up writes for an environment. The environment does not own them, because its copies and previews
+// also refer to them.
 type composeSecrets struct {
 	*role
 	of *steading.Environment
@@ -26,7 +27,7 @@ type composeSecrets struct {
 	prefix string
 }
 
-// secretsOf returns those that the caller writes for an environment.
+// secretsOf returns the composeSecrets that the caller writes for an environment.
 func secretsOf(ctx context.Context, r *role, e *steading.Environment) composeSecrets {
 	s := composeSecrets{role: r, of: e}
 	if (e.UID == "" || len(e.Spec.Invited()) > 0) && r.isMember(ctx, e) {
@@ -35,7 +36,8 @@ func secretsOf(ctx context.Context, r *role, e *steading.Environment) composeSec
 	return s
 }
 
-// fit names the stack's Secrets and their keys. A member cannot read what is stored, so a member's keys have no revisions.
+// fit sets the names of the stack's Secrets and of their keys. A member cannot read the stored Secret, so a member's keys have no
+// revisions.
 func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bool) error {
 	stack.PrefixSecrets(s.prefix)
 	if dryRun || s.prefix != "" {
@@ -48,7 +50,7 @@ func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bo
 	return err
 }
 
-// checkComplete keeps a member from replacing the Secret with one that lacks values of the services that this up leaves as they are.
+// checkComplete prevents a member from replacing the Secret with one that is missing the values of services that this up leaves unchanged.
 func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.Stack) error {
 	if s.prefix == "" || len(stack.Secret) == 0 {
 		return nil
@@ -67,7 +69,7 @@ func (s composeSecrets) checkComplete(e *steading.Environment, stack *compose.St
 
 func (s composeSecrets) ref(name string) client.Ref { return secretRef(s.of, name) }
 
-// read returns nil for a Secret that does not exist.
+// read returns the data of a Secret, or nil if the Secret does not exist.
 func (s composeSecrets) read(ctx context.Context, name string) (data map[string][]byte, _ error) {
 	secret, err := s.getSecret(ctx, s.ref(name))
 	if err == nil {
@@ -79,8 +81,8 @@ func (s composeSecrets) read(ctx context.Context, name string) (data map[string]
 	return data, nil
 }
 
-// add writes a stack's data. The services' Secret keeps its other keys, which what runs may still need. It reports whether it has
-// replaced a member's values, which the claim does not show.
+// add writes a stack's data. The services' Secret keeps its other keys, which running containers may still need. It reports whether it has
+// replaced a member's values, since that change is not visible in the claim.
 func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) (replaced bool, _ error) {
 	if s.prefix != "" {
 		ofServices, err := s.replace(ctx, s.prefix+names.ComposeSecret(s.of.Name), stack.Secret)
@@ -88,7 +90,7 @@ func (s composeSecrets) add(ctx context.Context, stack *compose.Stack) (replaced
 		return ofServices || ofRuntime, errors.Join(err, failure)
 	}
 	err := s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
-	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Failed changes have filled it.
+	if kerrors.IsInvalid(err) && s.prune(ctx) == nil { // Keys of failed changes may have filled it.
 		err = s.write(ctx, names.ComposeSecret(s.of.Name), stack.Secret, false)
 	}
 	return false, errors.Join(err, s.write(ctx, names.ComposeRuntimeSecret(s.of.Name), stack.RuntimeSecret, true))
@@ -110,7 +112,7 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	}
 	for key, value := range data {
 		if was, ok := old[key]; !ok || !bytes.Equal(was, value) {
-			changes[key] = append([]byte{}, value...) // Nil would remove it.
+			changes[key] = append([]byte{}, value...) // A nil value would remove the key.
 		}
 	}
 	switch {
@@ -126,7 +128,8 @@ func (s composeSecrets) write(ctx context.Context, name string, data map[string]
 	return nil
 }
 
-// replace writes a whole Secret without reading it. A dry run answers with the stored version, which only a change moves on.
+// replace writes a whole Secret without reading it, and reports whether the Secret changed. To detect that, it first gets the stored
+// resourceVersion from a dry run, since only a real change increments that version.
 func (s composeSecrets) replace(ctx context.Context, name string, data map[string][]byte) (changed bool, _ error) {
 	if len(data) == 0 {
 		return false, nil

@@ -17,18 +17,18 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A selection is the part of a project that up SERVICE changes. The other services stay as the claim has them, or out of it. The nil
-// selection is the whole project.
+// A selection is the part of a project that up SERVICE changes. The other services stay as they are in the claim, or stay absent from it. A
+// nil selection is the whole project.
 type selection struct {
-	// needed are the services that were named and all that they depend on, by their names in the claim.
+	// needed lists the named services and their dependencies, by their names in the claim.
 	needed []string
 	// whole is the spec with all services of the project.
 	whole steading.EnvironmentSpec
-	// bystanders is set if no service was named. Of the services that are not needed, only these stay.
+	// bystanders is set if no service was named. Of the services that are not needed, only these are kept.
 	bystanders *bystanders
 }
 
-// splitArguments takes the environment from [NAME] [SERVICE...], unless that means a service.
+// splitArguments splits [NAME] [SERVICE...] into Name and Services. The first argument is the environment, unless it refers to a service.
 func (o *Options) splitArguments(ctx context.Context, p *project.Project) error {
 	if len(o.Arguments) == 0 {
 		return nil
@@ -49,7 +49,8 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 	return nil
 }
 
-// meansService lets the project's own name mean its first environment, even if a service has that name too.
+// meansService reports whether a word refers to a service. The project's own name refers to the project's first environment, even if a
+// service has the same name.
 func (o *Options) meansService(ctx context.Context, p *project.Project, word string) (bool, error) {
 	if o.DryRun == client.DryRunClient || o.SecretOnly {
 		return p.Has(word) && word != p.Name, nil
@@ -62,7 +63,8 @@ func (o *Options) meansService(ctx context.Context, p *project.Project, word str
 	return service, err
 }
 
-// enableProfiles reads the project again if a service that is named, or that the environment has and keeps, is behind a profile.
+// enableProfiles reads the project again with more profiles, if a disabled profile contains a service that is named or that the environment
+// already has.
 func (o *Options) enableProfiles(ctx context.Context, p *project.Project, e *steading.Environment) error {
 	if len(o.Services) == 0 || p.Compose == nil {
 		return nil
@@ -90,9 +92,10 @@ func (o *Options) addProfiles(ctx context.Context, p *project.Project, profiles 
 	return err
 }
 
-// narrow takes the services that were not asked for out of a stack. Its Secret stays whole, since a member's is replaced as a whole.
+// narrow removes the unselected services from a stack. The stack's Secret keeps all its keys, since a member's Secret is replaced as a
+// whole.
 func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) error {
-	if len(o.Services) == 0 && o.bystanders == nil || len(stack.Names) == 0 { // A project that cannot run at all has a report that says so.
+	if len(o.Services) == 0 && o.bystanders == nil || len(stack.Names) == 0 { // The report explains a project that cannot run at all.
 		return nil
 	}
 	s := &selection{whole: *stack.Spec.DeepCopy(), bystanders: o.bystanders}
@@ -136,7 +139,7 @@ func (o *Options) narrow(stack *compose.Stack, stored *steading.Environment) err
 	return nil
 }
 
-// claimNames returns the names in the claim of services of the compose files. It leaves out those that do not run.
+// claimNames converts the names of services in the compose files to their names in the claim. It omits services that do not run.
 func claimNames(stack *compose.Stack, services []string) (all []string) {
 	for _, written := range services {
 		if name := stack.Names[written]; name != "" {
@@ -146,7 +149,7 @@ func claimNames(stack *compose.Stack, services []string) (all []string) {
 	return all
 }
 
-// isDerived reports whether the translation has added a service for another one, as for a hook of pre_start.
+// isDerived reports whether the translation added a service on behalf of another one, for example for a pre_start hook.
 func isDerived(stack *compose.Stack, name string) bool {
 	return name != names.RuntimeContainer && !slices.Contains(slices.Collect(maps.Values(stack.Names)), name)
 }
@@ -164,8 +167,8 @@ func withDerived(stack *compose.Stack, containers []string) []string {
 	return all
 }
 
-// dropDependencies returns the containers that --no-deps selects. They no longer wait for a service that does not run, which would keep
-// them from starting.
+// dropDependencies returns the containers that --no-deps selects. It removes their dependencies on services that are not running, which
+// would prevent them from starting.
 func dropDependencies(stack *compose.Stack, stored *steading.Environment, roots []string) []string {
 	needed := withDerived(stack, roots)
 	absent := func(d steading.Dependency) bool {
@@ -208,7 +211,7 @@ func (o *Options) checkShared(p *project.Project, stored *steading.Environment, 
 	return nil
 }
 
-// withRuntime keeps a runtime whose image is not built yet among a spec's containers.
+// withRuntime returns a spec whose Containers include the runtime even if its image is not built yet.
 func withRuntime(spec steading.EnvironmentSpec) steading.EnvironmentSpec {
 	if spec.Runtime != nil {
 		spec.Version = "any"
@@ -252,11 +255,11 @@ func (s *selection) complete(spec *steading.EnvironmentSpec, stored steading.Env
 			spec.Volumes = append(spec.Volumes, v)
 		}
 	}
-	// In the order of a whole up, the claim is unchanged if its services are.
+	// Sort the services as a full up would, so that the claim is unchanged if its services are.
 	place := func(service steading.Service) int {
 		return slices.IndexFunc(s.whole.Services, func(other steading.Service) bool { return other.Name == service.Name })
 	}
-	if slices.ContainsFunc(spec.Services, func(service steading.Service) bool { return place(service) < 0 }) { // Some are of other files.
+	if slices.ContainsFunc(spec.Services, func(service steading.Service) bool { return place(service) < 0 }) { // Some come from other files.
 		place = func(service steading.Service) int {
 			i := slices.IndexFunc(stored.Services, func(other steading.Service) bool { return other.Name == service.Name })
 			return cmp.Or(i+1, len(stored.Services)+1)
@@ -266,7 +269,8 @@ func (s *selection) complete(spec *steading.EnvironmentSpec, stored steading.Env
 	slices.SortFunc(spec.Volumes, func(a, b steading.Volume) int { return cmp.Compare(a.Name, b.Name) })
 }
 
-// sized returns the spec whose containers and volumes a size has to hold, also at a later up of all services.
+// sized returns the spec from which to compute the size. It includes all services, so that the size also suffices for a later up of the
+// whole project.
 func (s *selection) sized(spec *steading.EnvironmentSpec) *steading.EnvironmentSpec {
 	if s == nil {
 		return spec
@@ -274,14 +278,14 @@ func (s *selection) sized(spec *steading.EnvironmentSpec) *steading.EnvironmentS
 	return &s.whole
 }
 
-// switches start the services of this up, for a claim that has its new services and its old state.
+// switches returns the switches that start the services of this up. e is the claim with its new services and its old state.
 func (o *Options) switches(stored, e *steading.Environment) power.Switches {
 	switch s := o.selection; {
 	case o.watching: // A rebuild starts nothing that was stopped meanwhile.
 		return nil
 	case s == nil, s.bystanders != nil:
 		return power.StartingAll(e)
-	case o.forRun: // What is added stays stopped, and the command run then starts what it needs.
+	case o.forRun: // Added services stay stopped; run starts those that it needs.
 		switches, ofRuntime := power.Starting(e, nil), power.Needed(e.Spec, []string{names.RuntimeContainer})
 		for _, name := range s.needed {
 			if !project.HasService(stored, name) && !slices.Contains(ofRuntime, name) {
@@ -298,7 +302,8 @@ func (o *Options) switches(stored, e *steading.Environment) power.Switches {
 	}
 }
 
-// stopOthers writes the switches that stop services ahead of the claim, since files are sent first, and that starts the environment.
+// stopOthers writes the switches that stop services before the claim is written, because the files are sent first, and sending them starts
+// the environment.
 func (o *Options) stopOthers(ctx context.Context, stored *steading.Environment, switches power.Switches) error {
 	if o.selection == nil || len(switches) == 0 || stored.Spec.State != steading.StateStopped {
 		return nil

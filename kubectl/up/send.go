@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// send runs one round with the last scan, and says what it has done.
+// send runs one sync round with the last scan, and prints the result.
 func (f *projectFolder) send(ctx context.Context, c *connection, o folder.SendOptions) (folder.Result, error) {
 	began := time.Now()
 	o.Progress = c.Err
@@ -56,8 +56,8 @@ func (f *projectFolder) send(ctx context.Context, c *connection, o folder.SendOp
 	return r, nil
 }
 
-// explainConflict describes a file that was renamed to make room. The pod that receives files mounts only the synced volume, so unlike
-// docker it cannot write to where a link leads in a service's container.
+// explainConflict describes a file that was renamed because of a conflict. The sync pod mounts only the synced volume, so unlike docker it
+// cannot write to the target of a symlink in a service's container.
 func (f *projectFolder) explainConflict(renamed string) string {
 	if original, _, _ := strings.Cut(renamed, filesync.ConflictSuffix); f.tree.HasFolder(original) {
 		return fmt.Sprintf("%s is a directory here, and replaces a symbolic link or a file in the environment, which is now %s there. "+
@@ -67,7 +67,7 @@ func (f *projectFolder) explainConflict(renamed string) string {
 	return fmt.Sprintf("a file had changed in the environment too. That version is now %s there.", f.Shown(renamed))
 }
 
-// count names a few files, and counts many.
+// count returns the display paths of up to three files, or else the number of files.
 func (f *projectFolder) count(paths []string) string {
 	var shown []string
 	for _, name := range paths[:min(len(paths), 4)] {
@@ -119,8 +119,8 @@ func (o *Options) writeAndSend(ctx context.Context, stored, e *steading.Environm
 	return o.sendAfter(ctx, e)
 }
 
-// sendFirst sends the files to an environment that has the volume, and revises the claim that is about to be written. So a new pod never
-// runs the old files. It reports whether they are there.
+// sendFirst sends the files before the claim is written, if the environment already has the volume, and updates the revisions in e. A new
+// pod therefore never runs the old files. It reports whether the files are in place.
 func (o *Options) sendFirst(ctx context.Context, stored, e *steading.Environment) (bool, error) {
 	had, has := steading.SyncedVolume(stored.Spec.Volumes), steading.SyncedVolume(e.Spec.Volumes)
 	if o.leavesFiles {
@@ -140,7 +140,7 @@ func (o *Options) sendFirst(ctx context.Context, stored, e *steading.Environment
 	return sent, err
 }
 
-// sendAfter sends the files once the claim is written, for which its services wait.
+// sendAfter sends the files after the claim has been written. The services wait for the files.
 func (o *Options) sendAfter(ctx context.Context, e *steading.Environment) error {
 	if o.folder == nil || steading.SyncedVolume(e.Spec.Volumes) == nil {
 		return nil
@@ -163,7 +163,8 @@ func (o *Options) sendAfter(ctx context.Context, e *steading.Environment) error 
 	})
 }
 
-// deliver leaves it to the wait for the services to explain an environment that does not come up.
+// deliver scans and sends the files, and reports whether they were sent. An environment that does not start is not an error here, because
+// the wait for the services explains the cause.
 func (o *Options) deliver(ctx context.Context, c *connection) (r folder.Result, sent bool, _ error) {
 	if o.simulated {
 		return r, false, nil
@@ -181,7 +182,7 @@ func (o *Options) deliver(ctx context.Context, c *connection) (r folder.Result, 
 	return r, err == nil, err
 }
 
-// connect returns the command's one connection.
+// connect returns the command's single, shared connection.
 func (o *Options) connect(e *steading.Environment) *connection {
 	if o.connection == nil {
 		o.connection = &connection{Writer: o.Writer}

@@ -38,25 +38,25 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A site is a checkout in the current folder, and an API server with its environment. An exec over SPDY reaches the real agent's code.
-// What is written to a site is what the plugin has printed.
+// A site is a test fixture with a checkout in the current directory, and a fake API server with its environment. An exec over SPDY reaches
+// the real agent's code. As a writer, it collects the plugin's output.
 type site struct {
 	t                   *testing.T
 	here, volume, there string
 	env                 *steading.Environment
 	by                  *client.Client
 	network             *network
-	// images are those of services with a build.
+	// images contains the images of services with a build.
 	images map[string]string
 
-	// pods is held for reading by each exec, and replaced is closed to end those.
+	// pods is read-locked by each exec, and replaced is closed to terminate those execs.
 	pods sync.RWMutex
 
 	mu       sync.Mutex
 	replaced chan struct{}
 	output   strings.Builder
 	lines    []string
-	// patch is the last one of the claim. It is not applied.
+	// patch is the last patch of the claim. It is not applied.
 	patch []byte
 }
 
@@ -101,7 +101,7 @@ func (s *site) write(dir string, files map[string]string) {
 	}
 }
 
-// up makes the claim of the checkout, and sends its files.
+// up creates the claim for the checkout, and sends its files.
 func (s *site) up(ctx context.Context) (*Options, *project.Project) {
 	s.t.Helper()
 	o := &Options{Writer: change.Writer{Streams: terminal.Streams{Out: s, Err: s}, Caller: s.by}}
@@ -197,7 +197,7 @@ func (s *site) exec(w http.ResponseWriter, r *http.Request) {
 	_ = filesync.Serve(s.volume, input, streams[corev1.StreamTypeStdout])
 }
 
-// withoutPods ends all execs, and lets no new one begin during a call.
+// withoutPods terminates all execs, and blocks new ones while call runs.
 func (s *site) withoutPods(call func()) {
 	s.mu.Lock()
 	close(s.replaced)
@@ -210,7 +210,7 @@ func (s *site) withoutPods(call func()) {
 	s.replaced = make(chan struct{})
 }
 
-// follow gives the whole log, as the kubelet does for lines of one second.
+// follow streams the whole log, as the kubelet does when all lines are from the same second.
 func (s *site) follow(w http.ResponseWriter, r *http.Request) {
 	for next := 0; r.Context().Err() == nil; time.Sleep(20 * time.Millisecond) {
 		s.mu.Lock()
@@ -261,7 +261,8 @@ func (s *site) has(name, content string) {
 	})
 }
 
-// A network can fail as it does for a laptop that sleeps: the open connections stay silent for good, and new ones end at once until it is mended.
+// A network is a listener that can simulate a laptop going to sleep: open connections stay silent forever, and new ones are closed
+// immediately until the network is restored.
 type network struct {
 	net.Listener
 	// era is odd during a failure.

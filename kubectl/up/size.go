@@ -9,12 +9,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// guessesSize reports whether the flags name a part of the size, and the environment has no size for the rest.
+// guessesSize reports whether the flags specify only part of the size, and the environment has no size that provides the rest.
 func (o *Options) guessesSize(e *steading.Environment) bool {
 	return o.Settings.NamesSize() && e.Spec.Size == nil && e.Status.Caps == nil
 }
 
-// askLargestSize returns the most that the tenant allows one environment, or nil. Admission judges the size either way.
+// askLargestSize returns the largest size that the tenant allows for one environment, or nil. Admission checks the size in any case.
 func (o *Options) askLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
 	if o.DryRun == client.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
 		return nil
@@ -30,8 +30,8 @@ func (o *Options) askLargestSize(ctx context.Context, e *steading.Environment) *
 	return quota.PerEnvironment
 }
 
-// sizeFor completes a size of which the flags name a part: 1 CPU and 1Gi for each container, and room for the volumes.
-// It stays within largest, so that nobody is refused an amount that they did not ask for.
+// sizeFor returns the defaults for the amounts that the flags do not specify: 1 CPU and 1Gi for each container, and storage for the
+// volumes. The result does not exceed largest, so that a claim is not rejected for an amount that the user did not request.
 func sizeFor(spec *steading.EnvironmentSpec, largest *steading.Resources) *steading.Resources {
 	size := *steading.MustResources("0", "0", "5Gi")
 	for range max(len(spec.Members()), 1) {

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/project"
 )
 
-// A source records how up has read a service.
+// A source records which files and options up used for a service.
 type source struct {
 	// Files are the compose files, relative to the project's folder.
 	Files []string `json:"files,omitempty"`
@@ -34,7 +34,7 @@ func sourcesOf(e *steading.Environment) map[string]source {
 	return all
 }
 
-// recordSources notes the source of each service that this up writes. A manifest for git and a preview get no record, since no command
+// recordSources records the source of each service that this up writes. A manifest for git and a preview get no record, since no command
 // changes them from a checkout.
 func (o *Options) recordSources(e *steading.Environment, p *project.Project, stack *compose.Stack) {
 	if p.Compose == nil || o.DryRun == client.DryRunClient || o.Project != nil || o.watching {

@@ -17,24 +17,25 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Sync has the options of the command sync.
+// Sync holds the options of the sync command.
 type Sync struct {
 	change.Writer
 	Files project.Files
 	// Name of the environment. Default: that of the project.
 	Name string
-	// SendIgnored says whether what git ignores is sent. Default: as the environment remembers.
+	// SendIgnored controls whether the files that git ignores are sent. The default is the choice stored on the environment.
 	SendIgnored *bool
 	// Overwrite also sends the files that have changed only in the environment.
 	Overwrite bool
-	// Back fetches files instead, or only those at or below Paths. Yes agrees to the diffs of those, and to no deletion.
+	// Back fetches files instead of sending them, limited to those at or below Paths if any are given. Yes confirms the changes to those
+	// paths, but never a deletion.
 	Back, Yes bool
 	Paths     []string
-	// Force takes the environment even if it comes from git or from another project.
+	// Force acts on the environment even if it comes from git or from another project.
 	Force bool
 }
 
-// Run sends the difference once, or fetches what programs have made.
+// Run sends the local changes once, or with Back fetches the changes from the environment.
 func (o *Sync) Run(ctx context.Context) error {
 	if !o.Back && (len(o.Paths) > 0 || o.Yes) {
 		return terminal.UsageError("paths and --yes are for --back: sync sends all that has changed")
@@ -71,7 +72,8 @@ func (o *Sync) Run(ctx context.Context) error {
 	return err
 }
 
-// syncOf returns what an environment that runs gets of a project. It prints the rules of develop.watch that do not work as under docker.
+// syncOf returns the sync configuration of a project for a running environment. It prints the rules of develop.watch that do not work as
+// under docker.
 func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*compose.Sync, error) {
 	switch name := client.NameOf(e); {
 	case e.UID == "":
@@ -86,7 +88,7 @@ func syncOf(p *project.Project, e *steading.Environment, notes io.Writer) (*comp
 	p.Compose.Bind(compose.Binding{Synced: true, Volumes: volumesOf(e)})
 	stack := compose.Translate(p.Compose, compose.Options{Tenant: client.TenantOf(e), Name: e.Name})
 	for _, refused := range stack.Report.With(compose.Refused) {
-		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // A list of what to leave out must not be lost to a typo.
+		if slices.Contains([]string{"x-steading", "develop"}, refused.Key) { // A typo must not silently disable an ignore list.
 			return nil, fmt.Errorf("%s is refused: %s", refused.Key, refused.Text)
 		}
 	}
@@ -131,7 +133,7 @@ func (o *Sync) send(ctx context.Context, c *connection, f *projectFolder) error 
 	return err
 }
 
-// checkFits refuses what would fill the volume.
+// checkFits returns an error if the files do not fit on the synced volume.
 func (f *projectFolder) checkFits(e *steading.Environment) error {
 	v := steading.SyncedVolume(e.Spec.Volumes)
 	if v == nil {

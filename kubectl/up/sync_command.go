@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// SyncCommand returns the command sync.
+// SyncCommand returns the sync command.
 func SyncCommand(c *client.Client) *cobra.Command {
 	o := &Sync{Writer: change.Writer{Caller: c}}
 	cmd := &cobra.Command{
@@ -59,7 +59,7 @@ func addSendIgnoredFlag(cmd *cobra.Command) {
 	cmd.Flags().Bool("send-ignored", false, "Also send what git ignores, such as vendor; the environment remembers this")
 }
 
-// sendIgnored is nil unless the flag is given.
+// sendIgnored returns the value of --send-ignored, or nil if the flag is not given.
 func sendIgnored(cmd *cobra.Command) *bool {
 	if flag := cmd.Flag("send-ignored"); flag.Changed {
 		return new(flag.Value.String() == "true")

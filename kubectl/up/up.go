@@ -1,5 +1,5 @@
-// Package up runs the project of a folder as an environment, sends its files, and stops or deletes it again: the commands up,
-// sync and down.
+// Package up implements the up, sync and down commands, which run the project in a directory as an environment, sync its files, and stop or
+// delete it.
 package up
 
 import (
@@ -18,17 +18,17 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options are those of the command up.
+// Options holds the options of the up command.
 type Options struct {
 	change.Writer
 	Files project.Files
-	// Project is used in place of Files, by a caller that has read them. Its folder remembers no name.
+	// Project is used instead of Files, by a caller that has already read them. No environment name is stored for its directory.
 	Project *project.Project
 	// Arguments are [NAME] [SERVICE...], and set Name and Services once the project is read.
 	Arguments []string
 	// Name of the environment. Default: that of the project.
 	Name string
-	// Services are brought up with those that they depend on, and the others stay as they are. Default: all.
+	// Services are started together with their dependencies, and the other services are left unchanged. The default is all services.
 	Services []string
 	// NoDeps leaves out the services that Services depend on.
 	NoDeps bool
@@ -40,7 +40,8 @@ type Options struct {
 	Build         Build
 	// Images are SERVICE=IMAGE, and Expose SERVICE[:PORT].
 	Images, Expose []string
-	// Pull is [PullAlways] to run the newest image of each tag. Any other word overrides the services' pull_policy. Default: that holds.
+	// Pull is [PullAlways] to run the newest image of each tag. Any other value also overrides the services' pull_policy, which applies if
+	// Pull is empty.
 	Pull string
 	// DataFrom is the environment whose newest backup a new environment starts with.
 	DataFrom string
@@ -48,44 +49,46 @@ type Options struct {
 	SecretOnly bool
 	// Force changes the environment even if it comes from git or from another project.
 	Force bool
-	// Watch goes on to send each edit, to follow the logs and to forward the ports.
+	// Watch keeps running after the deployment to send each edit, follow the logs and forward the ports.
 	Watch bool
-	// NoSync sends no folder: bind mounts become what they are in a manifest for git.
+	// NoSync disables file sync. Bind mounts are then translated as in a manifest for git.
 	NoSync bool
-	// SendIgnored says whether what git ignores is sent. Default: as the environment remembers, or after a question.
+	// SendIgnored controls whether the files that git ignores are sent. The default is the choice stored on the environment, or else the
+	// answer to a prompt.
 	SendIgnored *bool
 	// Verbose prints the full report, as a dry run does.
 	Verbose bool
-	// InCI is true if a push has started this, and nobody sits at this computer.
+	// InCI is true if a push triggered this run, so that no user is at the machine.
 	InCI bool
-	// Amend changes the claim after the project and the settings have. Optional.
+	// Amend is an optional hook that modifies the claim after the project and the settings have been applied.
 	Amend func(*steading.Environment)
-	// Guard calls the function that writes the Secrets and the claim, or refuses to. Optional.
+	// Guard is an optional wrapper around the function that writes the Secrets and the claim. It may return an error instead of calling
+	// that function.
 	Guard func(ctx context.Context, write func() error) error
 
-	// role is set with the target.
+	// role is set when the target environment is resolved.
 	role *role
-	// largest bounds the amounts of a size that the settings leave open. It is nil if it is not known.
+	// largest is the upper limit for the amounts of a size that the settings do not specify. It is nil if it is unknown.
 	largest *steading.Resources
-	// folder is nil unless files are sent, and connection until it is needed.
+	// folder is nil unless files are sent. connection is nil until it is needed.
 	folder     *projectFolder
 	connection *connection
-	// serviceNames has each service's name in the claim.
+	// serviceNames maps each service's name in the compose files to its name in the claim.
 	serviceNames map[string]string
-	// written is the claim, once it has been.
+	// written is the claim that was written, or nil before the write.
 	written *steading.Environment
-	// watching is true after a watch's first deployment, and simulated if the cluster has no real pods.
+	// watching is true after a watch's first deployment. simulated is true if the cluster has no real pods.
 	watching, simulated bool
-	// leavesFiles is for a rebuild, beside which the watch goes on sending.
+	// leavesFiles is true for a rebuild that sends no files, because the watch continues to send them concurrently.
 	leavesFiles bool
-	// selection is nil unless services are named. ForRun adds them without starting them.
+	// selection is nil unless services are named. forRun adds the selected services without starting them.
 	selection *selection
 	forRun    bool
 	// bystanders is nil if there are none.
 	bystanders *bystanders
-	// restarts are those that this up requests although the services are unchanged.
+	// restarts are the restarts that this up requests for unchanged services.
 	restarts restarts
-	// inspect is nil if no registry may be asked.
+	// inspect is nil if registries must not be queried.
 	inspect compose.Inspect
 }
 
@@ -145,7 +148,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 		return err
 	}
 	applied := e.DeepCopy()
-	if err := o.apply(applied, p, stack); err != nil { // A wrong flag should not cost a build.
+	if err := o.apply(applied, p, stack); err != nil { // Report an invalid flag before building.
 		return err
 	}
 	builds := slices.DeleteFunc(slices.Clone(p.Builds()), func(b compose.Build) bool {

@@ -115,8 +115,8 @@ func noError(t *testing.T, errs ...error) {
 	}
 }
 
-// dryRunAgainst returns the output of a dry run, and the bodies of its writes to the claim. Stored is nil for a new environment. In a dry run,
-// the claim has the tags of the images, so a changed tag is a changed claim.
+// dryRunAgainst returns the output of a dry run, and the bodies of its writes to the claim. stored is nil for a new environment. In a dry
+// run, the claim contains the tags of the images, so a changed tag changes the claim.
 func dryRunAgainst(t *testing.T, stored []byte, flags string) (output, written string) {
 	t.Helper()
 	var mu sync.Mutex

@@ -13,12 +13,13 @@ import (
 )
 
 const (
-	// A watch keeps a failing change from being rolled back for a time, which it renews. So one that is killed holds nothing for long.
+	// A watch postpones the rollback of a failing change by holdFor, and renews that hold every holdEvery. The hold of a killed watch
+	// therefore expires soon.
 	holdFor, holdEvery = 10 * time.Minute, 4 * time.Minute
 )
 
-// watch deploys, and then sends each edit, follows the logs and forwards the ports until ctx ends. A service that fails does not end it,
-// since the next edit may mend it.
+// watch deploys, and then sends each edit, follows the logs and forwards the ports until ctx is done. A failing service does not stop the
+// watch, since the next edit may fix it.
 func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	if o.IsDryRun() || o.SecretOnly || o.NoSync || o.Format != "" || !o.Wait {
 		return terminal.UsageError("--watch goes with none of --dry-run, --secret-only, --no-sync, -o and --wait=false")
@@ -35,7 +36,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	if err := c.reload(ctx); err != nil {
 		return err
 	}
-	c.stack = nil // That of the first copy may not know the new services.
+	c.stack = nil // The stack from the first sync may not include the new services.
 	if err := c.logIn(ctx); err != nil {
 		return err
 	}
@@ -52,7 +53,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	background.Go(func() { holder.holdRollback(ctx) })
 	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })
 	o.watching = true
-	o.Name = client.ArgumentFor(c.env) // Another up may make the checkout remember another environment.
+	o.Name = client.ArgumentFor(c.env) // Another up may change the checkout's stored environment.
 	if err := newWatch(o, p).loop(ctx); ctx.Err() == nil {
 		return err
 	}
@@ -63,12 +64,12 @@ func rollbackTime() *string { return new(time.Now().Add(holdFor).Format(time.RFC
 
 func (c *connection) holdRollback(ctx context.Context) {
 	for client.Sleep(ctx, holdEvery) {
-		_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: rollbackTime()}) // There is time for another try.
+		_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: rollbackTime()}) // There is time for another attempt.
 	}
 }
 
 func (o *Options) letRollBack(ctx context.Context, c *connection) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 3*time.Second)
 	defer cancel()
-	_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: nil}) // It runs out by itself.
+	_ = c.annotate(ctx, map[string]*string{names.AnnotationRollbackNotBefore: nil}) // The hold expires on its own.
 }

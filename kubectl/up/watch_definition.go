@@ -11,12 +11,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A definition has the files that say what an environment runs. A watch only names a change of them, as a branch may have other services.
+// A definition lists the files that define what an environment runs. A watch only reports changes to them and does not apply them, since
+// another branch may have different services.
 type definition []definingFile
 
 type definingFile struct {
 	path string
-	// deployed is its checksum at the last deployment, and told is true while the user knows that it differs.
+	// deployed is the file's checksum at the last deployment. told is true once the user has been warned that the file differs.
 	deployed [sha256.Size]byte
 	told     bool
 }
@@ -46,7 +47,7 @@ func (f definingFile) differs() bool { return checksumOf(f.path) != f.deployed }
 
 func (d definition) changed() bool { return slices.ContainsFunc(d, definingFile.differs) }
 
-// sayChange names each changed file once.
+// sayChange prints one warning for each changed file.
 func (d definition) sayChange(to io.Writer) {
 	for i, f := range d {
 		d[i].told = f.differs()

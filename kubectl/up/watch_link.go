@@ -16,22 +16,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A watch that has nothing to send asks for an answer every checkEvery. So it notices a dead connection within the sum of the two.
+// An idle watch checks its connection every checkEvery, and waits up to maxSilence for the response. It therefore detects a dead connection
+// within the sum of the two.
 const checkEvery, maxSilence = 5 * time.Second, 15 * time.Second
 
-// A link is what a watch knows of its connection. A laptop's sleep or a VPN can end one without a word to either side.
+// A link tracks the health of a watch's connection. A sleeping laptop or a VPN can break the connection without notifying either side.
 type link struct {
 	*connection
 	every time.Duration
-	// checked is the time of the last answer.
+	// checked is the time of the last response.
 	checked time.Time
-	// lost is true from the warning until the next answer.
+	// lost is true from the warning about a lost connection until the next response.
 	lost bool
-	// reads is that of the client at the last answer.
+	// reads is the client's Reads counter at the last response.
 	reads int
 }
 
-// news is what a check has learned about the files in the environment.
+// news is the result of a connection check, which indicates whether the files in the environment may have changed.
 type news int
 
 const (
@@ -41,7 +42,7 @@ const (
 	reconnected
 )
 
-// limit sets how long a request may go without an answer.
+// limit sets how long a request may wait for a response.
 func (l *link) limit(silence time.Duration) {
 	l.silence = silence
 	if l.client != nil {
@@ -52,7 +53,8 @@ func (l *link) limit(silence time.Duration) {
 
 func (l *link) isDue() bool { return l.lost || time.Since(l.checked) >= l.every }
 
-// check asks the pod that receives files, and connects again if that has failed. It wakes nothing. Without files it asks the platform.
+// check pings the sync pod, and reconnects if that fails. It does not start a sleeping environment. If there are no files to sync, it
+// queries the API server instead.
 func (l *link) check(ctx context.Context, hasFiles bool) (news, error) {
 	if l.client != nil {
 		err := l.client.Check()
@@ -95,12 +97,14 @@ func (l *link) reconnect(ctx context.Context) error {
 	return err
 }
 
-// runsUndisturbed is false while a restore may still replace the files.
+// runsUndisturbed reports whether an environment is running, and is neither asleep nor paused. While it is paused, a restore may still
+// replace the files.
 func runsUndisturbed(e *steading.Environment) bool {
 	return e.Spec.State == steading.StateRunning && !power.Asleep(e) && e.Status.GetCondition(steading.ConditionPaused).Status != corev1.ConditionTrue
 }
 
-// noteLoss reports whether an error is the network's, and says so once. The logs and the forwarded ports then begin anew too.
+// noteLoss reports whether err is a network error, and prints one warning for each outage. It then also restarts the log streams and the
+// port forwards.
 func (l *link) noteLoss(ctx context.Context, err error) bool {
 	if ctx.Err() != nil || !isNetworks(err) {
 		return false

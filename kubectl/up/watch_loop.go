@@ -20,27 +20,27 @@ import (
 )
 
 const (
-	// stepEvery is the longest pause of a watch, and retryEvery the pause after a failure.
+	// stepEvery is the longest pause between two steps of a watch, and retryEvery is the pause after a failure.
 	stepEvery, retryEvery = 500 * time.Millisecond, 2 * time.Second
 )
 
-// A watch is up --watch after its first deployment.
+// A watch is the state of up --watch after its first deployment.
 type watch struct {
 	*Options
 	link     link
 	rebuilds rebuilds
-	// definition is what the compose files were at the last deployment.
+	// definition holds the checksums of the compose files at the last deployment.
 	definition definition
 
-	// observed has the files of the rules that send none.
+	// observed tracks the files of the rules that trigger an action without sending files.
 	observed *folder.Folder
 	seen     *folder.Tree
-	// edited are the paths of the volume that have changed since the last round. If whole is set, any other may have too.
+	// edited lists the volume paths that have changed since the last round. If whole is true, any other path may have changed too.
 	edited []string
 	whole  bool
-	// fired are the rules that wait for the next round.
+	// fired lists the triggered rules that run after the next round.
 	fired []compose.Trigger
-	// problem is the last that was printed.
+	// problem is the last error message that was printed.
 	problem string
 }
 
@@ -56,7 +56,7 @@ func newWatch(o *Options, p *project.Project) *watch {
 	return w
 }
 
-// begin takes the rules and the folder of the last deployment.
+// begin sets up observed from the rules and the directory of the last deployment.
 func (w *watch) begin() {
 	plan := &folder.Plan{Root: w.folder.Root, Dir: w.folder.Dir, Ignore: w.folder.Ignore}
 	for _, t := range w.folder.sync.Triggers {
@@ -109,7 +109,7 @@ func (w *watch) step(ctx context.Context, n *folder.Notifier, notice folder.Noti
 	return w.act(ctx)
 }
 
-// report prints a problem once, however often it is tried again.
+// report prints an error once, even if it recurs on every retry.
 func (w *watch) report(ctx context.Context, err error) {
 	problem := ""
 	if err != nil && ctx.Err() == nil {
@@ -121,7 +121,7 @@ func (w *watch) report(ctx context.Context, err error) {
 	w.problem = problem
 }
 
-// look finds the edits, and notes the rules whose files have changed. It scans only if the events do not tell enough.
+// look finds the edits, and records the rules whose files have changed. It runs a full scan only if the events are not sufficient.
 func (w *watch) look(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
 	if !notice.Scan && (len(notice.Paths) == 0 || w.update(ctx, notice.Paths)) {
 		return nil
@@ -143,7 +143,7 @@ func (w *watch) look(ctx context.Context, n *folder.Notifier, notice folder.Noti
 	return nil
 }
 
-// update reports whether the paths have told all.
+// update processes the paths of file events. It returns false if a full scan is needed.
 func (w *watch) update(ctx context.Context, paths []string) bool {
 	changed, ok := w.observed.Update(ctx, paths)
 	if !ok {
@@ -173,7 +173,7 @@ func (w *watch) scan(ctx context.Context) error {
 	return nil
 }
 
-// fire notes the rules that send nothing, and whose files have changed.
+// fire triggers the rules that send no files, if their files have changed.
 func (w *watch) fire(changed func(below string) bool) {
 	for _, t := range w.folder.sync.Triggers {
 		switch {
@@ -188,8 +188,9 @@ func (w *watch) fire(changed func(below string) bool) {
 
 func (w *watch) hasEdits() bool { return len(w.folder.Sources) > 0 && (w.whole || len(w.edited) > 0) }
 
-// check asks whether the environment answers, and whether it still has this folder's files. A restore ends the connection, and the files
-// are then sent again. What another computer sends is only named, since two watches would overwrite each other for ever.
+// check verifies that the environment responds, and that it still has this directory's files. A restore closes the connection, after which
+// the files are sent again. Files that another machine has sent are only reported, since two watches would otherwise overwrite each other
+// forever.
 func (w *watch) check(ctx context.Context) error {
 	f, c := w.folder, w.connection
 	news, err := w.link.check(ctx, len(f.Sources) > 0)
@@ -210,7 +211,8 @@ func (w *watch) check(ctx context.Context) error {
 	return nil
 }
 
-// act wakes the environment only for an edit, so that a watch alone is no use of it.
+// act sends the pending edits and runs the triggered rules. It starts a sleeping environment only for an edit, so that an idle watch does
+// not count as use.
 func (w *watch) act(ctx context.Context) (err error) {
 	var r folder.Result
 	switch {
@@ -241,7 +243,7 @@ func (w *watch) sendEdits(ctx context.Context) (r folder.Result, _ error) {
 	if c.client != nil {
 		r, err = f.send(ctx, c, o)
 	}
-	if err != nil { // The connection has died, or has ended as after an idle stop.
+	if err != nil { // The connection broke, or was closed by an idle stop.
 		w.whole = true
 		w.link.noteLoss(ctx, err)
 		if err := w.wake(ctx); err != nil {
@@ -257,7 +259,7 @@ func (w *watch) sendEdits(ctx context.Context) (r folder.Result, _ error) {
 	return r, err
 }
 
-// wake never writes spec.state, so what a person has stopped stays stopped.
+// wake starts a sleeping environment. It never writes spec.state, so an environment that a user has stopped stays stopped.
 func (w *watch) wake(ctx context.Context) error {
 	c := w.connection
 	if err := c.reload(ctx); err != nil {

@@ -16,22 +16,23 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A build begins once its files have not changed for quietFor, or after maxUnrest. An npm install would fail it otherwise.
+// A build starts once its files have not changed for quietFor, or at the latest after maxUnrest. A running npm install would otherwise make
+// the build fail.
 const quietFor, maxUnrest = time.Second, time.Minute
 
-// rebuilds runs one rebuild at a time, beside the watch.
+// rebuilds runs one rebuild at a time, concurrently with the watch.
 type rebuilds struct {
-	// waiting are services by their names in the claim, and asked is when the last one was added.
+	// waiting lists the services to rebuild, by their names in the claim. asked is when the last one was added.
 	waiting []string
 	asked   time.Time
-	// outcome is nil unless a rebuild runs, or has ended unnoticed.
+	// outcome is nil unless a rebuild is running, or has finished and its result has not been read yet.
 	outcome chan rebuilt
 	running sync.WaitGroup
 	// run is [rebuild].
 	run func(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt
 }
 
-// rebuilt is the outcome of a rebuild. It has a folder and a definition only if it has deployed changed compose files.
+// rebuilt is the result of a rebuild. folder and definition are set only if it has deployed changed compose files.
 type rebuilt struct {
 	err        error
 	folder     *projectFolder
@@ -43,7 +44,8 @@ func (r *rebuilds) ask(service string) {
 	r.asked = time.Now()
 }
 
-// startRebuild gives the rebuild options of its own. Unless the compose files have changed, it sends no files and restarts no other service.
+// startRebuild starts a rebuild of the waiting services, with its own copy of the options. Unless the compose files have changed, the
+// rebuild sends no files and restarts no other service.
 func (w *watch) startRebuild(ctx context.Context) {
 	r := &w.rebuilds
 	if r.outcome != nil || len(r.waiting) == 0 || time.Since(r.asked) < stepEvery/2 {
@@ -60,14 +62,15 @@ func (w *watch) startRebuild(ctx context.Context) {
 	r.running.Go(func() { outcome <- r.run(ctx, &o, e, services) })
 }
 
-// takeRebuild reports whether a rebuild has ended with another folder to watch. One that has failed is not tried again until the next edit.
+// takeRebuild processes the result of a finished rebuild, and reports whether it replaced the folder to watch. A failed rebuild is not
+// retried until the next edit.
 func (w *watch) takeRebuild(ctx context.Context) bool {
 	if len(w.rebuilds.outcome) == 0 {
 		return false
 	}
 	done := <-w.rebuilds.outcome
 	w.rebuilds.outcome = nil
-	if !errors.Is(done.err, terminal.Exit(1)) { // That one has been explained.
+	if !errors.Is(done.err, terminal.Exit(1)) { // That failure was already printed.
 		w.report(ctx, done.err)
 	}
 	if done.folder == nil {
@@ -80,10 +83,10 @@ func (w *watch) takeRebuild(ctx context.Context) bool {
 	return true
 }
 
-// rebuild is another up, in which the other services keep their images.
+// rebuild runs another up that rebuilds the given services. The other services keep their images.
 func rebuild(ctx context.Context, o *Options, e *steading.Environment, services []string) rebuilt {
 	defer func() { o.connection.close() }()
-	for written, name := range o.serviceNames { // A watch of some services also has the rules of the others that run.
+	for written, name := range o.serviceNames { // A watch of selected services also applies the rules of other running services.
 		if len(o.Services) > 0 && slices.Contains(services, name) {
 			o.Services = append(slices.Clip(o.Services), written)
 		}
@@ -111,7 +114,7 @@ func rebuild(ctx context.Context, o *Options, e *steading.Environment, services 
 	return rebuilt{err: err, folder: o.folder, definition: deployed}
 }
 
-// servesAny takes services by their names in the claim.
+// servesAny reports whether a build produces the image of any of the services, which are given by their names in the claim.
 func (o *Options) servesAny(b compose.Build, services []string) bool {
 	for written, name := range o.serviceNames {
 		if b.Serves(written) && slices.Contains(services, name) {
@@ -142,7 +145,8 @@ func (o *Options) otherImages(p *project.Project, e *steading.Environment, servi
 	return images
 }
 
-// awaitQuiet goes by the images' tags, which follow all that docker would send. That is more than a rule's files.
+// awaitQuiet waits until the files of the builds stop changing. It compares the images' tags, which depend on the whole build context and
+// not only on a rule's files.
 func awaitQuiet(ctx context.Context, to io.Writer, recipes []build.Recipe) {
 	tags := func() (all []string) {
 		for _, r := range recipes {

@@ -27,7 +27,7 @@ import (
 
 const mountingFile = `services: {web: {image: x, volumes: [".:/app"]}}`
 
-// startWatch goes on where up --watch has deployed, with short times.
+// startWatch starts the watch loop that follows the deployment of up --watch, with short intervals.
 func (s *site) startWatch(change func(*watch)) {
 	ctx, cancel := context.WithCancel(s.t.Context())
 	o, p := s.up(ctx)
@@ -111,7 +111,7 @@ func TestARebuildHoldsNoEditBack(t *testing.T) {
 			return rebuilt{}
 		}
 	})
-	s.write(s.here, map[string]string{"src/code": "two"}) // Once that has arrived, the watch knows the rule's file.
+	s.write(s.here, map[string]string{"src/code": "two"}) // Once this arrives, the watch has scanned the rule's file.
 	s.has("src/code", "two")
 	s.write(s.here, map[string]string{"web/package.json": "{ }"})
 	s.prints("Rebuilding web\n")
@@ -132,7 +132,7 @@ func TestARebuildChangesOnlyTheImageOfItsService(t *testing.T) {
 	o.Build = Build{Registry: host, Platforms: []string{"linux/amd64"}}
 	o.leavesFiles = true
 
-	// The registry has the new image of web, so no docker is needed. It lacks that of client.
+	// The registry has the new image of web, so docker is not needed. It does not have the image of client.
 	repository := names.BuiltImage(host, p.Name, "web")
 	tag, err := build.RecipeOf(p.Builds()[1], p.Compose).Tag(t.Context(), o.Build.Platforms)
 	s.must(err)

@@ -30,7 +30,7 @@ var used = []struct {
 	{"backup." + steading.Group, []string{"TenantExport", "TenantRestore"}},
 }
 
-// fewGaps are named; the others are counted.
+// fewGaps is the number of missing fields that are listed by name. The rest are only counted.
 const fewGaps = 3
 
 // checkPlugin compares the kinds that the plugin was built with to the served ones. It reads OpenAPI, since owners may not read CRDs.
@@ -100,7 +100,8 @@ func get(ctx context.Context, c *client.Client, path string, answer any) error {
 	return json.Unmarshal(raw, answer)
 }
 
-// checkDefinitions asks the claims. The function and the providers compare the definitions themselves, and report a mismatch there.
+// checkDefinitions reads the DefinitionsCurrent condition of the claims. The function and the providers compare the definitions themselves,
+// and report a mismatch in that condition.
 func checkDefinitions(ctx context.Context, c *client.Client) Check {
 	const name = "Definitions"
 	scope, err := c.Scope(ctx)

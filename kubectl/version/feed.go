@@ -31,7 +31,8 @@ func (r *Release) String() string {
 	return r.Version + " (" + r.URL + ")"
 }
 
-// readFeed asks from the user's computer, and sends no credential. So a platform that reaches nothing can have a feed too.
+// readFeed fetches the release feed from the user's machine, without credentials. The feed therefore also works for a platform that has no
+// outbound access.
 func readFeed(ctx context.Context, client *http.Client, address string) (*Release, error) {
 	ctx, cancel := context.WithTimeout(ctx, feedTimeout)
 	defer cancel()
@@ -61,7 +62,8 @@ func readFeed(ctx context.Context, client *http.Client, address string) (*Releas
 	return newest(feed)
 }
 
-// newest reads a list of releases, or a single one, as the APIs of GitHub, Forgejo and Gitea give them.
+// newest returns the newest final release in a feed. The feed is a list of releases or a single release, in the API format of GitHub,
+// Forgejo and Gitea.
 func newest(feed []byte) (*Release, error) {
 	var entries []struct {
 		Tag        string `json:"tag_name"`
@@ -92,7 +94,8 @@ func newest(feed []byte) (*Release, error) {
 	return found, nil
 }
 
-// compare orders two versions. A build from a clone has no place among releases: Go calls it (devel) or v0.0.0-TIME-COMMIT.
+// compare orders two versions. known is false for a build from a clone, which Go versions as (devel) or v0.0.0-TIME-COMMIT, and which
+// cannot be ordered among releases.
 func compare(a, b string) (order int, known bool) {
 	first, err := utilversion.ParseSemantic(a)
 	if err != nil || first.Major()+first.Minor()+first.Patch() == 0 {

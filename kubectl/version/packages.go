@@ -18,10 +18,10 @@ import (
 
 const configuration = "configuration-steading"
 
-// ours are the last parts of the repositories of Steading's packages.
+// ours lists the last path elements of the repositories of Steading's packages.
 var ours = []string{configuration, "function-steading", "provider-runtime", "provider-backup", "provider-engine", "provider-forgejo"}
 
-// A Package is one of Steading's, as Crossplane has it.
+// A Package is one of Steading's Crossplane packages, as it is installed.
 type Package struct {
 	Name string `json:"name"`
 	// Version is the tag, or else the digest.
@@ -30,14 +30,14 @@ type Package struct {
 	Message string `json:"message,omitempty"`
 }
 
-// An installed package repeats a part of Crossplane's kinds, whose imports would make the plugin much larger.
+// installed duplicates part of Crossplane's package types, because importing them would make the plugin much larger.
 type installed struct {
 	Spec struct {
 		Package string `json:"package"`
 	} `json:"spec"`
 	Status struct {
 		xpv2.ConditionedStatus
-		// CurrentIdentifier is the package of the current revision, which follows the spec only after it was fetched.
+		// CurrentIdentifier is the package of the current revision. It matches the spec only after that package has been fetched.
 		CurrentIdentifier string `json:"currentIdentifier"`
 	} `json:"status"`
 }

@@ -12,14 +12,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Options are those of the command version.
+// Options holds the options of the version command.
 type Options struct {
 	terminal.Streams
 	Caller *client.Client
 	// Plugin is the plugin's own version.
 	Plugin string
 	Format string
-	// ClientOnly asks no cluster.
+	// ClientOnly shows only the plugin's version, without contacting a cluster.
 	ClientOnly bool
 }
 
@@ -29,7 +29,7 @@ func (o *Options) Run(ctx context.Context) (err error) {
 	if !o.ClientOnly {
 		err = report.Read(ctx, o.Caller, http.DefaultClient)
 	}
-	// Like kubectl version, it shows the plugin's version even when the cluster does not answer.
+	// Like kubectl version, show the plugin's version even if the cluster does not respond.
 	if failure := showVersion(o.Out, o.Format, report); failure != nil {
 		return errors.Join(err, failure)
 	}

@@ -1,4 +1,5 @@
-// Package version finds out which version of Steading a cluster runs, whether the plugin fits it, and which release is the newest.
+// Package version implements the version command, which reports the version of Steading that a cluster runs, whether the plugin is
+// compatible with it, and the newest release.
 package version
 
 import (
@@ -16,20 +17,20 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A Report is the output of version -o json. Its text comes from the cluster and the feed: escape it.
+// A Report is the output of version -o json. Its text comes from the cluster and the feed, so it must be escaped before it is displayed.
 type Report struct {
 	Plugin string `json:"plugin"`
 	// Platform is the version of the Configuration, or of the chart for a caller who may not read packages. It is empty if unknown.
 	Platform   string `json:"platform,omitempty"`
 	Chart      string `json:"chart,omitempty"`
 	Kubernetes string `json:"kubernetes,omitempty"`
-	// Packages are Crossplane's, as far as the caller may read them.
+	// Packages are the Crossplane packages, if the caller may read them.
 	Packages []Package `json:"packages,omitempty"`
 	Newest   *Release  `json:"newest,omitempty"`
 	Checks   []Check   `json:"checks,omitempty"`
 }
 
-// A Check is one question about the installation, and its answer. Its state is Off if there is no answer.
+// A Check is the result of one check of the installation. Its state is Off if the check could not be performed.
 type Check struct {
 	Name    string      `json:"name"`
 	State   chain.State `json:"state"`
@@ -40,7 +41,7 @@ func check(name string, state chain.State, format string, args ...any) Check {
 	return Check{Name: name, State: state, Message: fmt.Sprintf(format, args...)}
 }
 
-// Read fills the report. It fails only if the cluster does not answer: what else cannot be read becomes the answer of a check.
+// Read fills the report. It fails only if the cluster does not respond. Any other read error is reported as the result of a check.
 func (r *Report) Read(ctx context.Context, c *client.Client, feeds *http.Client) error {
 	kubernetes, err := Kubernetes(ctx, c)
 	if err != nil {
@@ -84,7 +85,8 @@ func Kubernetes(ctx context.Context, c *client.Client) (string, error) {
 	return server.GitVersion, err
 }
 
-// withPluginAge adds what the definitions cannot show: a plugin may fit and still lack the platform's newer features.
+// withPluginAge adds a warning if the plugin is older than the platform. The definitions cannot show that, because a compatible plugin may
+// still be missing the platform's newer features.
 func (r *Report) withPluginAge(fit Check) Check {
 	if order, known := compare(r.Plugin, r.Platform); fit.State == chain.Good && known && order < 0 {
 		return check(fit.Name, chain.Waiting, "it works, but is older than the platform: install the plugin %s", r.Platform)

@@ -31,7 +31,7 @@ func FuzzNewest(f *testing.F) {
 	})
 }
 
-// The suites with a whole platform show one that is in order.
+// A healthy platform is covered by the test suites that run a whole platform.
 func TestAHalfUpgradedPlatformSaysWhatDiffers(t *testing.T) {
 	feed := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.URL.Path != "/releases" {

@@ -1,5 +1,5 @@
-// Package helm installs and removes releases with the user's helm program, in version 3 or 4. Helm's library would more than double
-// the plugin, and slow the start of every command.
+// Package helm installs and removes releases by running the user's helm binary, version 3 or 4. Helm's library would more than double the
+// size of the plugin, and slow the startup of every command.
 package helm
 
 import (
@@ -17,16 +17,16 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// A Chart says where Helm finds one.
+// A Chart is the location and version of a Helm chart.
 type Chart struct {
-	// Ref is a file, an oci:// address, or a name in Repository.
+	// Ref is a file, an oci:// URL, or the name of a chart in Repository.
 	Ref, Repository string
-	// Version has no leading v, unless the chart's own has.
+	// Version has a leading v only if the chart's own version has one.
 	Version   string
 	PlainHTTP bool
 }
 
-// Args are those that name the chart on Helm's command line.
+// Args returns the arguments that identify the chart on Helm's command line.
 func (c Chart) Args() []string {
 	args := []string{c.Ref}
 	if c.Repository != "" {
@@ -41,31 +41,31 @@ func (c Chart) Args() []string {
 	return args
 }
 
-// A Release is a chart with its values, as it should be installed.
+// A Release is the desired state of a Helm release: a chart and its values.
 type Release struct {
-	// Last is what is installed now. It names the release.
+	// Last is the currently installed revision. It provides the name of the release.
 	Last  Revision
 	Chart Chart
 	// Values are JSON. They replace those of the last revision.
 	Values []byte
-	// Flags are further ones for helm upgrade.
+	// Flags are additional flags for helm upgrade.
 	Flags []string
 }
 
-// Due reports whether the cluster lacks this version or these values.
+// Due reports whether the release has to be applied, because this version is not deployed with these values.
 func (r Release) Due() bool {
 	return !r.Last.Deployed() || r.Last.Version != r.Chart.Version || !jsonpatch.Equal(r.Last.Values, r.Values)
 }
 
-// A Program is helm, directed at one cluster.
+// A Program runs the helm binary against one cluster.
 type Program struct {
-	// Env has the variables that choose the cluster and the user, such as HELM_KUBECONTEXT=prod.
+	// Env lists the environment variables that select the cluster and the user, such as HELM_KUBECONTEXT=prod.
 	Env []string
-	// Timeout limits each wait of Helm.
+	// Timeout is the value of Helm's --timeout flag, which limits each wait.
 	Timeout time.Duration
 }
 
-// Find fails if the user has no helm.
+// Find returns an error if helm is not on the PATH.
 func Find() error {
 	if _, err := exec.LookPath("helm"); err != nil {
 		return errors.New("this needs the program helm, version 3.14 or newer: install it from https://helm.sh/docs/intro/install")
@@ -73,7 +73,7 @@ func Find() error {
 	return nil
 }
 
-// Version asks for that of a chart.
+// Version returns the version of a chart.
 func (p Program) Version(ctx context.Context, c Chart) (string, error) {
 	out, err := p.run(ctx, nil, append([]string{"show", "chart"}, c.Args()...)...)
 	if err != nil {
@@ -92,7 +92,7 @@ func (p Program) Render(ctx context.Context, r Release, kubernetes string) ([]by
 	return p.run(ctx, r.Values, args...)
 }
 
-// Apply installs or upgrades a release. The values go by standard input, so that no list of processes shows them.
+// Apply installs or upgrades a release. The values are passed on standard input, so that they do not appear in the process list.
 func (p Program) Apply(ctx context.Context, r Release) error {
 	_, err := p.run(ctx, r.Values, slices.Concat([]string{"upgrade", "--install", r.Last.Name}, r.Chart.Args(), r.Flags,
 		[]string{"--namespace", r.Last.Namespace, "--create-namespace", "--reset-values", "--values", "-", "--timeout", p.Timeout.String()})...)
@@ -110,7 +110,7 @@ func (p Program) run(ctx context.Context, input []byte, args ...string) ([]byte,
 		return nil, err
 	}
 	cmd := exec.CommandContext(ctx, "helm", args...) //nolint:gosec // The user's own program, with the user's arguments.
-	// Helm's own variables could lead it to another cluster than the plugin's, or to another store of releases.
+	// Inherited Helm variables could select a different cluster than the plugin's, or a different storage driver for releases.
 	inherited := slices.DeleteFunc(os.Environ(), func(v string) bool { return strings.HasPrefix(v, "HELM_KUBE") })
 	cmd.Env = slices.Concat(inherited, p.Env, []string{"HELM_DRIVER=secret"})
 	var said bytes.Buffer
@@ -123,7 +123,7 @@ func (p Program) run(ctx context.Context, input []byte, args ...string) ([]byte,
 	case err == nil:
 		return out, nil
 	}
-	if _, cause, ok := strings.Cut("\n"+said.String(), "\nError: "); ok { // Warnings come first.
+	if _, cause, ok := strings.Cut("\n"+said.String(), "\nError: "); ok { // Skip the warnings before the error.
 		return nil, errors.New("helm says: " + strings.TrimSpace(cause))
 	}
 	return nil, fmt.Errorf("helm %s: %w: %s", args[0], err, strings.TrimSpace(said.String()))

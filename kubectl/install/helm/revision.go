@@ -29,17 +29,17 @@ const (
 
 var secrets = corev1.SchemeGroupVersion.WithResource("secrets")
 
-// A Revision is the newest record of a release. It is read from Helm's Secret, so that planning needs no helm.
+// A Revision is the newest record of a release. It is read from Helm's Secret, so that planning does not need the helm binary.
 type Revision struct { //nolint:recvcheck // Only read changes it.
 	Name, Namespace string
 	// Status is empty if there is no such release.
 	Status string
-	// Version and ChartAnnotations are those of the chart.
+	// Version and ChartAnnotations come from the chart's metadata.
 	Version          string
 	ChartAnnotations map[string]string
-	// Values are those that were given, as a JSON object.
+	// Values are the user-supplied values, as a JSON object.
 	Values []byte
-	// Secret has the labels of the release.
+	// Secret is the metadata of Helm's Secret, which includes the labels of the release.
 	Secret metav1.ObjectMeta
 
 	record []byte
@@ -62,7 +62,7 @@ func Last(ctx context.Context, c *client.Client, namespace, name string) (Revisi
 func (r Revision) Deployed() bool { return r.Status == statusDeployed }
 
 func number(s corev1.Secret) int {
-	n, _ := strconv.Atoi(s.Labels["version"]) // Helm writes it.
+	n, _ := strconv.Atoi(s.Labels["version"]) // Helm always writes a number.
 	return n
 }
 
@@ -101,13 +101,14 @@ func (r *Revision) read(s corev1.Secret) error {
 // Exists reports whether there is such a release, in any state.
 func (r Revision) Exists() bool { return r.Status != "" }
 
-// Unfinished reports whether Helm still works on the revision, or was killed while it did.
+// Unfinished reports whether the revision is pending, because Helm is still applying it or was killed while applying it.
 func (r Revision) Unfinished() bool { return strings.HasPrefix(r.Status, "pending-") }
 
 // Uninstalling reports whether the release's removal has begun.
 func (r Revision) Uninstalling() bool { return r.Status == "uninstalling" }
 
-// GiveUp marks an unfinished revision as failed, as Helm does when it is interrupted in time. Until then Helm refuses to upgrade.
+// GiveUp marks an unfinished revision as failed, as Helm itself does when it can handle an interrupt. Helm rejects upgrades while a
+// revision is pending.
 func (r Revision) GiveUp(ctx context.Context, c *client.Client) error {
 	record, err := jsonpatch.MergePatch(r.record, []byte(`{"info": {"status": "`+statusFailed+`", "description": "Interrupted"}}`))
 	if err != nil {
@@ -115,16 +116,16 @@ func (r Revision) GiveUp(ctx context.Context, c *client.Client) error {
 	}
 	var zipped bytes.Buffer
 	w := gzip.NewWriter(&zipped)
-	_, _ = w.Write(record) // A buffer takes everything.
+	_, _ = w.Write(record) // Writing to a buffer cannot fail.
 	_ = w.Close()
-	// The resourceVersion keeps the record of a Helm that has finished meanwhile.
+	// The resourceVersion prevents overwriting the record if Helm has finished in the meantime.
 	return c.Patch(ctx, r.ref(), corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{ResourceVersion: r.Secret.ResourceVersion, Labels: map[string]string{"status": statusFailed}},
 		Data:       map[string][]byte{entry: base64.StdEncoding.AppendEncode(nil, zipped.Bytes())},
 	})
 }
 
-// Annotate notes something about this revision alone.
+// Annotate sets an annotation on the Secret of this revision only.
 func (r Revision) Annotate(ctx context.Context, c *client.Client, key, value string) error {
 	return c.Patch(ctx, r.ref(), corev1.Secret{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{key: value}}})
 }

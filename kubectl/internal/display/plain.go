@@ -6,12 +6,12 @@ import (
 	"unicode"
 )
 
-// IsControl reports whether a terminal would obey a character instead of showing it.
+// IsControl reports whether a terminal would interpret a character instead of displaying it.
 func IsControl(r rune) bool {
 	return unicode.In(r, unicode.Cc, unicode.Bidi_Control, unicode.Zl, unicode.Zp)
 }
 
-// Plain makes text safe for one line of a terminal. Line breaks and tabs become spaces, other control characters escapes.
+// Plain makes text safe for one line of a terminal. It replaces line breaks and tabs with spaces, and escapes other control characters.
 func Plain(text string) string {
 	var b strings.Builder
 	for _, r := range text {

@@ -12,10 +12,10 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A Carrier connects a local connection to a remote port, and returns when that side has ended.
+// A Carrier connects a local connection to a remote port, and returns when the remote side has closed.
 type Carrier func(ctx context.Context, conn io.ReadWriter) error
 
-// Listen opens a port of this computer only, until ctx is done. Zero takes a free one.
+// Listen listens on a loopback port until ctx is done. Port zero selects a free port.
 func Listen(ctx context.Context, port uint16) (net.Listener, error) {
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort("127.0.0.1", strconv.Itoa(int(port))))
 	if err != nil {
@@ -25,8 +25,8 @@ func Listen(ctx context.Context, port uint16) (net.Listener, error) {
 	return l, nil
 }
 
-// Forward carries each connection separately until ctx ends, and reports failed connections to progress. Unlike client-go's forwarder,
-// it outlives a refused connection or a replaced pod.
+// Forward forwards each connection independently until ctx is done, and reports failed connections to progress. Unlike client-go's
+// forwarder, it keeps running after a connection is refused or the pod is replaced.
 func Forward(ctx context.Context, l net.Listener, carry Carrier, progress io.Writer) error {
 	for {
 		conn, err := l.Accept()
@@ -57,7 +57,8 @@ func briefly(err error) string {
 	return err.Error()
 }
 
-// A local connection ends its carrier when the client has left. Client-go would log that, and go on reading the remote side.
+// local wraps a local connection, and cancels its carrier when the client has disconnected. client-go would only log the error and continue
+// reading from the remote side.
 type local struct {
 	conn   net.Conn
 	broken context.CancelFunc

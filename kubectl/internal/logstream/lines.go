@@ -8,7 +8,7 @@ import (
 	"sync"
 )
 
-// longestLine is what is held back of a line that does not end.
+// longestLine is the maximum number of bytes that are buffered for an incomplete line.
 const longestLine = 64 << 10
 
 // A LineWriter writes whole lines, so that those of several logs do not mix.
@@ -17,7 +17,7 @@ type LineWriter struct {
 	Mu     *sync.Mutex
 	To     io.Writer
 	Prefix string
-	// Verbatim passes all bytes on at once and without the prefix, for the log of a single service.
+	// Verbatim writes all bytes immediately and without the prefix, for the log of a single service.
 	Verbatim bool
 	rest     []byte
 }

@@ -6,26 +6,28 @@ import (
 	"time"
 )
 
-// A Resumer takes a log whose lines begin with the kubelet's times, and passes the lines on without them. It records where the log has
-// ended, so a further stream loses no line and repeats none.
+// A Resumer receives a log whose lines begin with the kubelet's timestamps, and writes the lines without them. It records the last position
+// in the log, so that a resumed stream neither loses nor repeats lines.
 type Resumer struct {
 	To *LineWriter
-	// Limits are the parameters that shorten the log until it has a first line, such as tailLines.
+	// Limits are the query parameters that shorten the log, such as tailLines. They apply until the first line has been received.
 	Limits map[string]string
-	// KeepTimes passes the times on too.
+	// KeepTimes keeps the timestamps in the output.
 	KeepTimes bool
 
-	// last is the time of the newest line, and count is how many lines had it. Repeats are those of them that this stream has yet to bring.
+	// last is the timestamp of the newest line, and count is the number of lines with that timestamp. repeats is how many of those lines
+	// the current stream has not repeated yet.
 	last           time.Time
 	count, repeats int
-	// resuming is true until this stream has brought a new line.
+	// resuming is true until the current stream has delivered a new line.
 	resuming bool
-	// head is the beginning of a line, until its time is whole. Skip is true within a line that has been printed.
+	// head buffers the start of a line until its timestamp is complete. skip is true within a line that was already printed.
 	head         []byte
 	inText, skip bool
 }
 
-// Resume returns the parameters for the next stream. The API takes only whole seconds, so that stream begins with known lines.
+// Resume returns the query parameters for the next stream. The API accepts only whole seconds, so that stream starts with lines that were
+// already printed.
 func (s *Resumer) Resume() map[string]string {
 	*s = Resumer{To: s.To, Limits: s.Limits, KeepTimes: s.KeepTimes, last: s.last, count: s.count, repeats: s.count, resuming: true}
 	query := map[string]string{"timestamps": "true"}
@@ -59,7 +61,7 @@ func (s *Resumer) Write(text []byte) (int, error) {
 	return len(text), nil
 }
 
-// begin notes a line's time, and returns its text. A line without a time is the kubelet's own.
+// begin records a line's timestamp, and returns the text to print. A line without a timestamp is a message from the kubelet itself.
 func (s *Resumer) begin(line []byte) []byte {
 	word, text, _ := bytes.Cut(line, []byte(" "))
 	at, err := time.Parse(time.RFC3339Nano, string(word))

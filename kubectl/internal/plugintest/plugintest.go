@@ -17,7 +17,7 @@ func Execute(ctx context.Context, t *testing.T, line string) (string, int) {
 	return ExecuteAt(ctx, t, line, nil)
 }
 
-// A screen collects output, and has the descriptor of a terminal.
+// A screen collects output, but reports the file descriptor of a terminal.
 type screen struct {
 	io.Writer
 	tty *os.File
@@ -25,7 +25,7 @@ type screen struct {
 
 func (s screen) Fd() uintptr { return s.tty.Fd() }
 
-// ExecuteAt is [Execute] at a terminal, from which the command reads its input. The terminal may be nil.
+// ExecuteAt is like [Execute], but the command runs on the terminal tty and reads its input from it. tty may be nil.
 func ExecuteAt(ctx context.Context, t *testing.T, line string, tty *os.File) (string, int) {
 	t.Helper()
 	t.Setenv("KUBECONFIG", os.DevNull)
@@ -43,11 +43,11 @@ func ExecuteAt(ctx context.Context, t *testing.T, line string, tty *os.File) (st
 	return out.String(), code
 }
 
-// InFolderWith changes to a new folder with some files, by name.
+// InFolderWith changes the working directory to a new temporary directory with the given files, keyed by name.
 func InFolderWith(t *testing.T, files map[string]string) {
 	t.Helper()
 	t.Chdir(t.TempDir())
-	settings := t.TempDir() // A checkout's environment is remembered there.
+	settings := t.TempDir() // The environment of a checkout is stored there.
 	for _, variable := range []string{"XDG_CONFIG_HOME", "HOME", "AppData"} {
 		t.Setenv(variable, settings)
 	}

@@ -1,4 +1,4 @@
-// Package usagecmd is the command usage. It is separate from package statement, which the web UI imports.
+// Package usagecmd implements the usage command. It is separate from package statement, which the web UI imports.
 package usagecmd
 
 import (
@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Command returns the command usage.
+// Command returns the usage command.
 func Command(c *client.Client) *cobra.Command {
 	o := &statement.Options{Caller: c, Format: statement.FormatTable}
 	cmd := &cobra.Command{

@@ -1,4 +1,5 @@
-// Package hosting joins the page to the platform's login. It is apart from the page, so that the plugin does not contain the login.
+// Package hosting connects the web UI to the platform's login service. It is separate from package ui, so that the plugin does not link the
+// login service.
 package hosting
 
 import (
@@ -13,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/ui"
 )
 
-// Page returns the [gate.Login.Page] of a login at a URL. It follows claims until ctx ends.
+// Page returns the [gate.Login.Page] for the login service at url. It watches claims until ctx is done.
 func Page(ctx context.Context, url, pluginURL string) func(gate.Sessions) http.Handler {
 	return func(sessions gate.Sessions) http.Handler {
 		return ui.Hosted{URL: url, PluginURL: pluginURL, SessionOf: func(r *http.Request) (ui.Session, error) {

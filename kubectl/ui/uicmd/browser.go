@@ -6,8 +6,8 @@ import (
 	"os"
 )
 
-// writeRedirect writes a page that leads to the address, readable by this user alone, and returns its path. The browser gets that
-// path, because all local users can read a program's arguments.
+// writeRedirect writes an HTML file that redirects to the URL and that only this user can read, and returns its path. The browser is given
+// that path instead of the secret URL, because all local users can read a process's arguments.
 func writeRedirect(address string) (string, error) {
 	f, err := os.CreateTemp("", "steading-*.html")
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package uicmd is the command ui. It is separate from package ui, so that the gate does not link a command line parser.
+// Package uicmd implements the ui command. It is separate from package ui, so that the gate does not link a command line parser.
 package uicmd
 
 import (
@@ -24,7 +24,7 @@ type options struct {
 	allowChanges bool
 }
 
-// Command returns the command that serves the page.
+// Command returns the ui command, which serves the web UI.
 func Command(c *client.Client) *cobra.Command {
 	var o options
 	cmd := &cobra.Command{
