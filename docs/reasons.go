@@ -1,4 +1,4 @@
-// Package docs embeds the part of the manual that programs show.
+// Package docs embeds the parts of the documentation that commands display.
 package docs
 
 import _ "embed"
@@ -8,7 +8,7 @@ import _ "embed"
 //go:embed reasons.yaml
 var Reasons []byte
 
-// ComposeCommands is the page whose table says what becomes of each command and flag of docker compose.
+// ComposeCommands is the documentation page whose table lists the equivalent of each command and flag of docker compose.
 //
 //go:embed reference/compose.md
 var ComposeCommands string

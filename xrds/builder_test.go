@@ -40,8 +40,8 @@ func TestABuilderIsOnePersonsAndRunsNothingElse(t *testing.T) {
 	}
 }
 
-// Crossplane passes a claim on by server-side apply, which makes null of an object that loses its last field, unless that object is
-// atomic. builds: {} is a setting of its own.
+// Crossplane copies a claim by server-side apply, which turns an object that loses its last field into null, unless that object is atomic.
+// builds: {} is a meaningful setting, so it must survive.
 func TestBuildsCanLoseItsLastField(t *testing.T) {
 	builds := checkers(t)["Tenant"].schema.Properties["spec"].Properties["builds"]
 	if builds.XMapType == nil || *builds.XMapType != "atomic" {

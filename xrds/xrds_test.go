@@ -1,4 +1,4 @@
-// Package xrds_test holds the generated definitions against what Crossplane and the API server make of them.
+// Package xrds_test tests the generated definitions as Crossplane and the API server process them.
 package xrds_test
 
 import (
@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// definitions are the CRDs that Crossplane makes of every XRD here, by kind.
+// definitions returns the CRDs that Crossplane generates from the XRDs in this folder, by kind.
 func definitions(t *testing.T) map[string]*extv1.CustomResourceDefinition {
 	t.Helper()
 	files, err := filepath.Glob("*.yaml")
@@ -60,7 +60,7 @@ func definitions(t *testing.T) map[string]*extv1.CustomResourceDefinition {
 	return crds
 }
 
-// ofProviders are the definitions of the managed resources, which hold what claims say.
+// ofProviders returns the CRDs of the managed resources, which embed parts of the claims' specs.
 func ofProviders(t *testing.T) map[string]*extv1.CustomResourceDefinition {
 	t.Helper()
 	files, err := filepath.Glob("../package/provider-*/crds/*.yaml")
@@ -112,7 +112,7 @@ func TestEveryFieldIsExplained(t *testing.T) {
 	}
 }
 
-// crossplanes are fields that Crossplane adds and explains, or does not.
+// crossplanes lists the fields that Crossplane adds, whose descriptions are up to Crossplane.
 var crossplanes = map[string]bool{
 	"conditions": true, "connectionDetails": true, "claimConditionTypes": true, "resourceRef": true, "compositionRef": true, "compositionSelector": true,
 	"compositionRevisionRef": true, "compositionRevisionSelector": true, "compositionUpdatePolicy": true, "compositeDeletePolicy": true,
@@ -139,7 +139,7 @@ func leafOfSchemaless(p extv1.JSONSchemaProps) bool {
 	return p.XPreserveUnknownFields != nil && *p.XPreserveUnknownFields
 }
 
-// checker judges claims as the API server would.
+// checker validates claims as the API server would.
 type checker struct {
 	schema     *structuralschema.Structural
 	openapi    validation.SchemaValidator
@@ -167,7 +167,7 @@ func checkers(t *testing.T) map[string]checker {
 	return cs
 }
 
-// check applies defaults and returns what is wrong with an object. Old is what it replaces, or nil.
+// check applies defaults and returns an object's validation errors. old is the object that it replaces, or nil.
 func (c checker) check(obj, old map[string]any) error {
 	defaulting.Default(obj, c.schema)
 	var errs []error
@@ -196,7 +196,7 @@ func TestExamplesAreValid(t *testing.T) {
 		if err != nil {
 			return err
 		}
-		raw = bytes.ReplaceAll(raw, []byte("${EDGE_CA}"), []byte("Q0E=")) // Filled in where they are applied.
+		raw = bytes.ReplaceAll(raw, []byte("${EDGE_CA}"), []byte("Q0E=")) // The variable is substituted when the files are applied.
 		raw = bytes.ReplaceAll(raw, []byte("${STEADING_REGISTRY}"), []byte("registry.example"))
 		dec := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(raw), 4096)
 		for {
@@ -219,7 +219,7 @@ func TestExamplesAreValid(t *testing.T) {
 	}
 }
 
-// TestBadClaimsAreNamed shows, for each rule of a schema, a claim that breaks it and what the user reads.
+// TestBadClaimsAreNamed checks, for each rule of a schema, a claim that violates it and the message that the user sees.
 func TestBadClaimsAreNamed(t *testing.T) {
 	cs := checkers(t)
 	cases := map[string]struct{ kind, spec, old, want string }{
@@ -301,7 +301,7 @@ func TestBadClaimsAreNamed(t *testing.T) {
 		"IngressAddressIsNoIP":    {"Context", context1("https://203.0.113.7:6443", `{age: y}`, `, zone: a.example, ingress: {addresses: ["203.0.113.700"], className: x}`), "", "addresses are IP addresses"},
 		"PoolOfNoKind":            {"RunnerPool", pool("", ""), "", "exactly one of pod, vm and engine"},
 		"PoolOfTwoKinds":          {"RunnerPool", pool("", `pod: {template: {spec: {}}}, vm: {template: {spec: {}}}`), "", "exactly one of pod, vm and engine"},
-		"EmptyTemplate":           {"RunnerPool", pool("", `pod: {template: {}}`), "", "spec.pod.template"}, // Crossplane makes null of it.
+		"EmptyTemplate":           {"RunnerPool", pool("", `pod: {template: {}}`), "", "spec.pod.template"}, // Crossplane converts it to null.
 		"MinimumAboveMaximum":     {"RunnerPool", pool("", podKind+`, minRunners: 2, maxRunners: 1`), "", "minRunners must not exceed maxRunners"},
 		"WindowAboveMaximum":      {"RunnerPool", pool("", podKind+`, maxRunners: 2, schedule: [{start: "0 8 * * 1-5", durationSeconds: 3600, minRunners: 3}]`), "", "minRunners of a schedule must not exceed maxRunners"},
 		"FairnessOfAny":           {"RunnerPool", pool("", podKind+`, fairness: Owner`), "", "fairness needs assignment Targeted"},
@@ -353,7 +353,7 @@ func TestContextsTakeUsualSpellings(t *testing.T) {
 
 const podKind = `pod: {template: {spec: {containers: [{name: job, image: alpine}]}}}`
 
-// pool is a RunnerPool's spec of a scope, an organization's where it is empty, with more fields.
+// pool returns a RunnerPool's spec with the given scope and additional fields. An empty scope means an organization.
 func pool(scope, more string) string {
 	if scope == "" {
 		scope = "{organization: acme}"
@@ -364,7 +364,7 @@ func pool(scope, more string) string {
 	return `{forgejo: {url: "https://git.example.com", scope: ` + scope + `, tokenSecretRef: {name: forgejo-pat}}, jobNamespace: acme-ci, ` + strings.TrimPrefix(more, ", ") + `}`
 }
 
-// TestAmountsAreTakenAsTheyAreWritten, and as they are written anew by whoever reads them.
+// TestAmountsAreTakenAsTheyAreWritten checks that amounts are accepted both as written and as clients serialize them again.
 func TestAmountsAreTakenAsTheyAreWritten(t *testing.T) {
 	cs := checkers(t)
 	for _, amount := range []string{"8", "500m", "1.5", "20Gi", "1.5Ti", "0.000000001", "999999999999999999", "999.999999999P", "1.000000001Pi", "36864Mi", "100u"} {
@@ -377,7 +377,7 @@ func TestAmountsAreTakenAsTheyAreWritten(t *testing.T) {
 	}
 }
 
-// TestValuesMayBeEmptied: where a claim has {} at last, Crossplane writes null into the composite.
+// TestValuesMayBeEmptied checks that null is accepted, because Crossplane writes null into the composite when a claim's values become {}.
 func TestValuesMayBeEmptied(t *testing.T) {
 	o := object(t, `{type: runtime, components: [{name: db, chart: postgres, version: 1.2.0, values: null}]}`)
 	if err := checkers(t)["Environment"].check(o, nil); err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// TestEachAlertFires has Prometheus's own engine evaluate the alerts over the series of testdata/alerts.yaml.
+// TestEachAlertFires evaluates the alerts with Prometheus's own engine, using the series in testdata/alerts.yaml.
 func TestEachAlertFires(t *testing.T) {
 	const promtool = "/usr/bin/promtool"
 	if err := local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, "the test of alerts", map[string]string{promtool: "prometheus"}); err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// typed does what a controller does that reads an object into its type and writes all of it back.
+// typed reads an object into its Go type and writes all of it back, as a controller does.
 func typed(ctx context.Context, c client.Client) error {
 	b := &runtimev1.Boundary{}
 	if err := c.Get(ctx, client.ObjectKey{Namespace: "steading-system", Name: "acme-dev"}, b); err != nil {
@@ -137,7 +137,7 @@ func attemptsOnMachinery() map[string]map[string]attempt {
 
 const entry = "entries: [{uid: x, placement: acme-dev, grant: {}}]"
 
-// setLabel edits an object for replace.
+// setLabel returns an edit for replace that sets a label.
 func setLabel(key, value string) func(*unstructured.Unstructured) {
 	return func(o *unstructured.Unstructured) {
 		l := o.GetLabels()
@@ -149,12 +149,12 @@ func setLabel(key, value string) func(*unstructured.Unstructured) {
 	}
 }
 
-// raise edits a Boundary for replace.
+// raise is an edit for replace that raises a Boundary's CPU cap.
 func raise(o *unstructured.Unstructured) {
-	_ = unstructured.SetNestedField(o.Object, "64", "spec", "forProvider", "caps", "cpu") // It fails on what is no Boundary, which the test then shows.
+	_ = unstructured.SetNestedField(o.Object, "64", "spec", "forProvider", "caps", "cpu") // This fails only for other kinds, and the test then fails.
 }
 
-// replaceStatus of a Boundary, as its controller does.
+// replaceStatus replaces the status of a Boundary, as its controller does.
 func replaceStatus(id, namespace string) try.Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o := try.Object(id)

@@ -5,7 +5,7 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// attemptsOnMachines add to the policies of engines.
+// attemptsOnMachines returns additional attempts for the policies of engines.
 func attemptsOnMachines() map[string]map[string]attempt {
 	engine := account("crossplane-system", "provider-engine")
 	workload := func(fields string) try.Deed {

@@ -15,7 +15,7 @@ func member(name string, groups ...string) user {
 	return user{name: name, groups: append(groups, "acme-developers")}
 }
 
-// references has, for each field of an Environment that names a Secret, a part of a spec that sets it.
+// references maps each Environment field that names a Secret to a spec fragment that sets the field.
 var references = map[string]string{
 	"components/valuesFrom": "components: [{name: db, chart: postgres, version: 1.0.0, valuesFrom: [{kind: Secret, name: %s}]}]",
 	"from/keySecretRef":     "from: {requester: {user: ada}, keySecretRef: {name: %s}}",
@@ -28,7 +28,7 @@ var references = map[string]string{
 	"services/files/from":   "services: [{name: a, image: a, files: [{path: /a, from: {kind: Secret, name: %s, key: k}}]}]",
 }
 
-// Another test keeps kustomize's list complete.
+// Another test checks that kustomize's list is complete.
 func TestMembersTryEveryReference(t *testing.T) {
 	list, err := os.ReadFile("../kustomize/names.yaml")
 	fields := regexp.MustCompile(`kind: Environment, path: spec/(.*)/name`).FindAllStringSubmatch(string(list), -1)
@@ -97,7 +97,7 @@ func attemptsOnRequests() map[string]attempt {
 	return all
 }
 
-// lastApplied is the patch by which kubectl apply records a manifest.
+// lastApplied returns the patch with which kubectl apply records a manifest.
 func lastApplied(spec string) string {
 	return `metadata: {annotations: {kubectl.kubernetes.io/last-applied-configuration: '{"spec":{` + spec + `}}'}}`
 }

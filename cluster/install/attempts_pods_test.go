@@ -1,6 +1,6 @@
 package install
 
-// inClass is what a pod in the namespace acme-gpu has to have.
+// inClass contains the settings that a pod in the namespace acme-gpu must have.
 const inClass = "runtimeClassName: gvisor, hostUsers: false, nodeSelector: {example.com/pool: gpu, zone: a}, "
 
 const oneContainer = "containers: [{name: c, image: node}]"

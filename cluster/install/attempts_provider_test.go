@@ -26,7 +26,7 @@ func valuesReader(name, namespace string) string {
 	return tenantReader(name, namespace, "steading:component-values-reader")
 }
 
-// tenantReader is a binding by which the provider would read in a namespace.
+// tenantReader returns a RoleBinding that would let the provider read in a namespace.
 func tenantReader(name, namespace, role string) string {
 	return "apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: " + name + ", namespace: " + namespace + "}\n" +
 		"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '" + role + "'}\n" +
@@ -102,7 +102,7 @@ func attemptsByProvider() map[string]map[string]attempt {
 	}
 }
 
-// reader is the Role by which the owners of acme would read their Tenant.
+// reader returns a Role that would let the owners of acme read their Tenant.
 func reader(namespace, resources, resourceNames, verbs string) string {
 	return "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: steading-owners-acme, namespace: " + namespace + "}\n" +
 		"rules: [{apiGroups: [steading.dev], resources: " + resources + ", resourceNames: " + resourceNames + ", verbs: " + verbs + "}]"

@@ -9,7 +9,8 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 )
 
-// ofRunner are the labels of what belongs to a runner of acme, ofCache of a pool's cache, and ofPool of what belongs to all of them.
+// ofRunner are the labels of the objects of one of acme's runners, ofCache those of a pool's cache, and ofPool those of the objects that
+// all runners share.
 const (
 	ofRunner = "{app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/runner: acme-linux-cccccccc}"
 	ofCache  = "{app.kubernetes.io/managed-by: steading, steading.dev/tenant: acme, steading.dev/runner-cache: acme-linux}"
@@ -41,19 +42,19 @@ func credentials(name, namespace string) string {
 	return "apiVersion: v1\nkind: Secret\nmetadata: {name: " + name + ", namespace: " + namespace + ", labels: " + ofRunner + "}\ntype: Opaque"
 }
 
-// guard is a guard rail of a job namespace.
+// guard returns the manifest of an object that confines a job namespace.
 func guard(version, kind, name, labels, more string) string {
 	return "apiVersion: " + version + "\nkind: " + kind + "\nmetadata: {name: " + name + ", namespace: acme-ci, labels: " + labels + "}\n" + more
 }
 
-// right is a binding of provider-forgejo's, or of another account.
+// right returns a RoleBinding for provider-forgejo's ServiceAccount, or for another one.
 func right(name, namespace, role, account string) string {
 	return "apiVersion: rbac.authorization.k8s.io/v1\nkind: RoleBinding\nmetadata: {name: " + name + ", namespace: " + namespace + ", labels: " + ofPool + "}\n" +
 		"roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: '" + role + "'}\n" +
 		"subjects: [{kind: ServiceAccount, namespace: steading-system, name: " + account + "}, {kind: ServiceAccount, namespace: crossplane-system, name: " + account + "}]"
 }
 
-// typedInstance does what the provider does that reads a record into its type and writes all of it back.
+// typedInstance reads a RunnerInstance into its Go type, changes it and writes all of it back, as the provider does.
 func typedInstance(change func(*forgejov1.RunnerInstance)) func(context.Context, client.Client) error {
 	return func(ctx context.Context, c client.Client) error {
 		i := &forgejov1.RunnerInstance{}

@@ -6,13 +6,13 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// allAttempts by the policy they are about.
+// allAttempts returns all attempts, grouped by the policy that they test.
 func allAttempts() map[string]map[string]attempt {
 	all := map[string]map[string]attempt{}
 	for _, some := range []map[string]map[string]attempt{attemptsOnNames(), attemptsOnClaims(), attemptsOnMachinery(), attemptsOnNamespaces(), attemptsOnServices(), attemptsOnTokens(), attemptsOnAccounts(), attemptsOnPods(), attemptsByProvider(), attemptsOnEngines(), attemptsByMembers(), attemptsToDelete()} {
 		maps.Copy(all, some)
 	}
-	// Runners and backups have policies of their own, and add to others'.
+	// Runners and backups have their own policies, and also add attempts for other policies.
 	for _, some := range []map[string]map[string]attempt{attemptsOnRunners(), attemptsOnBackups(), attemptsOnMachines(), attemptsOnDoors()} {
 		for policy, attempts := range some {
 			if all[policy] == nil {
@@ -42,7 +42,7 @@ func environment(name, namespace, spec string) string {
 	return "apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: " + name + ", namespace: " + namespace + "}\nspec: " + spec + "\n"
 }
 
-// saved is the claim shop as kubectl get prints it, under a name.
+// saved returns the claim shop as kubectl get prints it, with the given name.
 func saved(name string) string {
 	return `apiVersion: steading.dev/v1alpha1
 kind: Environment

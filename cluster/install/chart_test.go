@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// template is what `helm template` makes of this chart, by the objects' identity.
+// template returns the objects that `helm template` renders from this chart, keyed by identity.
 func template(t *testing.T, values string) map[string]any {
 	t.Helper()
 	rendered, err := render(loadChart(t), values)
@@ -48,7 +48,7 @@ func render(c *chart.Chart, values string) (map[string]any, error) {
 	return byIdentity([]byte(files["steading/templates/install.yaml"]))
 }
 
-// renderFiles of the chart, by their names.
+// renderFiles returns the chart's rendered files, keyed by name.
 func renderFiles(c *chart.Chart, values string) (map[string]string, error) {
 	var given map[string]any
 	if err := yaml.Unmarshal([]byte(values), &given); err != nil {
@@ -64,7 +64,7 @@ func renderFiles(c *chart.Chart, values string) (map[string]string, error) {
 	return engine.Render(c, all)
 }
 
-// build is what `kustomize build` makes of a folder, by the objects' identity.
+// build returns the objects that `kustomize build` renders from a folder, keyed by identity.
 func build(t *testing.T, folder string) map[string]any {
 	t.Helper()
 	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), folder)
@@ -82,7 +82,7 @@ func build(t *testing.T, folder string) map[string]any {
 	return objects
 }
 
-// byIdentity are the objects of a stream. Two of one identity are an error.
+// byIdentity returns the objects of a YAML stream, keyed by identity. A duplicate identity is an error.
 func byIdentity(stream []byte) (map[string]any, error) {
 	all := map[string]any{}
 	for d := utilyaml.NewYAMLOrJSONDecoder(bytes.NewReader(stream), 4096); ; {
@@ -103,7 +103,7 @@ func byIdentity(stream []byte) (map[string]any, error) {
 	}
 }
 
-// What Helm prints can be run as it is: it names the packages of the chart's own version, where they are.
+// The commands in Helm's notes must run unchanged, so they must name the packages of the chart's own version at the right location.
 func TestNotesNameThePackages(t *testing.T) {
 	c := loadChart(t)
 	if want := "v" + c.Metadata.Version; c.Metadata.AppVersion != want {
@@ -122,7 +122,7 @@ func TestNotesNameThePackages(t *testing.T) {
 
 const about = "v1 ConfigMap steading-system steading-about"
 
-// Helm and kustomize install the same, except that only the chart knows its version.
+// Helm and kustomize install the same objects, except that only the chart includes its version.
 func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 	platform := build(t, ".")
 	if object, ok := platform[about].(map[string]any); ok {
@@ -148,7 +148,7 @@ func TestHelmAndKustomizeMakeTheSameObjects(t *testing.T) {
 	}
 }
 
-// What the values change, and that they change nothing else.
+// Each value changes the expected objects, and nothing else.
 func TestValuesChangeWhatTheySay(t *testing.T) {
 	const (
 		function = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  function-steading"
@@ -157,7 +157,7 @@ func TestValuesChangeWhatTheySay(t *testing.T) {
 	)
 	cases := map[string]struct {
 		reason, values string
-		want           map[string]string // by object, something that is only in it as it is now
+		want           map[string]string // for each object, text that only the changed object contains
 	}{
 		"Registry": {"Packages that come from a mirror run like the others.", "registry: 10.0.0.7:5000/mirrors/steading", map[string]string{
 			images + "function-steading": "prefix: 10.0.0.7:5000/mirrors/steading/function-steading",
@@ -203,7 +203,7 @@ func TestValuesChangeWhatTheySay(t *testing.T) {
 	}
 }
 
-// A private CA is mounted where the process looks for it, and takes the place of nothing that the files say.
+// A private CA is mounted where the process looks for it, and replaces no setting in the manifests.
 func TestACABundleIsMounted(t *testing.T) {
 	const id = "pkg.crossplane.io/v1beta1 DeploymentRuntimeConfig  provider-runtime"
 	pod := func(values string) corev1.PodSpec {
@@ -229,7 +229,7 @@ func TestACABundleIsMounted(t *testing.T) {
 	}
 }
 
-// oneLine is an object's YAML without its layout.
+// oneLine returns an object's YAML on a single line.
 func oneLine(t *testing.T, o any) string {
 	t.Helper()
 	y, err := yaml.Marshal(o)
@@ -263,7 +263,7 @@ func TestValuesAreChecked(t *testing.T) {
 	}
 }
 
-// The chart is what is published, so that nothing but manifests is in it.
+// The chart is published, so it must contain only manifests.
 func TestChartHoldsManifestsOnly(t *testing.T) {
 	for _, f := range loadChart(t).Files {
 		if !strings.HasSuffix(f.Name, ".yaml") && f.Name != ".helmignore" {

@@ -17,17 +17,17 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// A keyGroup has the labels and annotations that are read on the same objects, and that the same people may write there.
+// A keyGroup is a set of labels and annotations that are read on the same objects, and that the same users may set there.
 type keyGroup struct {
-	// keys are separated by white space, and may leave out "steading.dev/". One that ends in a dot, a hyphen or a slash begins several.
+	// keys are separated by white space, and may omit "steading.dev/". A key that ends in a dot, a hyphen or a slash is a prefix.
 	keys string
-	// on names the objects of the fixtures on which may and mayNot try to set each key.
+	// on names the fixtures on which the users in may and mayNot try to set each key.
 	on          []string
 	may, mayNot []user
 }
 
-// keyGroups lists every key of Steading's that a provider, the function or the gate knows. Before you add one, ask what its worst
-// writer could do with it.
+// keyGroups lists every Steading key that a provider, the function or the gate uses. Before you add a key, consider what the least trusted
+// user who can set it could do with it.
 func keyGroups() map[string]keyGroup {
 	claim := []string{"Environment.steading.dev/v1alpha1 tenant-acme/adas"}
 	person, colleague, otherMember := member("ada"), member("ben", "pair"), member("dan")
@@ -40,12 +40,13 @@ func keyGroups() map[string]keyGroup {
 			keys: "protected skip-final-export",
 			on:   claim, may: []user{owner, person}, mayNot: []user{colleague, otherMember},
 		},
-		// They could do as much with the spec, or with a shell. Each key acts on that one environment.
+		// These users could achieve the same through the spec or a shell. Each key affects only that environment.
 		"on an Environment, by whoever works in it": {
 			keys: "accept-loss accept-restore awake-until hold. plan-for purge-volumes restart rollback-not-before stop. update",
 			on:   claim, may: []user{owner, person, colleague}, mayNot: []user{otherMember},
 		},
-		// A member sets them only when asking for a backup. final-export counts only with a trigger that provider-backup alone may set.
+		// A member sets these keys only when requesting a backup. final-export has an effect only with a trigger that only provider-backup
+		// may set.
 		"on a TenantExport, by owners": {
 			keys: "backup.steading.dev/start-by final-export size-accepted",
 			on:   []string{"TenantExport.backup.steading.dev/v1alpha1 tenant-acme/nightly"}, may: []user{owner}, mayNot: []user{person},
@@ -69,7 +70,8 @@ func keyGroups() map[string]keyGroup {
 			},
 			mayNot: []user{owner, person, deployer},
 		},
-		// Whoever works in an environment chooses its charts. So each key may act on that one environment only, and within its quota.
+		// Any user who works in an environment can choose its charts. Each key must therefore affect only that environment, within its
+		// quota.
 		"on objects in an environment, by its charts": {
 			keys: `avoids-nodes before-hold component follows full-start given-annotations held image-facts kept leaders left-out memory moved needs
 				preparation prepared renewal replaces report restored-components restored-from revision service settings step stores template
@@ -79,15 +81,15 @@ func keyGroups() map[string]keyGroup {
 				release.steading.dev/workloads`,
 			on: []string{"Secret.v1 acme-dev/another"}, may: []user{deployer}, mayNot: []user{owner, person},
 		},
-		// It can only make an Account reject more credentials.
+		// This key can only cause an Account to reject more credentials.
 		"on an Account, by operators and the platform": {
 			keys: "requires-epoch",
 		},
 		"outside Kubernetes: in a chart by its author, or on a machine by its administrator": {
 			keys: "min-version stands-for supports workload workload-namespace workload-uid",
 		},
-		// Anybody may set these on a claim. With rehearsal, the function only keeps its own scratch claim and words a message.
-		// A backup copies project and send-ignored for the plugin.
+		// Any user may set these on a claim. The function uses rehearsal only to keep its own scratch claim and to word a message. A backup
+		// copies project and send-ignored for the plugin.
 		"no provider acts on them": {
 			keys: "agent compose-of compose-sources entrypoints project rehearsal send-ignored up-by",
 		},
@@ -110,7 +112,7 @@ func (g keyGroup) fullKeys() (all []string) {
 
 var ownKey = regexp.MustCompile(`^"([a-z]+\.)*steading\.dev/[a-z.-]*"$`)
 
-// scanSources calls visit with each token of the programs' Go files.
+// scanSources calls visit with each token in the Go source files of the binaries.
 func scanSources(t *testing.T, visit func(file, text string)) {
 	t.Helper()
 	root := os.DirFS("../..")
@@ -158,7 +160,7 @@ func TestEveryKeyIsListedWithItsWriters(t *testing.T) {
 	}
 }
 
-// testKeys holds the roles and the policies against keyGroups.
+// testKeys checks the roles and the policies against keyGroups.
 func (c *cluster) testKeys(t *testing.T) {
 	for name, g := range keyGroups() {
 		for _, u := range slices.Concat(g.may, g.mayNot) {

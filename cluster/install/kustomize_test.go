@@ -22,7 +22,7 @@ func referring(t reflect.Type, kind string, count *int) any {
 	case reflect.TypeFor[steading.ValuesFrom](), reflect.TypeFor[steading.VariablesFrom](), reflect.TypeFor[steading.KeyReference]():
 		*count++
 		return map[string]any{"kind": kind, "name": "generated-" + strings.ToLower(kind)}
-	case reflect.TypeFor[steading.RunnerEngine](): // Its pull Secret is in the jobs' namespace, which kustomize does not look into.
+	case reflect.TypeFor[steading.RunnerEngine](): // Its pull Secret is in the job namespace, which kustomize does not manage.
 		return nil
 	}
 	switch t.Kind() {

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// files of base, in the order in which they are applied.
+// files returns the files of base, in the order in which they are applied.
 func files(t *testing.T) []string {
 	t.Helper()
 	found, err := filepath.Glob("base/*.yaml")
@@ -40,7 +40,7 @@ func read(t *testing.T, file string) []*unstructured.Unstructured {
 	return objects
 }
 
-// objectsOf kind T in a file.
+// objectsOf returns the objects of one kind in a file.
 func objectsOf[T any](t *testing.T, file, kind string) []T {
 	t.Helper()
 	var found []T
@@ -57,7 +57,7 @@ func objectsOf[T any](t *testing.T, file, kind string) []T {
 	return found
 }
 
-// policies by the name of what they refuse.
+// policies returns the admission policies, keyed by the name of what they reject.
 func policies(t *testing.T) map[string]admissionv1.ValidatingAdmissionPolicy {
 	t.Helper()
 	found := map[string]admissionv1.ValidatingAdmissionPolicy{}
@@ -140,7 +140,8 @@ func TestPoliciesAreNamedAfterTheirFilesAndBound(t *testing.T) {
 	}
 }
 
-// TestIdentitiesAreTheSameInEveryPolicy: policies cannot share variables, so that they are kept the same here.
+// TestIdentitiesAreTheSameInEveryPolicy checks that the copies of the identity variables are identical, because policies cannot share
+// variables.
 func TestIdentitiesAreTheSameInEveryPolicy(t *testing.T) {
 	first := map[string]string{} // variable to expression
 	for _, name := range slices.Sorted(maps.Keys(policies(t))) {
@@ -175,22 +176,22 @@ func TestIdentitiesAreTheSameInEveryPolicy(t *testing.T) {
 	}
 }
 
-// TestProvidersAreNarrowedWhereverTheyWrite: what a provider's ClusterRoles let it write in every namespace, or in those that it
-// gives itself rights in, is watched over by policies of its own.
+// TestProvidersAreNarrowedWhereverTheyWrite checks that a provider's own policies restrict every resource that its ClusterRoles let it
+// write, either in all namespaces or in those where it grants itself permissions.
 func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 	cases := map[string]struct {
 		roles, policies, exempt []string
 		writes                  int
 	}{
-		// Claims are in namespaces of ours only, by refuse-claims-elsewhere; of its own configs there is one kind; events tell nobody
-		// what he may not know. Of Rancher's projects it writes none: a webhook only asks for the verb.
+		// refuse-claims-elsewhere already confines claims to Steading's namespaces, the provider has only one kind of its own configs, and
+		// events disclose nothing confidential. The provider writes no Rancher projects; a webhook merely requires the verb.
 		"provider-runtime": {
 			roles:    []string{"steading:provider-runtime"},
 			policies: []string{"refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-forging-backups", "refuse-changing-usage-events"},
 			exempt: []string{"events", "runtime.steading.dev/clusterproviderconfigs", "runtime.steading.dev/clusterproviderconfigs/status",
 				"steading.dev/contexts", "steading.dev/contexts/status", "steading.dev/environments", "steading.dev/environments/status",
 				"steading.dev/runnerpools", "steading.dev/tenants/status", "management.cattle.io/projects",
-				// It only answers requests, writes one APIService by name, and a review stores nothing.
+				// The provider only answers requests and writes one named APIService, and a SubjectAccessReview stores nothing.
 				"runtime.steading.dev/accessrequests", "runtime.steading.dev/accessrequests/status",
 				"apiregistration.k8s.io/apiservices", "authorization.k8s.io/subjectaccessreviews"},
 			writes: 8,
@@ -239,7 +240,7 @@ func TestProvidersAreNarrowedWhereverTheyWrite(t *testing.T) {
 	}
 }
 
-// TestEveryManagedResourceIsKept: a kind of managed resource that is added is kept from hands like the others.
+// TestEveryManagedResourceIsKept checks that every kind of managed resource, including a new one, is protected from manual changes.
 func TestEveryManagedResourceIsKept(t *testing.T) {
 	crds, err := filepath.Glob("../../package/provider-*/crds/*.yaml")
 	if err != nil || len(crds) == 0 {
@@ -270,8 +271,8 @@ func TestEveryManagedResourceIsKept(t *testing.T) {
 	}
 }
 
-// TestDeployerMayGiveWhatOwnersHave: the runtime's chart gives the runtime the owners' rights, and nobody can give what he
-// does not have.
+// TestDeployerMayGiveWhatOwnersHave checks that the deployer has all of the owners' permissions. The runtime's chart grants those
+// permissions to the runtime, and RBAC lets a subject grant only the permissions that it has.
 func TestDeployerMayGiveWhatOwnersHave(t *testing.T) {
 	deployer := clusterRole(t, "steading:environment-deployer").Rules
 	for id, verbs := range grants(clusterRole(t, "steading:environment-owner").Rules) {
@@ -320,7 +321,7 @@ func clusterRole(t *testing.T, name string) rbacv1.ClusterRole {
 	return rbacv1.ClusterRole{}
 }
 
-// grants are the verbs of each group/resource.
+// grants returns the verbs for each group/resource.
 func grants(rules []rbacv1.PolicyRule) map[string][]string {
 	g := map[string][]string{}
 	for _, r := range rules {

@@ -52,7 +52,7 @@ func alerts(t *testing.T) []alert {
 	return r.Spec.Groups[0].Rules
 }
 
-// A panel of the dashboard, and what it shows.
+// A panel is a dashboard panel with its queries.
 type panel struct {
 	Title   string
 	Targets []struct{ Expr string }
@@ -77,7 +77,7 @@ type metric struct {
 	labels []string
 }
 
-// served are the metrics of our own, as docs/reference/metrics.md has them, which is generated from the sources.
+// served returns Steading's own metrics from docs/reference/metrics.md, which is generated from the sources.
 func served(t *testing.T) map[string]metric {
 	t.Helper()
 	b, err := os.ReadFile("../../docs/reference/metrics.md")
@@ -98,7 +98,7 @@ func served(t *testing.T) map[string]metric {
 	return all
 }
 
-// TestExpressionsAskForWhatIsServed: every alert and panel is PromQL, and names metrics and labels that there are.
+// TestExpressionsAskForWhatIsServed checks that every alert and panel is valid PromQL, and uses only metrics and labels that exist.
 func TestExpressionsAskForWhatIsServed(t *testing.T) {
 	ours := served(t)
 	expressions := map[string]string{}
@@ -136,7 +136,7 @@ func TestExpressionsAskForWhatIsServed(t *testing.T) {
 	}
 }
 
-// isServed says what is wrong with a selector: its metric or its labels are none.
+// isServed returns an error if a selector's metric or one of its labels does not exist.
 func isServed(ours map[string]metric, filters []metricsql.LabelFilter) error {
 	if len(filters) == 0 || filters[0].Label != "__name__" {
 		return fmt.Errorf("%v names no metric", filters)
@@ -162,7 +162,8 @@ func isServed(ours map[string]metric, filters []metricsql.LabelFilter) error {
 	return nil
 }
 
-// registered is whether controller-runtime or the process itself serves a metric: another one of its name is refused.
+// registered reports whether controller-runtime or the process itself serves a metric. It detects this by trying to register another metric
+// of the same name.
 func registered(name string) bool {
 	other := prometheus.NewGauge(prometheus.GaugeOpts{Name: name, Help: "Another."})
 	processes := prometheus.NewRegistry()
@@ -176,7 +177,7 @@ func registered(name string) bool {
 	return false
 }
 
-// TestWhatIsRegisteredIsTold: what TestExpressionsAskForWhatIsServed goes by can say no.
+// TestWhatIsRegisteredIsTold checks that registered, on which TestExpressionsAskForWhatIsServed relies, can return false.
 func TestWhatIsRegisteredIsTold(t *testing.T) {
 	for name, want := range map[string]bool{"workqueue_depth": true, "process_cpu_seconds_total": true, "workqueue_length": false} {
 		if got := registered(name); got != want {
@@ -206,7 +207,7 @@ func TestAlertsSayWhatTheyAreAbout(t *testing.T) {
 	}
 }
 
-// TestPodsAreFound by the PodMonitors, at the port that Crossplane gives every process.
+// TestPodsAreFound checks that the PodMonitors select the pods, at the port that Crossplane gives every process.
 func TestPodsAreFound(t *testing.T) {
 	found := map[string]bool{}
 	namespaces := map[string]string{"steading-gate": "steading-gate", "steading-login": "steading-system"}

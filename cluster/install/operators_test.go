@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// The group's name would end a string of CEL or YAML if it were not quoted.
+// The group's name would terminate a CEL or YAML string if it were not quoted.
 const moreOperators = `operators: {groups: ['Jane''s "admins" \'], users: [argocd]}`
 
 func TestMoreOperatorsReachEveryPolicyAndBinding(t *testing.T) {
@@ -28,7 +28,7 @@ func TestMoreOperatorsReachEveryPolicyAndBinding(t *testing.T) {
 	}
 }
 
-// testMoreOperators changes who is an operator for good, so it runs after the other attempts.
+// testMoreOperators permanently changes who is an operator, so it runs after the other attempts.
 func (c *cluster) testMoreOperators(t *testing.T) {
 	before := template(t, "")
 	for id, object := range template(t, moreOperators) {

@@ -36,7 +36,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// Where the test's packages are: below a path deep in its registry.
+// mirror is the nested path in the test's registry that contains the packages.
 const mirror = "mirrors/steading"
 
 // versions that the registry has.
@@ -50,11 +50,12 @@ type site struct {
 	reader   harness.Reader
 }
 
-// TestConfigurationAloneInstallsThePlatform on a bare Crossplane that has what the chart installs: with all that it depends
-// on, run as the chart says. Then all of it is removed again, in the order that docs/reference/installation.md gives, and installed once
-// more as if from where releases are, by rewriting images. From there the commands of that page remove it, and those for kustomize
-// do and undo what the chart does.
-// The pods are KWOK's: they are scheduled and said to run, and nothing runs in them.
+// TestConfigurationAloneInstallsThePlatform installs the Configuration on a bare Crossplane that has only the chart's objects, and checks
+// that all dependencies are installed and run as the chart specifies. It then removes everything in the order that
+// docs/reference/installation.md gives, and installs it again as if from the release registry, by rewriting images. Finally, it uses the
+// commands on that page to remove the platform, and checks that the kustomize commands install and uninstall the same objects as the chart.
+//
+// KWOK simulates the pods: they are scheduled and reported as running, but nothing runs in them.
 func TestConfigurationAloneInstallsThePlatform(t *testing.T) {
 	s := startSite(t)
 	t.Run("install", func(t *testing.T) {
@@ -120,7 +121,7 @@ func TestConfigurationAloneInstallsThePlatform(t *testing.T) {
 	})
 }
 
-// checkInstalledBy a command is all that the chart installs.
+// checkInstalledBy checks that a command installs everything that the chart installs.
 func (s *site) checkInstalledBy(t *testing.T, command string) {
 	t.Helper()
 	for id, o := range template(t, "") {
@@ -169,8 +170,8 @@ func startSite(t *testing.T) *site {
 	return &site{plane: p, registry: path.Join(registry.Host(), mirror), helm: h, reader: reader}
 }
 
-// publish this tree's packages and chart, made for one registry, in another or the same. The packages are without their
-// binaries, which no pod of KWOK's would start.
+// publish builds this tree's packages and chart for the registry madeFor, and pushes them to registry, which may be the same. The packages
+// omit their binaries, because KWOK's pods would not start them.
 func publish(t *testing.T, madeFor, registry string) {
 	t.Helper()
 	for _, version := range versions {
@@ -195,7 +196,7 @@ func push(t *testing.T, a builder.Artifact, err error, registry, name string) {
 	}
 }
 
-// installChart that was published, as it comes.
+// installChart installs the published chart with its default values.
 func (s *site) installChart(t *testing.T) {
 	t.Helper()
 	install := action.NewInstall(s.helm)
@@ -205,7 +206,7 @@ func (s *site) installChart(t *testing.T) {
 	}
 }
 
-// upgradeChart with other values. What the operator wrote into what it installed stays.
+// upgradeChart upgrades the chart with other values. The operator's changes to the installed objects must be preserved.
 func (s *site) upgradeChart(t *testing.T) {
 	t.Helper()
 	c := s.plane.Client()
@@ -233,8 +234,9 @@ func (s *site) upgradeChart(t *testing.T) {
 	})
 }
 
-// touchRevisions so that Crossplane looks at them: it does not watch what an ImageConfig names (crossplane 2.4.0,
-// internal/controller/pkg/runtime/watch.go). What it reads then may be older than the config, so that once may not be enough.
+// touchRevisions updates the package revisions so that Crossplane reconciles them, because it does not watch the objects that an
+// ImageConfig references (crossplane 2.4.0, internal/controller/pkg/runtime/watch.go). Crossplane may then read data that is older than the
+// config, so one call may not be enough.
 func (s *site) touchRevisions(t *testing.T) {
 	t.Helper()
 	revisions := &xppkgv1.ProviderRevisionList{}
@@ -250,7 +252,7 @@ func (s *site) touchRevisions(t *testing.T) {
 	}
 }
 
-// pullChart as Helm does.
+// pullChart pulls the chart as Helm does.
 func (s *site) pullChart(t *testing.T) *chart.Chart {
 	t.Helper()
 	puller, err := helm.NewClient(helm.ClientOptPlainHTTP())
@@ -275,7 +277,7 @@ func (s *site) apply(t *testing.T, objects ...*unstructured.Unstructured) {
 	}
 }
 
-// configuration is what an operator applies.
+// configuration returns the Configuration that an operator applies.
 func configuration(registry, version string) *unstructured.Unstructured {
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "pkg.crossplane.io/v1", "kind": "Configuration", "metadata": map[string]any{"name": "configuration-steading"},
@@ -283,12 +285,12 @@ func configuration(registry, version string) *unstructured.Unstructured {
 	}}
 }
 
-// dependency is what Crossplane calls a package below a path, if it installs it for the Configuration.
+// dependency returns the name that Crossplane gives a package below a path when it installs the package for the Configuration.
 func dependency(repository, name string) string {
 	return strings.ReplaceAll(repository, "/", "-") + "-" + name
 }
 
-// upgrade a package that the Configuration depends on.
+// upgrade upgrades a package that the Configuration depends on.
 func (s *site) upgrade(t *testing.T, pkg client.Object, name string) {
 	t.Helper()
 	const version = "v0.2.0"
@@ -299,7 +301,7 @@ func (s *site) upgrade(t *testing.T, pkg client.Object, name string) {
 	}
 }
 
-// waitHealthy until all packages of that version are installed and healthy.
+// waitHealthy waits until all packages of that version are installed and healthy.
 func (s *site) waitHealthy(t *testing.T, repository, version string) {
 	t.Helper()
 	harness.Eventually(t, "packages of "+version+" are healthy", func(ctx context.Context) error {
@@ -326,7 +328,7 @@ func (s *site) waitHealthy(t *testing.T, repository, version string) {
 	})
 }
 
-// takesWhatItDependsOn is nil when the Configuration's revision of that version is the active one, and healthy.
+// takesWhatItDependsOn returns nil if the Configuration's revision of that version is active and healthy.
 func (s *site) takesWhatItDependsOn(ctx context.Context, version string) error {
 	revisions := &xppkgv1.ConfigurationRevisionList{}
 	if err := s.plane.Client().List(ctx, revisions); err != nil {
@@ -344,7 +346,7 @@ func (s *site) takesWhatItDependsOn(ctx context.Context, version string) error {
 	return errors.New("no revision of the Configuration is active")
 }
 
-// checkFunctionIsCalled by all Compositions, by the name that Crossplane gave it.
+// checkFunctionIsCalled checks that all Compositions call the function by the name that Crossplane gave it.
 func (s *site) checkFunctionIsCalled(t *testing.T) {
 	t.Helper()
 	written, err := filepath.Glob("../../compositions/*.yaml")
@@ -378,7 +380,7 @@ func (s *site) checkFunctionIsCalled(t *testing.T) {
 	})
 }
 
-// deployments of a process.
+// deployments returns the Deployments of a process.
 func (s *site) deployments(ctx context.Context, t *testing.T, process string) []appsv1.Deployment {
 	t.Helper()
 	all := &appsv1.DeploymentList{}
@@ -390,7 +392,7 @@ func (s *site) deployments(ctx context.Context, t *testing.T, process string) []
 	})
 }
 
-// checkProcesses are run as their configs say, whatever Crossplane calls the packages.
+// checkProcesses checks that the processes run as their configs specify, regardless of the names that Crossplane gives the packages.
 func (s *site) checkProcesses(t *testing.T) {
 	t.Helper()
 	for _, p := range processes(t) {
@@ -425,7 +427,7 @@ func (s *site) checkProcesses(t *testing.T) {
 	}
 }
 
-// uninstallPackages when no claim is left. Kinds and processes go with them.
+// uninstallPackages removes the packages, with their kinds and processes, once no claim is left.
 func (s *site) uninstallPackages(t *testing.T, repository string) {
 	t.Helper()
 	c := s.plane.Client()
@@ -474,7 +476,7 @@ func (s *site) uninstallPackages(t *testing.T, repository string) {
 	})
 }
 
-// uninstallChart, and remove the namespaces, which it leaves.
+// uninstallChart uninstalls the chart, and deletes the namespaces that it leaves behind.
 func (s *site) uninstallChart(t *testing.T) {
 	t.Helper()
 	released, err := s.helm.Releases.Last("steading")
@@ -516,7 +518,7 @@ func (s *site) uninstallChart(t *testing.T) {
 	})
 }
 
-// gone is nil when a Get did not find what it looked for.
+// gone returns nil if err is the NotFound error of a Get.
 func gone(err error) error {
 	if err == nil {
 		return errors.New("it is there")

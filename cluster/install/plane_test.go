@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/kubevirt"
 )
 
-// A user of the cluster, as authentication would find him.
+// A user is an authenticated user of the cluster.
 type user struct {
 	name   string
 	groups []string
@@ -30,11 +30,11 @@ type user struct {
 
 var (
 	admin = user{name: "admin", groups: []string{"system:masters"}}
-	// operator is a cluster administrator too, as far as RBAC goes. pureOperator is none.
+	// operator is also a cluster administrator in RBAC. pureOperator is not.
 	operator     = user{name: "opal", groups: []string{"steading:operators"}}
 	pureOperator = user{name: "otto", groups: []string{"steading:operators"}}
 	owner        = user{name: "olga", groups: []string{"acme-admins"}}
-	// argocd may do everything, as far as RBAC goes.
+	// argocd has all RBAC permissions.
 	argocd     = user{name: "argocd"}
 	crossplane = account(local.CrossplaneNamespace, "crossplane")
 	provider   = account("steading-system", "provider-runtime")
@@ -56,24 +56,24 @@ func account(namespace, name string) user {
 	}
 }
 
-// A cluster has what base installs, and the fixtures.
+// A cluster is a control plane with the manifests of base and the fixtures.
 type cluster struct {
 	plane *local.Plane
 }
 
-// as is a client of somebody, by impersonation. What it does is asked for and not done.
+// as returns a client that impersonates a user. Its writes are dry runs.
 func (c *cluster) as(t *testing.T, u user) client.Client {
 	t.Helper()
 	return c.warnedAs(t, u, rest.NoWarnings{})
 }
 
-// warnedAs is like as, and hands on the API server's warnings.
+// warnedAs is like as, but passes the API server's warnings to a handler.
 func (c *cluster) warnedAs(t *testing.T, u user, warnings rest.WarningHandlerWithContext) client.Client {
 	t.Helper()
 	config := c.plane.Config()
 	config.WarningHandlerWithContext = warnings
 	config.Impersonate = rest.ImpersonationConfig{UserName: u.name, Groups: append([]string{"system:authenticated"}, u.groups...)}
-	// With a mapper of its own, each of hundreds of attempts would discover all kinds again.
+	// Share the mapper, or each of the hundreds of attempts would discover all kinds again.
 	cl, err := client.New(config, client.Options{Scheme: testScheme, Mapper: c.plane.Client().RESTMapper()})
 	if err != nil {
 		t.Fatal(err)
@@ -85,14 +85,14 @@ var testScheme = func() *runtime.Scheme {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, runtimev1.AddToScheme, forgejov1.AddToScheme} {
 		if err := add(s); err != nil {
-			panic(err) // Two kinds of one name: a mistake of ours.
+			panic(err) // Two kinds have the same name, which is a programming error.
 		}
 	}
 	return s
 }()
 
-// startCluster starts a plane as an operator would set it up, but for Crossplane, which the tests play. It needs the
-// controllers, which aggregate roles and check the types of policies.
+// startCluster starts a control plane as an operator would set it up, except for Crossplane, which the tests simulate. It needs the
+// Kubernetes controllers, which aggregate roles and type-check policies.
 func startCluster(t *testing.T) *cluster {
 	t.Helper()
 	if testing.Short() {
@@ -135,7 +135,7 @@ func startCluster(t *testing.T) *cluster {
 	return c
 }
 
-// writeStatus of the fixtures that have one: it is a subresource.
+// writeStatus writes the status of the fixtures that have one, because the status is a subresource.
 func (c *cluster) writeStatus(t *testing.T) {
 	t.Helper()
 	for _, o := range read(t, "testdata/fixtures.yaml") {
@@ -154,7 +154,7 @@ func (c *cluster) writeStatus(t *testing.T) {
 	}
 }
 
-// deleteHeld deletes the fixtures that somebody else's finalizer holds.
+// deleteHeld deletes the fixtures whose removal is blocked by a foreign finalizer.
 func (c *cluster) deleteHeld(t *testing.T) {
 	t.Helper()
 	for _, o := range read(t, "testdata/fixtures.yaml") {
@@ -167,7 +167,7 @@ func (c *cluster) deleteHeld(t *testing.T) {
 	}
 }
 
-// claimCRDs are what Crossplane makes of the XRDs.
+// claimCRDs returns the CRDs that Crossplane would generate from the XRDs.
 func claimCRDs(t *testing.T) []*unstructured.Unstructured {
 	t.Helper()
 	xrds, err := filepath.Glob("../../xrds/*.yaml")

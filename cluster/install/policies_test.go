@@ -16,23 +16,23 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// An attempt to do something, without doing it: admission is asked all the same.
+// An attempt is a dry-run request, which still passes through admission.
 type attempt struct {
 	reason string
 	as     user
 	do     try.Deed
-	// want is what the refusal says. Empty: the attempt is accepted.
+	// want is the expected rejection message. If it is empty, the attempt must be accepted.
 	want string
 }
 
-// The words of the attempts.
+// Short names for the actions in attempts.
 var (
 	create, apply, remove, token = try.Create, try.Apply, try.Remove, try.Token
 	change, changeStatus         = try.Change, try.ChangeStatus
 	replace                      = try.Replace
 )
 
-// TestInstalled applies base to a cluster and tries what it lets whom do.
+// TestInstalled applies base to a cluster and tests what each user may do.
 func TestInstalled(t *testing.T) {
 	c := startCluster(t)
 	c.waitEnforced(t, allAttempts())
@@ -47,7 +47,7 @@ func TestInstalled(t *testing.T) {
 	t.Run("tenants after an uninstall and another installation", c.testInstalledAgain)
 }
 
-// testInstalledAgain meets an API server that has stopped watching the policies' ConfigMaps.
+// testInstalledAgain tests a reinstall on an API server that has stopped watching the policies' ConfigMaps.
 func (c *cluster) testInstalledAgain(t *testing.T) {
 	paths := []string{"base/40-reserved-names.yaml", "base/50-refuse-reserved-tenant-names.yaml", "base/50-refuse-platform-tenant-names.yaml"}
 	remove := func(paths ...string) {
@@ -77,7 +77,7 @@ func (c *cluster) testInstalledAgain(t *testing.T) {
 	accepted("globex")
 }
 
-// testPolicies: each policy refuses what it is for and says why, and accepts what is like it and right.
+// testPolicies checks that each policy rejects the requests that it targets with an explanation, and accepts similar valid requests.
 func (c *cluster) testPolicies(t *testing.T) {
 	cases := allAttempts()
 	if missing := slices.DeleteFunc(slices.Sorted(maps.Keys(policies(t))), func(p string) bool { return len(cases[p]) > 0 }); len(missing) > 0 {
@@ -92,7 +92,7 @@ func (c *cluster) testPolicies(t *testing.T) {
 	}
 }
 
-// try an attempt and judge the answer.
+// try runs an attempt and checks the response.
 func (c *cluster) try(t *testing.T, policy string, a attempt) {
 	t.Helper()
 	err := a.do(t.Context(), c.as(t, a.as))
@@ -112,7 +112,7 @@ func (c *cluster) try(t *testing.T, policy string, a attempt) {
 	}
 }
 
-// waitEnforced waits until each policy refuses something: they reach the API server a moment after they are stored.
+// waitEnforced waits until each policy rejects a request, because policies take effect shortly after they are stored.
 func (c *cluster) waitEnforced(t *testing.T, cases map[string]map[string]attempt) {
 	t.Helper()
 	for policy, attempts := range cases {
@@ -131,7 +131,7 @@ func (c *cluster) waitEnforced(t *testing.T, cases map[string]map[string]attempt
 	}
 }
 
-// testOnlyOneRefuses lets all policies only warn. Then each attempt is accepted, with warnings of its own policy alone.
+// testOnlyOneRefuses sets all policies to warn only. Each attempt must then be accepted, with warnings from its own policy only.
 func (c *cluster) testOnlyOneRefuses(t *testing.T) {
 	cases := allAttempts()
 	c.setActions(t, admissionv1.Warn)
@@ -164,7 +164,7 @@ func (w warningPolicies) HandleWarningHeaderWithContext(_ context.Context, _ int
 	}
 }
 
-// setActions says what the bindings of all policies do with a request that fails.
+// setActions sets the validation action of the bindings of all policies.
 func (c *cluster) setActions(t *testing.T, action admissionv1.ValidationAction) {
 	t.Helper()
 	bindings := &admissionv1.ValidatingAdmissionPolicyBindingList{}
@@ -179,7 +179,7 @@ func (c *cluster) setActions(t *testing.T, action admissionv1.ValidationAction) 
 	}
 }
 
-// checkTypes asks what the API server's type checker found.
+// checkTypes checks the results of the API server's type checker.
 func (c *cluster) checkTypes(t *testing.T) {
 	for name := range policies(t) {
 		p := &admissionv1.ValidatingAdmissionPolicy{}

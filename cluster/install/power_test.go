@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// testPower asks the API server who may do what. May and not: "verb resource[.group] namespace/name", "-" for no namespace,
-// "*" for any name.
+// testPower queries the API server for each user's permissions. The allowed and the denied actions are written as "verb resource[.group]
+// namespace/name", with "-" for no namespace and "*" for any name.
 func (c *cluster) testPower(t *testing.T) {
 	cases := map[string]struct {
 		reason   string
@@ -202,7 +202,7 @@ func (c *cluster) allowed(t *testing.T, u user, question string) bool {
 	return r.Status.Allowed
 }
 
-// testGrants tries to hand out power.
+// testGrants tests attempts to grant permissions.
 func (c *cluster) testGrants(t *testing.T) {
 	role := func(name, namespace, rule string) string {
 		return "apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: " + name + ", namespace: " + namespace + "}\nrules: [" + rule + "]"
@@ -241,8 +241,8 @@ func (c *cluster) testGrants(t *testing.T) {
 	}
 }
 
-// testChartsHandOn: a chart gives its own accounts any power that the deployer has, and none that it has not. So what the deployer
-// does not use itself is there for what charts bring along, such as a database's operator.
+// testChartsHandOn checks that a chart can grant its own ServiceAccounts any permission that the deployer has, and no other. Permissions
+// that the deployer does not use itself exist for the workloads that charts install, such as a database operator.
 func (c *cluster) testChartsHandOn(t *testing.T) {
 	chart := c.as(t, deployer)
 	handOn := func(r power.Row, verbs ...string) error {

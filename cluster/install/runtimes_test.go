@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// processes are the packages that bring a process, by their folders.
+// processes returns the folder names of the packages that run a process.
 func processes(t *testing.T) []string {
 	t.Helper()
 	found, err := filepath.Glob("../../package/*/crossplane.yaml")
@@ -37,7 +37,7 @@ func processes(t *testing.T) []string {
 	return all
 }
 
-// runtimeConfig of a process.
+// runtimeConfig returns the DeploymentRuntimeConfig of a process.
 func runtimeConfig(t *testing.T, process string) pkgv1beta1.DeploymentRuntimeConfig {
 	t.Helper()
 	configs := objectsOf[pkgv1beta1.DeploymentRuntimeConfig](t, "runtimes/10-runtime-"+process+".yaml", "DeploymentRuntimeConfig")
@@ -47,7 +47,7 @@ func runtimeConfig(t *testing.T, process string) pkgv1beta1.DeploymentRuntimeCon
 	return configs[0]
 }
 
-// TestEveryPackageRunsAsItsConfigSays: a package that is added runs with a config, found by its image, or not at all.
+// TestEveryPackageRunsAsItsConfigSays checks that every package, including a new one, has a runtime config that is selected by its image.
 func TestEveryPackageRunsAsItsConfigSays(t *testing.T) {
 	images := map[string]string{}
 	for _, i := range objectsOf[pkgv1beta1.ImageConfig](t, "runtimes/20-images.yaml", "ImageConfig") {
@@ -102,15 +102,15 @@ func TestProcessesHaveNoPowerOverTheirNode(t *testing.T) {
 	}
 }
 
-// TestPackagedProvidersHaveTheirPower: Crossplane runs packages in its own namespace, under the account that the config names.
-// What is bound to a provider's account is bound to that one too.
+// TestPackagedProvidersHaveTheirPower checks that every role that is bound to a provider's ServiceAccount is also bound to its packaged
+// ServiceAccount. Crossplane runs packages in its own namespace, under the ServiceAccount that the config names.
 func TestPackagedProvidersHaveTheirPower(t *testing.T) {
 	for provider, least := range map[string]int{names.ProviderRuntime: 5, names.ProviderForgejo: 2, names.ProviderEngine: 2, names.ProviderBackup: 2} {
 		t.Run(provider, func(t *testing.T) { wantBoundTwice(t, provider, least) })
 	}
 }
 
-// wantBoundTwice expects every binding of a provider's account, at least so many, to be of both its accounts.
+// wantBoundTwice checks that a provider has at least least bindings, and that each of them includes both of its ServiceAccounts.
 func wantBoundTwice(t *testing.T, provider string, least int) {
 	t.Helper()
 	config := runtimeConfig(t, provider)
@@ -139,7 +139,7 @@ func wantBoundTwice(t *testing.T, provider string, least int) {
 	}
 }
 
-// TestNetworkPoliciesSelectTheProcesses by labels that their pods have, and open ports that they serve.
+// TestNetworkPoliciesSelectTheProcesses checks that the policies select labels that the pods have, and open ports that the pods serve.
 func TestNetworkPoliciesSelectTheProcesses(t *testing.T) {
 	for _, p := range processes(t) {
 		t.Run(p, func(t *testing.T) {

@@ -19,7 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// runHook does what the chart's Job would, with its account and rights: KWOK runs no pod. test/release runs the Job itself.
+// runHook does the work of the chart's Job, with the Job's ServiceAccount and permissions, because KWOK runs no pods. test/release runs the
+// real Job.
 func (s *site) runHook(t *testing.T, values string, edit func(*setup.Plan)) error {
 	t.Helper()
 	objects, plan := hook(t, s.pullChart(t), withPackages+values)

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/package/setup"
 )
 
-// public is where releases are, which the test cannot reach.
+// public is the release registry, which the test cannot reach.
 const public = "ghcr.io/steading-dev"
 
 func options(registry, version string) builder.Options {
@@ -54,7 +54,7 @@ func TestDefaultImagesHaveAFullVersion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// The others are Steading's own, which get their tags from its version.
+	// The other images are Steading's own, and are tagged with its version.
 	images := regexp.MustCompile(`(?m)Image: ([^{\s]\S*)$`).FindAllStringSubmatch(string(defaults), -1)
 	if len(images) == 0 {
 		t.Fatal("found no default image")
@@ -96,7 +96,7 @@ func TestThePlanNamesWhatTheBuilderPublishes(t *testing.T) {
 
 func TestThePackagesComeOnRequest(t *testing.T) {
 	c := loadChart(t)
-	// Null is what --reuse-values makes of values that an earlier chart lacked.
+	// With --reuse-values, values that an earlier chart did not have are null.
 	for _, values := range []string{"", "{packages: null, settings: null}"} {
 		if objects, _ := hook(t, c, values); len(objects) > 0 {
 			t.Errorf("%q: the chart has a hook", values)

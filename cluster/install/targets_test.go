@@ -7,8 +7,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestTargetsNeedNothingElse: what is installed on the clusters of contexts is the roles that are bound there, and the
-// policies that keep namespaces, hosts, Services and pods, each with its binding.
+// TestTargetsNeedNothingElse checks that the clusters of contexts get the roles that are bound there, and the policies that protect
+// namespaces, hosts, Services and pods, each with its binding.
 func TestTargetsNeedNothingElse(t *testing.T) {
 	targets, err := Targets()
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package machines has what an operator installs on an engine node.
+// Package machines embeds the files that an operator installs on an engine node.
 package machines
 
 import _ "embed" // For the script.

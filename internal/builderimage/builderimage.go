@@ -1,5 +1,5 @@
-// Package builderimage defines how a platform reports that the builders' image does not exist yet. Only the platform of make up does
-// that: it compiles BuildKit when the first builder is created, and the plugin waits for it.
+// Package builderimage defines how a platform reports that the builders' image does not exist yet. Only the local platform that `make up`
+// starts reports this. It compiles BuildKit when the first builder is created, and the plugin waits for it.
 package builderimage
 
 import "encoding/json"

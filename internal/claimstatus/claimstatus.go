@@ -11,12 +11,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Class says how serious a condition that is not true is.
+// A Class is the severity of a condition that is not true.
 type Class int
 
 // The classes of reasons.
 const (
-	Failure Class = iota // Somebody has to act.
+	Failure Class = iota // A user or an operator must act.
 	Wait                 // The condition becomes true by itself.
 	Note                 // The condition is intended or harmless.
 )

@@ -1,5 +1,5 @@
-// Package databases is the catalogue of the databases and other stores that Steading recognizes. The plugin uses it to size a compose
-// service and choose its backup recipe, provider-runtime to build its pod, and provider-backup to dump and restore it.
+// Package databases is the catalog of the databases and other stores that Steading recognizes. The plugin uses it to size a compose service
+// and choose its backup recipe, provider-runtime to build its pod, and provider-backup to dump and restore it.
 package databases
 
 import (
@@ -10,9 +10,10 @@ import (
 
 // An Entry describes one kind of store. Every field is optional.
 type Entry struct {
-	// Images are the last parts of its images' names, so that mirrors match too. Variants only share its entrypoint's behavior.
+	// Images are the last path elements of the store's image names, so that mirrors also match. Variants are images that share only the
+	// entrypoint's behavior.
 	Images, Variants []string
-	// Server is the command that starts it. In OfficialImage, every version passes that command to docker-entrypoint.sh.
+	// Server is the command that starts the store. Every version of OfficialImage passes that command to docker-entrypoint.sh.
 	Server, OfficialImage string
 	// Seeded is true if the entrypoint initializes the data before it starts the server. A change restarts pods.
 	Seeded bool
@@ -20,10 +21,11 @@ type Entry struct {
 	Port  uint16
 	Share steading.ServiceShare
 
-	// Recipe backs it up. Options are those that the recipe takes, and Required those that it needs.
+	// Recipe names the store's backup recipe. Options are the options that the recipe accepts, and Required those that it requires.
 	Recipe            string
 	Options, Required []string
-	// The plugin chooses the recipe from the major version Since, if Data is on a volume and one of the variables in Logins is set.
+	// The plugin chooses the recipe for major version Since or later, if the folder Data is on a volume and one of the variables in Logins
+	// is set.
 	Since  int
 	Data   string
 	Logins []string

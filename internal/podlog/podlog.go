@@ -33,8 +33,8 @@ func ServiceSelector(e *steading.Environment, name string) string {
 // ComponentSelector returns the label selector for the pods of a component.
 func ComponentSelector(name string) string { return labels.Set{names.LabelComponent: name}.String() }
 
-// Best prefers a pod that is not being deleted, then one that belongs to no Job, then a ready one, then the newest. There must be at
-// least one.
+// Best returns the pod whose log to show. It prefers a pod that is not being deleted, then one that belongs to no Job, then a ready one,
+// then the newest. pods must not be empty.
 func Best(pods []corev1.Pod) corev1.Pod {
 	rank := func(p corev1.Pod) int {
 		switch owner := metav1.GetControllerOf(&p); {
@@ -66,7 +66,8 @@ func MainContainer(e *steading.Environment, p *corev1.Pod) string {
 	return cmp.Or(p.Annotations["kubectl.kubernetes.io/default-container"], p.Spec.Containers[0].Name)
 }
 
-// HoldingUp returns the init container that a container waits for, because it runs or has failed. Otherwise it returns the container.
+// HoldingUp returns the running or failed init container that a container is waiting for. If there is none, it returns the container
+// itself.
 func HoldingUp(p *corev1.Pod, container string) string {
 	if Status(p, container).State.Waiting == nil {
 		return container

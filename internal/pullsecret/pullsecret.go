@@ -18,7 +18,7 @@ const DockerHub = "index.docker.io"
 // errNotJSON replaces the decoder's error, which could quote part of the secret.
 var errNotJSON = errors.New(`cannot read the registry credential: .dockerconfigjson is not JSON of the form {"auths": {"<host>": {...}}}`)
 
-// A Login to a registry.
+// A Login is a username and a password for a registry.
 type Login struct{ Username, Password string }
 
 // Logins by host, or host and path: r.example.com, r.example.com/team, *.example.com. A host without an entry is read anonymously.
@@ -37,7 +37,7 @@ func Parse(dockerconfigjson []byte) (Logins, error) {
 		return nil, errNotJSON
 	}
 	logins := Logins{}
-	for _, server := range slices.Sorted(maps.Keys(config.Auths)) { // Two spellings may have one key.
+	for _, server := range slices.Sorted(maps.Keys(config.Auths)) { // Two spellings may normalize to the same key.
 		entry := config.Auths[server]
 		user, password := entry.Username, entry.Password
 		if user == "" || password == "" {
@@ -50,7 +50,7 @@ func Parse(dockerconfigjson []byte) (Logins, error) {
 	return logins, nil
 }
 
-// Over returns l with base's entries for the hosts that l has none for.
+// Over returns l, plus base's entries for the hosts that have no entry in l.
 func (l Logins) Over(base Logins) Logins {
 	merged := Logins{}
 	maps.Copy(merged, base)

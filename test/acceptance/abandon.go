@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testAContextThatIsGoneForGood: what is on a cluster that does not answer any more is kept, and says so, until an operator
-// gives it up.
+// testAContextThatIsGoneForGood checks that the resources on an unreachable cluster are retained, and reported as such, until an operator
+// abandons them.
 func testAContextThatIsGoneForGood(t *testing.T) {
 	suite.NewTenant(t, "lost", steading.TenantSpec{})
 	c := suite.EdgeContext("lost", "edge", harness.BySecret("edge-admin"))
@@ -32,7 +32,7 @@ func testAContextThatIsGoneForGood(t *testing.T) {
 		if err := suite.Edge.Supervisor.Resume(ctx, "kube-apiserver"); err != nil {
 			t.Error(err)
 		}
-		// What was left there, as the operator was told.
+		// Clean up what was left on the cluster, as the operator was instructed.
 		_ = suite.EdgeClient(t).Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "lost-dev"}})
 	})
 	suite.WaitContext(t, c, "unreachable", func(c *steading.Context) bool { return c.Status.Phase == steading.ContextUnreachable })

@@ -22,23 +22,23 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// Numbers of rivals that are created at once, where there is room for one. The quota of a tenant's namespace lets ten in.
+// Numbers of competing environments that are created at once when there is capacity for one. The quota of a tenant's namespace allows ten.
 const few, many = 3, 10
 
-// A scarcity is what a tenant has room for one environment of.
+// A scarcity describes a limit that leaves a tenant capacity for only one environment.
 type scarcity struct {
 	quota steading.Quota
-	// on is the context that has room for it. Nil: it is not about contexts.
+	// on is the context with the limited capacity. It is nil if the limit is not a context's.
 	on *steading.Context
-	// edit what asks for it.
+	// edit changes an environment's spec to request the limited resource.
 	edit func(*steading.EnvironmentSpec)
-	// refusal, as a condition, its reason and the numbers it tells.
+	// The expected rejection: its condition, its reason and the numbers in its message.
 	condition xpv2.ConditionType
 	reason    string
 	parts     []string
 }
 
-// countOf one, by what only is counted.
+// countOf returns a scarcity in which only the number of environments is limited, to one.
 func countOf(tenant string) scarcity {
 	return scarcity{
 		quota:     steading.Quota{MaxEnvironments: new(int32(1))},
@@ -48,7 +48,7 @@ func countOf(tenant string) scarcity {
 	}
 }
 
-// budgetOf one, and a little more.
+// budgetOf returns a scarcity with a budget for slightly more than one environment.
 func budgetOf(tenant string) scarcity {
 	return scarcity{
 		quota:     steading.Quota{MaxEnvironments: new(int32(20)), Total: steading.MustResources("15", "64Gi", "100Gi")},
@@ -60,7 +60,7 @@ func budgetOf(tenant string) scarcity {
 	}
 }
 
-// placesOf a context: one. Of everything else there is enough for all.
+// placesOf returns a scarcity in which a context has capacity for one environment. All other limits are sufficient for all.
 func placesOf(tenant string) scarcity {
 	c := suite.EdgeContext(tenant, "edge", harness.BySecret("edge-admin"))
 	c.Spec.MaxEnvironments = new(int32(1))
@@ -73,7 +73,7 @@ func placesOf(tenant string) scarcity {
 	}
 }
 
-// prepare the tenant, and the context if it is about one.
+// prepare creates the tenant, and the context if there is one.
 func (s scarcity) prepare(t *testing.T, tenant string) {
 	t.Helper()
 	suite.NewTenant(t, tenant, steading.TenantSpec{Quota: s.quota})
@@ -84,7 +84,7 @@ func (s scarcity) prepare(t *testing.T, tenant string) {
 	suite.WaitContext(t, s.on, "running", harness.ContextRunning)
 }
 
-// putAway the context, while its credential is good.
+// putAway deletes the context while its credential is still valid.
 func (s scarcity) putAway(t *testing.T) {
 	t.Helper()
 	if s.on != nil {
@@ -93,16 +93,16 @@ func (s scarcity) putAway(t *testing.T) {
 	}
 }
 
-// A disturbance of the provider while rivals are decided on.
+// A disturbance disrupts the provider while it decides on competing environments.
 type disturbance struct {
 	name, reason string
-	// standby are flags of another provider that runs beside the first. Nil: there is none.
+	// standby holds the flags of a second provider that runs alongside the first. It is nil if there is none.
 	standby []string
-	// meanwhile the environments are created.
+	// meanwhile runs while the environments are created.
 	meanwhile func(t *testing.T)
 }
 
-// standby is the name of the provider beside the first.
+// standby is the name of the second provider.
 const standby = "provider-standby"
 
 var (
@@ -127,8 +127,8 @@ var (
 	}
 )
 
-// testRoomForOne: of several environments that are created at once exactly one is admitted, and the others are told by how much
-// they are too many. That holds when the provider is killed while it decides, and when two providers decide.
+// testRoomForOne checks that exactly one of several concurrently created environments is admitted, and that the others report by how much
+// they exceed the limit. This must also hold when the provider is killed during admission, and when two providers run admission.
 func testRoomForOne(t *testing.T) {
 	const tenant = "roomforone"
 	room := countOf(tenant)
@@ -138,7 +138,7 @@ func testRoomForOne(t *testing.T) {
 	}
 }
 
-// testRoomForOneOfMany meets each kind of room with each disturbance twice. It needs a provider that holds a lease.
+// testRoomForOneOfMany combines each kind of limit with each disturbance twice. It needs a provider that holds a lease.
 func testRoomForOneOfMany(t *testing.T) {
 	rooms := map[string]scarcity{}
 	for name, of := range map[string]func(tenant string) scarcity{"count": countOf, "budget": budgetOf, "places": placesOf} {
@@ -146,7 +146,7 @@ func testRoomForOneOfMany(t *testing.T) {
 		rooms[tenant] = of(tenant)
 		rooms[tenant].prepare(t, tenant)
 	}
-	// The numbers of rooms and disturbances have no common divisor, so every pair comes up.
+	// The numbers of limits and disturbances are coprime, so every combination occurs.
 	tenants, disturbances := slices.Sorted(maps.Keys(rooms)), []disturbance{undisturbed, killed, lostLease, twoDecide}
 	for round := range 2 * len(tenants) * len(disturbances) {
 		d, tenant := disturbances[round%len(disturbances)], tenants[round%len(tenants)]
@@ -157,7 +157,7 @@ func testRoomForOneOfMany(t *testing.T) {
 	}
 }
 
-// round in which the rivals for a tenant's room are created at once.
+// round runs one round, in which the competing environments of a tenant are created at once.
 func (d disturbance) round(t *testing.T, round, rivals int, tenant string, s scarcity) {
 	t.Helper()
 	t.Log(d.reason)
@@ -175,11 +175,11 @@ func (d disturbance) round(t *testing.T, round, rivals int, tenant string, s sca
 	clearField(t, es)
 }
 
-// takesOver is how long a provider that does not lead may take to notice that nobody does, with room to spare.
+// takesOver is a generous limit for how long a standby provider may take to detect that there is no leader.
 const takesOver = time.Minute
 
-// hang the provider that leads until the other one does. On a busy machine it may have lost its lease by itself before; then it is
-// the other one that leads, and hangs.
+// hang suspends the leading provider until the other one becomes the leader. On a busy machine the leader may already have lost its lease.
+// In that case the other provider is the leader, and is suspended instead.
 func hang(t *testing.T, leader, other string) {
 	t.Helper()
 	before := leaseHolder(t)
@@ -191,7 +191,7 @@ func hang(t *testing.T, leader, other string) {
 	t.Errorf("whoever hangs, the lease is still held by %s", before)
 }
 
-// hangs a provider until another one than before leads, or until it is clear that it does not lead itself.
+// hangs suspends a provider until the leader differs from before, or until it is clear that this provider is not the leader.
 func hangs(t *testing.T, name, before string) bool {
 	t.Helper()
 	pid := suite.Plane.Supervisor.Pid(name)
@@ -221,7 +221,7 @@ func leaseHolder(t *testing.T) string {
 	return *l.Spec.HolderIdentity
 }
 
-// compete creates the rivals at once.
+// compete creates the competing environments concurrently.
 func (s scarcity) compete(t *testing.T, tenant string, round, rivals int) []*steading.Environment {
 	t.Helper()
 	es := make([]*steading.Environment, rivals)
@@ -239,7 +239,8 @@ func (s scarcity) compete(t *testing.T, tenant string, round, rivals int) []*ste
 	return es
 }
 
-// wantOne waits until all are decided on, and expects one grant, in the claims, the Placements and the Ledger.
+// wantOne waits until admission has decided on all environments, and expects exactly one grant in the claims, the Placements and the
+// Ledger.
 func (s scarcity) wantOne(t *testing.T, tenant string, es []*steading.Environment) {
 	t.Helper()
 	admitted := 0
@@ -272,7 +273,7 @@ func isAdmitted(e *steading.Environment) bool {
 	return status == "True"
 }
 
-// clearField for the next round. The refused ones go first, so that none of them is admitted.
+// clearField deletes the environments before the next round. It deletes the rejected ones first, so that none of them is admitted.
 func clearField(t *testing.T, es []*steading.Environment) {
 	t.Helper()
 	for _, admitted := range []bool{false, true} {

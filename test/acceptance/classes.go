@@ -25,7 +25,7 @@ import (
 
 const gpu = "nvidia.com/gpu"
 
-// modelTemplate has a hook, and a server with a volume and a GPU. It knows nothing of classes.
+// modelTemplate has a hook, and a server with a volume and a GPU. It has no settings for classes.
 const modelTemplate = `apiVersion: batch/v1
 kind: Job
 metadata: {name: download, annotations: {helm.sh/hook: pre-install}}
@@ -46,7 +46,7 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `
 
-// poolNode is a simulated node that only pods with a toleration for its pool run on.
+// poolNode returns a simulated node that runs only pods with a toleration for its pool.
 func poolNode(pool string, gpus int64) *corev1.Node {
 	room := corev1.ResourceList{
 		corev1.ResourceCPU: resource.MustParse("64"), corev1.ResourceMemory: resource.MustParse("256Gi"),
@@ -63,7 +63,7 @@ func poolNode(pool string, gpus int64) *corev1.Node {
 	}
 }
 
-// sandboxRuntime has an overhead, and brings its pods to the pool sandbox by itself, as gVisor's does on GKE.
+// sandboxRuntime returns a RuntimeClass that has an overhead and schedules its pods onto the pool sandbox, like gVisor's on GKE.
 func sandboxRuntime() *nodev1.RuntimeClass {
 	return &nodev1.RuntimeClass{
 		ObjectMeta: metav1.ObjectMeta{Name: "sandbox"}, Handler: "runsc",
@@ -133,7 +133,7 @@ func setState(t *testing.T, e *steading.Environment, state steading.EnvironmentS
 	suite.WaitFor(t, e, string(state), func(e *steading.Environment) bool { return harness.Ready(e) && string(e.Status.Power) == string(state) })
 }
 
-// wantPodsOn waits until a namespace has that many pods, all on one node, and returns them.
+// wantPodsOn waits until a namespace has n pods, all on the given node, and returns them.
 func wantPodsOn(t *testing.T, namespace, node string, n int) (pods []corev1.Pod) {
 	t.Helper()
 	harness.Eventually(t, "pods on node "+node, func(context.Context) error {
@@ -207,7 +207,8 @@ func testGPUs(t *testing.T) {
 	}
 }
 
-// wantTheClassToHold makes what a chart's program might, in an environment whose GPUs are all in use.
+// wantTheClassToHold creates the objects that a chart's workload might create, in an environment whose GPUs are all in use, and expects the
+// class to be enforced.
 func wantTheClassToHold(t *testing.T, namespace string) {
 	t.Helper()
 	meta, kube := metav1.ObjectMeta{Namespace: namespace, Name: "later"}, client.NewDryRunClient(suite.Admin)
@@ -308,7 +309,7 @@ func testAllowedImagesForAllPods(t *testing.T) {
 			return harness.Ready(e) && slices.Equal(e.Status.UnlistedImages, unlisted)
 		})
 	}
-	// answers waits until the cluster accepts or refuses a pod with an unlisted image.
+	// answers waits until the cluster accepts or rejects a pod with an unlisted image.
 	answers := func(refuses bool) {
 		t.Helper()
 		harness.Eventually(t, fmt.Sprint("an unlisted image is refused: ", refuses), func(ctx context.Context) error {

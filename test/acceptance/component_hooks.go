@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// commonTemplate has what public charts have: a migration, a monitor, a binding without its Role, and no limits.
+// commonTemplate has typical features of public charts: a migration, a monitor, a binding without its Role, and no limits.
 const commonTemplate = `apiVersion: batch/v1
 kind: Job
 metadata: {name: migrate, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}

@@ -21,15 +21,15 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// sharedTemplate makes an object whose name is the same for every component.
+// sharedTemplate creates an object whose name is the same for every component.
 const sharedTemplate = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: shared}
 data: {of: {{ .Release.Name | quote }}}
 `
 
-// testComponentsOfOneObject: of two components whose charts make an object of one name the first has it. The other is told
-// so, however far it had come with its install, and takes nothing of it when it goes.
+// testComponentsOfOneObject checks that when the charts of two components create an object with the same name, the first one owns it. The
+// second reports the conflict, however far its installation got, and leaves the object intact when it is removed.
 func testComponentsOfOneObject(t *testing.T) {
 	pushComponent(t, "sharing", "1.0.0", sharedTemplate)
 	suite.NewTenant(t, "compshare", steading.TenantSpec{})
@@ -62,8 +62,8 @@ func wantShared(t *testing.T) {
 	}
 }
 
-// loseRace writes the record that Helm leaves of an install that found nothing of the name before it began, and something
-// when it came to make it.
+// loseRace writes the Helm release record of an installation that lost a race: the object did not exist at the initial check, but did when
+// Helm tried to create it.
 func loseRace(t *testing.T, namespace, release string, id runtimev1.Identity) {
 	t.Helper()
 	cs, err := kubernetes.NewForConfig(suite.Plane.Config())

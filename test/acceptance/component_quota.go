@@ -26,8 +26,9 @@ spec:
         resources: {limits: {cpu: {{ .Values.cpu | default "100m" | quote }}, memory: 128Mi}}
 `
 
-// testStatefulSetOverQuota: what a claim's own values need is refused beforehand, but values that it refers to are seen by
-// nobody but the chart. What the quota then refuses a StatefulSet is said in its words, and it goes on when they are mended.
+// testStatefulSetOverQuota covers values that a claim only refers to. Unlike inline values, these are not checked in advance, because only
+// the chart sees them. When the quota rejects the StatefulSet's pods, the status shows the quota's message, and the deployment continues
+// once the values are fixed.
 func testStatefulSetOverQuota(t *testing.T) {
 	pushComponent(t, "stateful", "1.0.0", statefulTemplate)
 	suite.NewTenant(t, "compquota", steading.TenantSpec{})

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// component of the tests: what it is told ends up in a ConfigMap, and a pod runs beside it.
+// componentTemplate is the tests' component. It writes its values to a ConfigMap, and runs a pod.
 const componentTemplate = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: {{ .Release.Name }}}
@@ -46,7 +46,7 @@ spec:
   jobTemplate: {spec: {template: {spec: {restartPolicy: Never, containers: [{name: job, image: example.com/job:1, resources: {limits: {cpu: 50m, memory: 64Mi}}}]}}}}
 `
 
-// pushComponent publishes a chart where the operator allows components to come from.
+// pushComponent publishes a chart to a repository that the operator allows for components.
 func pushComponent(t *testing.T, name, version, template string) {
 	t.Helper()
 	harness.PushChart(t, suite.Registry.Host()+"/steading-dev/components/"+name, name, version, template)
@@ -60,13 +60,13 @@ func componentOf(name, chart, version, values string, from ...steading.ValuesFro
 	return c
 }
 
-// told is what a component's values came out as.
+// told returns a component's rendered values.
 func told(t *testing.T, namespace, release string) map[string]string {
 	t.Helper()
 	return harness.Get(t, suite, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: release}}).Data
 }
 
-// stateOf a component of an environment.
+// stateOf returns the status of an environment's component.
 func stateOf(e *steading.Environment, name string) steading.ComponentStatus {
 	for _, c := range e.Status.Components {
 		if c.Name == name {
@@ -76,7 +76,7 @@ func stateOf(e *steading.Environment, name string) steading.ComponentStatus {
 	return steading.ComponentStatus{}
 }
 
-// waitTold waits until a component's release has come out as these values.
+// waitTold waits until a component's rendered values have the wanted value at key.
 func waitTold(t *testing.T, namespace, release, key, want string) {
 	t.Helper()
 	harness.Eventually(t, release+" is told "+want, func(ctx context.Context) error {
@@ -91,8 +91,9 @@ func waitTold(t *testing.T, namespace, release, key, want string) {
 	})
 }
 
-// testComponent: a component comes up beside the runtime, with the claim's values over those that it refers to, in order. A
-// change of what it refers to reaches it at once, and what is missing or broken is said and leaves what runs.
+// testComponent checks that a component starts alongside the runtime, with the claim's values overriding the referenced values, in order. A
+// change to a referenced object is applied immediately. A missing or invalid reference is reported, and does not affect the running
+// release.
 func testComponent(t *testing.T) {
 	pushComponent(t, "plain", "1.0.0", componentTemplate)
 	suite.NewTenant(t, "comp", steading.TenantSpec{})
@@ -145,7 +146,7 @@ func testComponent(t *testing.T) {
 	suite.WantUsage(t, uid, runtimev1.TransitionProvisioned, runtimev1.TransitionDeleted)
 }
 
-// wantUnusable waits until the environment says why its component's values cannot be used, while both go on serving.
+// wantUnusable waits until the environment reports why its component's values cannot be used, while both keep serving.
 func wantUnusable(t *testing.T, e *steading.Environment, says string) {
 	t.Helper()
 	suite.WaitFor(t, e, "values unusable: "+says, func(e *steading.Environment) bool {
@@ -160,7 +161,8 @@ func deploymentNamed(t *testing.T, namespace, name string) *appsv1.Deployment {
 	return harness.Get(t, suite, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})
 }
 
-// testComponentsStopAndStart with their environment, are removed without it, and are no usage of their own.
+// testComponentsStopAndStart checks that components stop and start with their environment, can be removed independently, and record no
+// usage of their own.
 func testComponentsStopAndStart(t *testing.T) {
 	pushComponent(t, "power", "1.0.0", componentTemplate)
 	suite.NewTenant(t, "compower", steading.TenantSpec{})
@@ -203,7 +205,8 @@ func cronJob(t *testing.T, namespace, name string) *batchv1.CronJob {
 	return harness.Get(t, suite, &batchv1.CronJob{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}})
 }
 
-// testComponentsRefused: what is not there, not allowed, or does not fit is refused with what to do, and leaves what runs.
+// testComponentsRefused checks that a component that does not exist, is not allowed, or does not fit is rejected with a remedy, without
+// affecting the running ones.
 func testComponentsRefused(t *testing.T) {
 	pushComponent(t, "known", "1.0.0", componentTemplate)
 	harness.PushChart(t, suite.Registry.Host()+"/elsewhere/secretly", "secretly", "1.0.0", componentTemplate)
@@ -248,7 +251,7 @@ func testComponentsRefused(t *testing.T) {
 	})
 }
 
-// testComponentUpgradeRollsBack: a version that the cluster does not take is undone, and the one before serves.
+// testComponentUpgradeRollsBack checks that a version that the cluster rejects is rolled back, and that the previous version keeps serving.
 func testComponentUpgradeRollsBack(t *testing.T) {
 	pushComponent(t, "upgraded", "1.0.0", componentTemplate)
 	pushComponent(t, "upgraded", "1.1.0", strings.Replace(componentTemplate, `"nothing"`, `"better"`, 1)+"---\napiVersion: v1\nkind: ConfigMap\nmetadata: {name: Not_A_Name}\n")
@@ -277,8 +280,8 @@ func testComponentUpgradeRollsBack(t *testing.T) {
 	waitTold(t, "compup-dev", "compup-db", "told", "best")
 }
 
-// testComponentRollbackLeavesNothing of a version that the cluster took in part: neither what was added to an object that the
-// version before has, nor an object that it has not.
+// testComponentRollbackLeavesNothing checks that the rollback of a partially applied version removes both the fields added to existing
+// objects and the new objects.
 func testComponentRollbackLeavesNothing(t *testing.T) {
 	const more = `---
 apiVersion: apps/v1
@@ -291,7 +294,7 @@ spec:
     spec: {containers: [{name: more, image: example.com/more:1, resources: {limits: {cpu: 50m, memory: 64Mi}}}]}
 `
 	pushComponent(t, "halfway", "1.0.0", componentTemplate)
-	// The CronJob comes last, and is refused.
+	// The CronJob is applied last, and is rejected.
 	pushComponent(t, "halfway", "1.1.0", strings.NewReplacer(
 		"        resources: {limits: {cpu: {{", `        env: [{name: ADDED, value: "1"}]`+"\n        resources: {limits: {cpu: {{",
 		"0 0 1 1 *", "no schedule",

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testEnvironmentOnAContext: an environment that names a context runs there, and both go without a trace.
+// testEnvironmentOnAContext checks that an environment that names a context runs there, and that deleting both leaves nothing behind.
 func testEnvironmentOnAContext(t *testing.T) {
 	suite.NewTenant(t, "ctx", steading.TenantSpec{})
 	edge := suite.EdgeClient(t)
@@ -61,7 +61,7 @@ func testEnvironmentOnAContext(t *testing.T) {
 	suite.WantNotGuardedFor(t, "ctx-edge")
 }
 
-// testContextSaysWhatIsWrong: each mistake has its reason, and no environment is placed.
+// testContextSaysWhatIsWrong checks that each misconfiguration of a context has its own reason, and that no environment is placed.
 func testContextSaysWhatIsWrong(t *testing.T) {
 	suite.NewTenant(t, "wrong", steading.TenantSpec{})
 	suite.Create(t, harness.TokenSecret("wrong", "good", suite.EdgeToken(t, "wrong-admin")), harness.TokenSecret("wrong", "bad", "no-token"),
@@ -98,7 +98,7 @@ func testContextSaysWhatIsWrong(t *testing.T) {
 	})
 }
 
-// testTenantDeletedAtOnce: everything that a tenant has is deleted in one moment, in no order.
+// testTenantDeletedAtOnce deletes all of a tenant's objects at the same time, in no particular order.
 func testTenantDeletedAtOnce(t *testing.T) {
 	x := suite.NewTenant(t, "atonce", steading.TenantSpec{})
 	s := harness.TokenSecret("atonce", "edge-admin", suite.EdgeToken(t, "atonce-admin"))
@@ -125,7 +125,7 @@ func testTenantDeletedAtOnce(t *testing.T) {
 	}
 }
 
-// testContextComesAndGoes: that a cluster died is seen without polling, and so is that it came back.
+// testContextComesAndGoes checks that a cluster's outage and its recovery are both detected without polling.
 func testContextComesAndGoes(t *testing.T) {
 	suite.NewTenant(t, "comes", steading.TenantSpec{})
 	c := suite.EdgeContext("comes", "edge", harness.BySecret("edge-admin"))

@@ -19,11 +19,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// held is a finalizer that nobody but the test takes away.
+// held is a finalizer that only the test removes.
 const held = "example.com/held"
 
-// testDeletionSaysWhatBlocksIt: whatever holds up a namespace is named on the claim, and deletion goes on as soon as it is
-// out of the way.
+// testDeletionSaysWhatBlocksIt checks that the claim names whatever blocks the deletion of its namespace, and that the deletion continues
+// as soon as the blocker is removed.
 func testDeletionSaysWhatBlocksIt(t *testing.T) {
 	suite.NewTenant(t, "blocked", steading.TenantSpec{})
 	cases := map[string]struct {
@@ -71,7 +71,7 @@ func testDeletionSaysWhatBlocksIt(t *testing.T) {
 	}
 }
 
-// hold an object by a finalizer, making it if it does not exist, and let it go when the test is over.
+// hold adds a finalizer to an object, creating the object if necessary, and removes the finalizer when the test ends.
 func hold(t *testing.T, o client.Object) {
 	t.Helper()
 	harness.Eventually(t, "hold "+o.GetName(), func(ctx context.Context) error {
@@ -92,7 +92,7 @@ func hold(t *testing.T, o client.Object) {
 	})
 }
 
-// letGo of an object that is held.
+// letGo removes the finalizer that [hold] added.
 func letGo(t *testing.T, o client.Object) {
 	t.Helper()
 	harness.Change(t, suite, o, func(o client.Object) { controllerutil.RemoveFinalizer(o, held) })
@@ -116,7 +116,7 @@ func wantEvent(t *testing.T, claim client.Object, reason string, parts ...string
 	})
 }
 
-// eventsOn a claim, oldest first.
+// eventsOn returns a claim's events, oldest first.
 func eventsOn(ctx context.Context, t *testing.T, claim client.Object) []corev1.Event {
 	t.Helper()
 	all := &corev1.EventList{}
@@ -136,15 +136,15 @@ func lines(events []corev1.Event) string {
 	return b.String()
 }
 
-// testDeletionAtEveryStage: an environment that never came to run goes like one that did, and leaves no more behind.
+// testDeletionAtEveryStage checks that an environment that never ran is deleted as completely as one that did.
 func testDeletionAtEveryStage(t *testing.T) {
 	suite.NewTenant(t, "stage", steading.TenantSpec{})
 	cases := map[string]struct {
 		reason string
 		edit   func(*steading.EnvironmentSpec)
-		// until the environment is deleted.
+		// until is the state at which the environment is deleted.
 		until func(*steading.Environment) bool
-		// seen are usage events besides Deleted, if any.
+		// seen are the expected usage events other than Deleted, if any.
 		seen []runtimev1.Transition
 	}{
 		"record": {
@@ -204,12 +204,12 @@ func phase(want steading.EnvironmentPhase) func(*steading.Environment) bool {
 	return func(e *steading.Environment) bool { return e.Status.Phase == want }
 }
 
-// refused for a reason, and with numbers or names that say why.
+// refused returns a predicate for an environment that admission rejected with the given reason, and with the given parts in the message.
 func refused(reason any, parts ...string) func(*steading.Environment) bool {
 	return refusedBy(steading.ConditionAdmitted, reason, parts...)
 }
 
-// refusedBy is that by a condition, which is false for the reason.
+// refusedBy is like [refused], for the given condition, which must be false with that reason.
 func refusedBy(condition xpv2.ConditionType, reason any, parts ...string) func(*steading.Environment) bool {
 	return func(e *steading.Environment) bool {
 		status, r, message := harness.Condition(e, string(condition))
@@ -217,7 +217,7 @@ func refusedBy(condition xpv2.ConditionType, reason any, parts ...string) func(*
 	}
 }
 
-// exists reports whether a managed resource does.
+// exists reports whether a managed resource exists.
 func exists(t *testing.T, o client.Object, name string) bool {
 	t.Helper()
 	err := suite.Admin.Get(t.Context(), client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, o)
@@ -227,7 +227,7 @@ func exists(t *testing.T, o client.Object, name string) bool {
 	return err == nil
 }
 
-// wantPaired expects that what was provisioned once was deleted once, and what was not was not.
+// wantPaired expects one deletion to be recorded if the environment was provisioned, and none otherwise.
 func wantPaired(t *testing.T, uid string) {
 	t.Helper()
 	events := &runtimev1.UsageEventList{}

@@ -1,2 +1,3 @@
-// Package acceptance has the stories of tenants, environments, components and contexts: claims go in, and status comes out.
+// Package acceptance contains the end-to-end tests of tenants, environments, components and contexts. They create claims and check the
+// resulting status.
 package acceptance

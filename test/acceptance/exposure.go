@@ -31,8 +31,9 @@ func condition(kind, status, reason string) func(*steading.Environment) bool {
 	}
 }
 
-// testEnvironmentExposed: an environment on a context is reached at the context's address, by names and with a certificate
-// that are made on the control plane, whose operators come late and go early. Nothing of that holds up the environment.
+// testEnvironmentExposed checks that an environment on a context is reachable at the context's IP address, with DNS names and a certificate
+// that are created on the control plane. The operators for those are installed late and removed early, which must not block the
+// environment.
 func testEnvironmentExposed(t *testing.T) {
 	suite.NewTenant(t, "shown", steading.TenantSpec{})
 	c := suite.EdgeContext("shown", "edge", harness.BySecret("edge-admin"))
@@ -94,7 +95,7 @@ func wantOwnPort(t *testing.T, e *steading.Environment) {
 	}
 }
 
-// wantGoneWithoutOperator deletes an environment that is exposed, and whose operator is gone: external-dns is, with its kind.
+// wantGoneWithoutOperator deletes an exposed environment after external-dns and its CRD have been removed.
 func wantGoneWithoutOperator(t *testing.T, dns *edgeoperators.DNS) {
 	t.Helper()
 	e := harness.Environment("shown", "late")
@@ -140,7 +141,7 @@ func startOperators(t *testing.T) (*edgeoperators.DNS, *edgeoperators.CertManage
 	return dns, certs
 }
 
-// wantNotExposed expects names, certificate and route to be gone, and the environment to run on.
+// wantNotExposed expects the DNS names, the certificate and the route to be gone, and the environment to keep running.
 func wantNotExposed(t *testing.T, dns *edgeoperators.DNS, uid string) {
 	t.Helper()
 	edge := suite.EdgeClient(t)

@@ -17,13 +17,14 @@ import (
 )
 
 const (
-	// quiet is how long nothing may change once all is ready. Crossplane polls in that time, and so does what is not ready.
+	// quiet is how long nothing may change once everything is ready. Crossplane polls during that time, and so do the controllers of
+	// unready resources.
 	quiet = time.Minute
-	// settled is how long nothing has changed when what the last event brought about is over.
+	// settled is the time without changes after which the effects of the last event are considered complete.
 	settled = 10 * time.Second
 )
 
-// testIdle: once everything of a tenant is as it was asked for, nothing of it is written any more, by nobody.
+// testIdle checks that once a tenant's objects have reached their desired state, no controller writes to them.
 func testIdle(t *testing.T) {
 	suite.NewTenant(t, "idle", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "ann"}}})
 	for name, edit := range map[string]func(*steading.EnvironmentSpec){
@@ -54,7 +55,7 @@ func testIdle(t *testing.T) {
 	}
 }
 
-// ofTenant are the resource versions of all that a tenant has: what is in its namespaces, and what carries its name in a label.
+// ofTenant returns the resource versions of all of a tenant's objects: those in its namespaces, and those with its name in a label.
 func ofTenant(t *testing.T, tenant string) map[string]string {
 	t.Helper()
 	all, err := versions.Of(t.Context(), suite.Plane.Config(), func(_ schema.GroupKind, o metav1.Object) bool { return belongs(o, tenant) })

@@ -11,18 +11,18 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A life is one environment from its claim to its deletion. Its steps run in order.
+// A life follows one environment from its creation to its deletion. Its steps run in order.
 type life struct {
 	tenant *steading.Tenant
 	e      *steading.Environment
-	// uid is that of the composite, and volume that of the home's claim.
+	// uid is the composite's UID, and volume is the UID of the home's volume claim.
 	uid, volume string
-	// usage is what has to be recorded so far.
+	// usage lists the transitions that must have been recorded so far.
 	usage []runtimev1.Transition
 }
 
-// testLife is the main job: an environment runs in a bounded namespace, follows each change by one action of Helm, and leaves
-// nothing behind but the record of its usage.
+// testLife covers the main use case: an environment runs in a namespace with a quota, applies each change with one Helm action, and leaves
+// only its usage record behind.
 func testLife(t *testing.T) {
 	l := &life{e: harness.Environment("life", "dev")}
 	l.tenant = suite.NewTenant(t, "life", steading.TenantSpec{Owners: []steading.Subject{{Kind: "Group", Name: "life-owners"}}})
@@ -101,7 +101,7 @@ func (l *life) upgradeAndResize(t *testing.T) {
 	suite.WantUsage(t, l.uid, l.usage...)
 }
 
-// askForTooMuch is refused, and the environment runs on as it is.
+// askForTooMuch requests a size that is rejected, and expects the environment to keep running unchanged.
 func (l *life) askForTooMuch(t *testing.T) {
 	pod := podsIn(t, "life-dev")[0].UID
 	harness.Change(t, suite, l.e, func(e *steading.Environment) { e.Spec.Size = steading.MustResources("17", "16Gi", "60Gi") })
@@ -121,7 +121,7 @@ func (l *life) delete(t *testing.T) {
 	suite.WantUsage(t, l.uid, append(l.usage, runtimev1.TransitionDeleted)...)
 }
 
-// wantOneMore expects that the last change made one usage event and one revision of Helm, and kept the volume.
+// wantOneMore expects that the last change created one usage event and one Helm revision, and kept the volume.
 func (l *life) wantOneMore(t *testing.T, transition runtimev1.Transition) {
 	t.Helper()
 	l.usage = append(l.usage, transition)

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// wantRevisions expects Helm to have acted that often, which is once for each change.
+// wantRevisions expects the given number of Helm revisions, one for each change.
 func wantRevisions(t *testing.T, namespace string, want int) {
 	t.Helper()
 	secrets := &corev1.SecretList{}
@@ -41,7 +41,7 @@ func wantRevisions(t *testing.T, namespace string, want int) {
 	}
 }
 
-// claimOf is the identity of the one volume claim in a namespace.
+// claimOf returns the UID of the only volume claim in a namespace.
 func claimOf(t *testing.T, namespace string) string {
 	t.Helper()
 	claims := &corev1.PersistentVolumeClaimList{}
@@ -51,7 +51,7 @@ func claimOf(t *testing.T, namespace string) string {
 	return string(claims.Items[0].UID)
 }
 
-// deploymentOf is the runtime's, in a namespace that is called after tenant and environment.
+// deploymentOf returns the runtime's Deployment in a namespace that is named after the tenant and the environment.
 func deploymentOf(t *testing.T, namespace string) *appsv1.Deployment {
 	t.Helper()
 	tenant, _, _ := strings.Cut(namespace, "-")
@@ -90,7 +90,7 @@ func wantBounded(t *testing.T, namespace string, e *steading.Environment) {
 	}
 }
 
-// servesVersion reports whether the one pod that is left is ready and of a version.
+// servesVersion reports whether the only remaining pod is ready and runs the given version.
 func servesVersion(t *testing.T, namespace, version string) bool {
 	t.Helper()
 	pods := podsIn(t, namespace)

@@ -18,10 +18,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// zonal names a class, its pool of nodes, and its storage class, whose volumes belong to a zone. No other story's pods run there.
+// zonal names a class, its node pool, and its storage class, whose volumes belong to a zone. No other test's pods run there.
 const zonal = "zonal"
 
-// zonalNode has room for that many pods. The scheduler prefers a node with room for one.
+// zonalNode returns a node with capacity for the given number of pods. The scheduler prefers a node with capacity for one.
 func zonalNode(name, zone string, pods int64) *corev1.Node {
 	n := poolNode(zonal, 0)
 	n.Name = name
@@ -60,8 +60,8 @@ func addNodes(t *testing.T, nodes ...*corev1.Node) {
 	}
 }
 
-// startBesideAFullNode starts a stack of three whose first pod takes a node with room for one, after kubernetes/autoscaler#5238. The stack
-// has to end up on the node that it returns, in the zone of its home.
+// startBesideAFullNode starts a stack of three pods, the first of which lands on a node with capacity for one, as in
+// kubernetes/autoscaler#5238. The stack must end up on the returned node, in the zone of its home.
 func startBesideAFullNode(t *testing.T, tenant string) (*steading.Environment, *corev1.Node) {
 	t.Helper()
 	roomy := zonalNode(tenant+"-roomy", "a", 110)
@@ -136,7 +136,7 @@ func testStackOutlivesItsNodes(t *testing.T) {
 	wantPodsOn(t, namespace, first.Name, 3)
 }
 
-// drainSlowly lets a node's pods end only once the scheduler has refused their successors, as in kubernetes/kubernetes#141354.
+// drainSlowly lets a node's pods terminate only after the scheduler has rejected their replacements, as in kubernetes/kubernetes#141354.
 func drainSlowly(t *testing.T, n *corev1.Node, namespace string) {
 	t.Helper()
 	harness.Change(t, suite, n, func(n *corev1.Node) { n.Spec.Unschedulable = true })

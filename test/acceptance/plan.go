@@ -10,7 +10,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testPlanned says what would happen, by the rules of admission, and composes nothing; on what runs it changes nothing.
+// testPlanned checks that a planned environment reports what admission would decide and composes nothing, and that planning does not change
+// a running environment.
 func testPlanned(t *testing.T) {
 	suite.NewTenant(t, "plans", steading.TenantSpec{})
 	e, no := harness.Environment("plans", "dev"), harness.Environment("plans", "huge")

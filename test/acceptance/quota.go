@@ -7,8 +7,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testQuotaRaised admits what was refused without anybody touching it, as far as the new quota goes, and tells the others the
-// new numbers.
+// testQuotaRaised checks that raising the quota automatically admits as many rejected environments as fit, and updates the numbers in the
+// others' messages.
 func testQuotaRaised(t *testing.T) {
 	s := countOf("raised")
 	x := suite.NewTenant(t, "raised", steading.TenantSpec{Quota: s.quota})
@@ -46,8 +46,8 @@ func testQuotaRaised(t *testing.T) {
 	})
 }
 
-// testQuotaLowered below what is in use stops nothing that runs and keeps it from no new version, but refuses what comes
-// next: another environment, or more for this one.
+// testQuotaLowered checks that lowering the quota below the current use neither stops a running environment nor blocks its new versions,
+// but rejects a new environment or a larger size.
 func testQuotaLowered(t *testing.T) {
 	x := suite.NewTenant(t, "lowered", steading.TenantSpec{})
 	e, r := harness.Environment("lowered", "dev"), harness.Environment("lowered", "laptop")

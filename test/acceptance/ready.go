@@ -17,7 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// testReadyDoesNotGoBack is for crossplane#7062. It sees every version of a burst of composites, from which claims copy their status.
+// testReadyDoesNotGoBack is a regression test for crossplane#7062. It observes every version of a burst of composites, from which claims
+// copy their status.
 func testReadyDoesNotGoBack(t *testing.T) {
 	const burst = 12
 	suite.NewTenant(t, "once", steading.TenantSpec{Quota: steading.Quota{

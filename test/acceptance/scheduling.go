@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testQuotaExceeded: where somebody else took what the runtime needs, the claim says what the quota said. It is not rolled back
-// to not running: with that out of the way the runtime comes up.
+// testQuotaExceeded checks that the claim shows the quota's message when another pod uses the resources that the runtime needs. The release
+// is not rolled back to a stopped state, so the runtime starts once that pod is removed.
 func testQuotaExceeded(t *testing.T) {
 	suite.NewTenant(t, "tight", steading.TenantSpec{})
 	e := harness.Environment("tight", "dev")
@@ -36,7 +36,7 @@ func testQuotaExceeded(t *testing.T) {
 	suite.WaitFor(t, e, "started", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.Power == steading.PowerRunning })
 }
 
-// smallPod that an operator runs in an environment's namespace.
+// smallPod returns a pod that an operator runs in an environment's namespace.
 func smallPod(namespace string) *corev1.Pod {
 	return &corev1.Pod{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "second"},
@@ -49,8 +49,8 @@ func smallPod(namespace string) *corev1.Pod {
 	}
 }
 
-// testUnschedulable: no node takes the pod, the claim says so in the scheduler's words, and it runs as soon as one does. No
-// other test runs meanwhile, since there is one node for all.
+// testUnschedulable checks that the claim shows the scheduler's message when no node can run the pod, and that the pod runs as soon as a
+// node can. It must run alone, because all tests share one node.
 func testUnschedulable(t *testing.T) {
 	suite.NewTenant(t, "nonode", steading.TenantSpec{})
 	cordon(t, true)

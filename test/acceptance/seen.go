@@ -16,10 +16,10 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// ageOf an object, at the end of a line, and what widens its column.
+// ageOf matches an object's age at the end of a line, with the column's padding.
 var ageOf = regexp.MustCompile(`(?m)[0-9]+[smhd]([0-9]+[smhd])?[ ]*$`)
 
-// testColumns: what kubectl get shows tells the state of a tenant and of its environments without describe.
+// testColumns checks that kubectl get shows the state of a tenant and its environments, without the need for kubectl describe.
 func testColumns(t *testing.T) {
 	suite.PlayFailures(t)
 	label := func(m map[string]string) map[string]string {
@@ -67,8 +67,8 @@ func testColumns(t *testing.T) {
 	})
 }
 
-// testEventsOfALife: each transition is an event on the claim, once. No other test runs meanwhile: Crossplane writes events one
-// by one, and takes minutes to catch up when many environments come and go.
+// testEventsOfALife checks that each transition produces exactly one event on the claim. It must run alone: Crossplane writes events
+// sequentially, and takes minutes to catch up when many environments are created and deleted.
 func testEventsOfALife(t *testing.T) {
 	suite.PlayFailures(t)
 	x := suite.NewTenant(t, "told", steading.TenantSpec{})
@@ -108,7 +108,7 @@ func testEventsOfALife(t *testing.T) {
 	)
 }
 
-// wantEvents expects these events on a claim, and of Steading's no others.
+// wantEvents expects these events on a claim, and no other events from Steading.
 func wantEvents(t *testing.T, e *steading.Environment, want ...string) {
 	t.Helper()
 	slices.Sort(want)

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testServicesOfTheExample are admitted, deployed, changed and stopped.
+// testServicesOfTheExample checks that the example's services are admitted, deployed, changed and stopped.
 func testServicesOfTheExample(t *testing.T) {
 	suite.NewTenant(t, "stack", steading.TenantSpec{})
 	example, err := os.ReadFile("../../docs/examples/services.yaml")

@@ -4,7 +4,7 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Shared are the stories that run beside others, the longest first.
+// Shared lists the end-to-end tests that run in parallel with others, the longest first.
 var Shared = harness.Stories{
 	testIdle,
 	testLife,
@@ -22,7 +22,7 @@ var Shared = harness.Stories{
 	testQuotaExceeded,
 }
 
-// Exclusive are the stories that need the platform to themselves.
+// Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testEventsOfALife,
 	testUpdates,
@@ -34,7 +34,7 @@ var Exclusive = harness.Stories{
 	testRoomForOne,
 }
 
-// Long are the rarer stories that run beside others.
+// Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
 	testReadyDoesNotGoBack,
 	testDeletionAtEveryStage,
@@ -55,7 +55,7 @@ var Long = harness.Stories{
 	testEnvironmentOfTheSameName,
 }
 
-// LongExclusive are the rarer stories that need the platform to themselves.
+// LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
 	testEverythingDeletedAtOnce,
 	testSandbox,
@@ -67,8 +67,8 @@ var LongExclusive = harness.Stories{
 	testAContextThatIsGoneForGood,
 }
 
-// ExternalSecrets needs the platform to itself too. It stands alone because its controller takes long to build.
+// ExternalSecrets also needs exclusive use of the platform. It is a separate list because its controller is slow to build.
 var ExternalSecrets = harness.Stories{testContextByExternalSecret}
 
-// Rivals is the long story of admission. It needs the platform to itself, and a provider that holds a lease.
+// Rivals is the long admission test. It needs exclusive use of the platform, and a provider that holds a lease.
 var Rivals = harness.Stories{testRoomForOneOfMany}

@@ -19,14 +19,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// homeUID is the identity of a tenant's own objects.
+// homeUID returns the UID that identifies a tenant's own objects.
 func homeUID(t *testing.T, tenant string) string {
 	t.Helper()
 	h := harness.Get(t, suite, &runtimev1.Home{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: names.Home(tenant)}})
 	return h.Labels[names.LabelComposite]
 }
 
-// waitTenant until it is as check wants it.
+// waitTenant waits until check returns true for the tenant.
 func waitTenant(t *testing.T, x *steading.Tenant, what string, check func(*steading.Tenant) bool) {
 	t.Helper()
 	harness.Eventually(t, "tenant "+x.Name+" "+what, func(ctx context.Context) error {
@@ -40,7 +40,7 @@ func waitTenant(t *testing.T, x *steading.Tenant, what string, check func(*stead
 	})
 }
 
-// testTenantRetained waits for its environments, which run on, and leaves its namespace.
+// testTenantRetained checks that deleting a retained tenant waits for its environments, which keep running, and leaves its namespace.
 func testTenantRetained(t *testing.T) {
 	x := suite.NewTenant(t, "retained", steading.TenantSpec{DeletionPolicy: steading.DeletionRetain})
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-retained"}}
@@ -68,7 +68,7 @@ func testTenantRetained(t *testing.T) {
 	}
 }
 
-// testTenantDeleted takes all that it has with it.
+// testTenantDeleted checks that deleting a tenant deletes all of its objects.
 func testTenantDeleted(t *testing.T) {
 	x := suite.NewTenant(t, "deleted", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "ann"}}})
 	uids := []string{homeUID(t, "deleted")}
@@ -91,10 +91,10 @@ func testTenantDeleted(t *testing.T) {
 	}
 }
 
-// testEverythingDeletedAtOnce: the claims, what was made for them, the provider's configuration, the tenant's credential and
-// its namespace, all in one moment. Where the order of things is lost, they still go in the right one.
+// testEverythingDeletedAtOnce simultaneously deletes the claims, their resources, the provider's configuration, the tenant's credential and
+// its namespace. They must still be removed in the correct order.
 func testEverythingDeletedAtOnce(t *testing.T) {
-	suite.Clear(t) // The configuration goes only when no claim uses it.
+	suite.Clear(t) // The configuration can be deleted only when no claim uses it.
 	pull := &corev1.Secret{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "everything-pull"},
 		Type:       corev1.SecretTypeDockerConfigJson,
@@ -133,7 +133,7 @@ func testEverythingDeletedAtOnce(t *testing.T) {
 	suite.WantGone(t, all[0])
 }
 
-// restore a provider's configuration that was deleted, once nothing that is left uses it.
+// restore recreates a deleted provider configuration, once no remaining object uses it.
 func restore(t *testing.T, c *runtimev1.ClusterProviderConfig) {
 	t.Helper()
 	c.ObjectMeta = metav1.ObjectMeta{Name: c.Name, Labels: c.Labels, Annotations: c.Annotations}
@@ -153,7 +153,7 @@ func restore(t *testing.T, c *runtimev1.ClusterProviderConfig) {
 	}
 }
 
-// breakGlass lets a managed resource or a tenant's namespace be deleted while its claim lives.
+// breakGlass allows a managed resource or a tenant's namespace to be deleted while its claim exists.
 func breakGlass(t *testing.T, o client.Object) {
 	t.Helper()
 	harness.Change(t, suite, o, func(o client.Object) {
@@ -166,7 +166,8 @@ func breakGlass(t *testing.T, o client.Object) {
 	})
 }
 
-// testBoundaryDeletedAlone: nobody may, unless glass is broken; then what runs in it goes first, and both are made anew.
+// testBoundaryDeletedAlone checks that a Boundary cannot be deleted by itself without the break-glass override. With the override, the
+// workloads in it are deleted first, and both are recreated.
 func testBoundaryDeletedAlone(t *testing.T) {
 	suite.NewTenant(t, "alone", steading.TenantSpec{})
 	e := harness.Environment("alone", "dev")
@@ -213,7 +214,8 @@ func testBoundaryDeletedAlone(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// testEnvironmentOfTheSameName can be made as soon as the old one is gone, and is another one.
+// testEnvironmentOfTheSameName checks that a name can be reused as soon as the old environment is gone, and that the result is a distinct
+// environment.
 func testEnvironmentOfTheSameName(t *testing.T) {
 	suite.NewTenant(t, "same", steading.TenantSpec{Quota: steading.Quota{MaxEnvironments: new(int32(1))}})
 	e := harness.Environment("same", "dev")
@@ -239,7 +241,7 @@ func testEnvironmentOfTheSameName(t *testing.T) {
 	suite.WantUsage(t, uid, runtimev1.TransitionProvisioned, runtimev1.TransitionDeleted)
 }
 
-// testOwnersChange reaches the tenant's namespace and all of its environments.
+// testOwnersChange checks that a change of owners is applied to the tenant's namespace and all of its environments.
 func testOwnersChange(t *testing.T) {
 	x := suite.NewTenant(t, "owners", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "ann"}}})
 	e := harness.Environment("owners", "dev")

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testUpdates: a component follows its range at once, and the runtime and a service when they are asked to. None changes the claim's
-// spec. It needs a platform without backups, where an update does not wait for one.
+// testUpdates checks that a component follows its version range immediately, and that the runtime and a service update on request. No
+// update changes the claim's spec. It needs a platform without backups, so that an update does not wait for one.
 func testUpdates(t *testing.T) {
 	suite.NewTenant(t, "newer", steading.TenantSpec{})
 	config := harness.Get(t, suite, &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})

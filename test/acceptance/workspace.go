@@ -34,7 +34,7 @@ func powered(p steading.Power) func(*steading.Environment) bool {
 	return func(e *steading.Environment) bool { return e.Status.Power == p }
 }
 
-// testWorkspaceOfTheExample runs the documented example on a Context, where its Secrets have to be carried to.
+// testWorkspaceOfTheExample runs the documented example on a Context, to which its Secrets must be copied.
 func testWorkspaceOfTheExample(t *testing.T) {
 	suite.NewTenant(t, "work", steading.TenantSpec{})
 	c := suite.EdgeContext("work", "edge", harness.BySecret("edge-admin"))
@@ -71,7 +71,7 @@ func testWorkspaceOfTheExample(t *testing.T) {
 	}
 	wantDeployed("change-me")
 
-	// Use cannot be measured on simulated nodes, so the variable waits for the next start.
+	// Activity cannot be measured on simulated nodes, so the variable is applied at the next start.
 	harness.Change(t, suite, variables, func(s *corev1.Secret) { s.Data["API_KEY"] = []byte("changed") })
 	suite.WaitFor(t, e, "with waiting variables", condition("VariablesCurrent", "False", "InUse"))
 	wantDeployed("change-me")
@@ -90,7 +90,8 @@ func testWorkspaceOfTheExample(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// testWorkspacesTakeTurns in a budget for one: the first gives it back outside its hours, and gets it again when the second expires.
+// testWorkspacesTakeTurns runs two environments with a budget for one. The first releases the budget outside its hours, and regains it when
+// the second expires.
 func testWorkspacesTakeTurns(t *testing.T) {
 	suite.NewTenant(t, "turns", steading.TenantSpec{
 		Quota:        steading.Quota{Total: steading.MustResources("250m", "1Gi", "9Gi")},
@@ -130,7 +131,7 @@ func testWorkspacesTakeTurns(t *testing.T) {
 	suite.WantUsage(t, uid, runtimev1.TransitionProvisioned, runtimev1.TransitionDeleted)
 }
 
-// announceExpiry makes a Placement's day of notice end now, as an operator can.
+// announceExpiry ends a Placement's one-day notice period now, as an operator can.
 func announceExpiry(t *testing.T, name string) {
 	t.Helper()
 	p := &runtimev1.Placement{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}}

@@ -1,5 +1,5 @@
-// Package acme runs what stands behind cert-manager and external-dns in a company: a name server, and a certificate authority that
-// checks its challenges there. Both are real programs that listen on the loopback address, and ask no other server.
+// Package acme runs the servers that cert-manager and external-dns use in production: a name server, and a certificate authority that
+// validates its challenges there. Both are real binaries that listen on the loopback address, and contact no other server.
 package acme
 
 import (
@@ -45,7 +45,7 @@ type NameServer struct {
 	zone, config string
 }
 
-// StartNameServer runs one until the test ends. Records are further lines of its zone. It needs root.
+// StartNameServer runs a name server until the test ends. The records are additional lines of its zone file. It needs root.
 func StartNameServer(t *testing.T, zone string, records ...string) *NameServer {
 	t.Helper()
 	databases.Install(t, map[string]string{knotd: "knot"})
@@ -59,7 +59,7 @@ func StartNameServer(t *testing.T, zone string, records ...string) *NameServer {
 	return s
 }
 
-// Lookup asks the server for a host's addresses.
+// Lookup queries the server for a host's IP addresses.
 func (s *NameServer) Lookup(ctx context.Context, host string) ([]string, error) {
 	resolver := net.Resolver{PreferGo: true, Dial: func(ctx context.Context, network, _ string) (net.Conn, error) {
 		return new(net.Dialer).DialContext(ctx, network, s.Address)
@@ -67,7 +67,7 @@ func (s *NameServer) Lookup(ctx context.Context, host string) ([]string, error) 
 	return resolver.LookupHost(ctx, host+".")
 }
 
-// Records returns those lines of the zone that have a text.
+// Records returns the lines of the zone that contain text.
 func (s *NameServer) Records(t *testing.T, text string) (found []string) {
 	t.Helper()
 	out, err := exec.CommandContext(t.Context(), knotc, "--config", s.config, "zone-read", s.zone).CombinedOutput() //nolint:gosec // The test's own server.

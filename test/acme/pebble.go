@@ -25,10 +25,10 @@ const (
 const pebbleConfig = `{"pebble": {"listenAddress": %[1]q, "managementListenAddress": %[2]q, "certificate": %[3]q, "privateKey": %[3]q,
   "httpPort": 80, "retryAfter": {"authz": 1, "order": 1}, "profiles": {"` + Brief + `": {"validityPeriod": 300}, "` + Lasting + `": {"validityPeriod": 86400}}}}`
 
-// predictable turns off the delays and refusals that Pebble adds at random.
+// predictable disables Pebble's random delays and rejections.
 var predictable = []string{"PEBBLE_VA_NOSLEEP=1", "PEBBLE_WFE_NONCEREJECT=0", "PEBBLE_AUTHZREUSE=0"}
 
-// Pebble is the ACME server that Let's Encrypt makes for tests.
+// Pebble is Let's Encrypt's ACME server for tests.
 type Pebble struct {
 	// Directory is the URL of its API, and DirectoryCA has signed that URL's certificate.
 	Directory   string
@@ -37,7 +37,7 @@ type Pebble struct {
 	Root []byte
 }
 
-// StartPebble runs it until the test ends.
+// StartPebble runs Pebble until the test ends.
 func StartPebble(t *testing.T, dns *NameServer) *Pebble {
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.Pebble)
@@ -79,7 +79,7 @@ func (p *Pebble) get(ctx context.Context, url string) ([]byte, error) {
 	return io.ReadAll(response.Body)
 }
 
-// Trusting returns a transport that trusts one authority, and shakes hands anew for each request.
+// Trusting returns a transport that trusts one certificate authority, and performs a new TLS handshake for each request.
 func Trusting(root []byte) *http.Transport {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(root)

@@ -23,7 +23,7 @@ import (
 
 var applicationKind = schema.GroupVersionKind{Group: "argoproj.io", Version: "v1alpha1", Kind: "Application"}
 
-// An application as it is now.
+// An application is the current state of an Argo CD Application.
 type application struct{ *unstructured.Unstructured }
 
 func (a application) text(path ...string) string {
@@ -34,12 +34,12 @@ func (a application) text(path ...string) string {
 func (a application) healthy() bool { return a.text("health", "status") == healthy }
 func (a application) synced() bool  { return a.text("sync", "status") == "Synced" }
 
-// settled is in sync with a revision, with no sync going on, and healthy.
+// settled reports whether the Application is healthy and synced to a revision, with no sync in progress.
 func (a application) settled(revision string) bool {
 	return a.healthy() && a.synced() && a.text("operationState", "phase") == "Succeeded" && (revision == "" || a.text("sync", "revision") == revision)
 }
 
-// awaits is the revision of the platform's repository that it should have: steading-install is of another.
+// awaits returns the revision of the platform's repository that the Application should have. steading-install uses another repository.
 func (a application) awaits(revision string) string {
 	if a.GetName() == "steading-install" {
 		return ""
@@ -47,19 +47,19 @@ func (a application) awaits(revision string) string {
 	return revision
 }
 
-// wave in which it is applied.
+// wave returns the Application's sync wave.
 func (a application) wave() int {
 	n, _ := strconv.Atoi(a.GetAnnotations()["argocd.argoproj.io/sync-wave"])
 	return n
 }
 
-// parent is the Application that applies it.
+// parent returns the name of the Application that applies this one.
 func (a application) parent() string {
 	name, _, _ := strings.Cut(a.GetAnnotations()["argocd.argoproj.io/tracking-id"], ":")
 	return name
 }
 
-// String says all that matters about it, for a failure.
+// String describes the Application's state, for a failure message.
 func (a application) String() string {
 	parts := []string{fmt.Sprintf("%s: %s, %s at %.8s, %s %q", a.GetName(), a.text("health", "status"), a.text("sync", "status"), a.text("sync", "revision"),
 		a.text("operationState", "phase"), a.text("operationState", "message"))}
@@ -75,7 +75,7 @@ func (a application) String() string {
 	return strings.Join(parts, "; ")
 }
 
-// resources are what Argo CD knows of the Application's objects.
+// resources returns Argo CD's status of the Application's objects.
 func (a application) resources() []map[string]any {
 	list, _, _ := unstructured.NestedSlice(a.Object, "status", "resources")
 	var all []map[string]any
@@ -87,7 +87,7 @@ func (a application) resources() []map[string]any {
 	return all
 }
 
-// resource is the health that Argo CD knows of an object of the Application.
+// resource returns the health that Argo CD reports for one of the Application's objects.
 func (a application) resource(kind, name string) health {
 	for _, m := range a.resources() {
 		if m["kind"] == kind && m["name"] == name {
@@ -97,7 +97,7 @@ func (a application) resource(kind, name string) health {
 	return health{}
 }
 
-// applications that there are.
+// applications lists all Applications.
 func (w *world) applications(ctx context.Context) ([]application, error) {
 	list := &unstructured.UnstructuredList{}
 	list.SetGroupVersionKind(applicationKind)
@@ -111,14 +111,14 @@ func (w *world) applications(ctx context.Context) ([]application, error) {
 	return all, nil
 }
 
-// application by name.
+// application returns the named Application.
 func (w *world) application(ctx context.Context, name string) (application, error) {
 	u := &unstructured.Unstructured{}
 	u.SetGroupVersionKind(applicationKind)
 	return application{u}, w.plane.Client().Get(ctx, client.ObjectKey{Namespace: argo, Name: name}, u)
 }
 
-// refresh Applications, as a repository's webhook does, or all of them. A hard one has them built anew too.
+// refresh refreshes the named Applications, or all, as a repository's webhook does. A hard refresh also regenerates their manifests.
 func (w *world) refresh(t *testing.T, how string, names ...string) {
 	t.Helper()
 	all, err := w.applications(t.Context())
@@ -136,7 +136,7 @@ func (w *world) refresh(t *testing.T, how string, names ...string) {
 	}
 }
 
-// push commits and has Argo CD look.
+// push commits the changes and triggers a refresh in Argo CD.
 func (w *world) push(t *testing.T, message string) string {
 	t.Helper()
 	revision := w.platform.commit(t, message)
@@ -144,7 +144,7 @@ func (w *world) push(t *testing.T, message string) string {
 	return revision
 }
 
-// wait until an Application is as check wants it.
+// wait waits until check returns true for an Application.
 func (w *world) wait(t *testing.T, name, what string, check func(application) bool) application {
 	t.Helper()
 	var last application
@@ -160,7 +160,7 @@ func (w *world) wait(t *testing.T, name, what string, check func(application) bo
 	return last
 }
 
-// watch has look see all Applications again and again, until stopped.
+// watch calls look repeatedly with all Applications, until stop is called.
 func (w *world) watch(t *testing.T, look func([]application)) (stop func()) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -179,7 +179,7 @@ func (w *world) watch(t *testing.T, look func([]application)) (stop func()) {
 	return stop
 }
 
-// allApplications of the example: three of the platform, and four a tenant.
+// allApplications is the number of Applications in the example: three for the platform, and four for each tenant.
 const allApplications = 11
 
 // waitAll waits until all Applications are settled, with a revision of the platform's repository if one is given.
@@ -203,7 +203,7 @@ func (w *world) waitAll(t *testing.T, revision string) {
 
 var syncCounter = regexp.MustCompile(`(?m)^argocd_app_sync_total\{.*name="([^"]+)".*\} (\d+)$`)
 
-// syncs that were made of each Application.
+// syncs returns the number of syncs of each Application.
 func (w *world) syncs(t *testing.T) map[string]int {
 	t.Helper()
 	counts := map[string]int{}

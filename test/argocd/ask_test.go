@@ -33,22 +33,22 @@ type health struct {
 	Message string `json:"message"`
 }
 
-// answer of Argo CD about an object.
+// answer is Argo CD's health assessment of an object.
 type answer struct {
-	// Lua is what our script says, and Shown what Argo CD makes of it. Nil: it has no health.
+	// Lua is the result of our script, and Shown is the health that Argo CD displays. Nil means that the object has no health.
 	Lua, Shown *health
 	Error      string
 	Excluded   bool
 }
 
-// answers of Argo CD, in the order of the objects asked about.
+// answers holds Argo CD's results, in the order of the objects.
 type answers struct {
 	Keys     []string
 	Tracking string
 	Objects  []answer
 }
 
-// settings are the keys of argocd-cm that cluster/argocd gives.
+// settings returns the keys of argocd-cm that cluster/argocd sets.
 func settings(t *testing.T) map[string]string {
 	t.Helper()
 	built := kustomize(t, settingsFolder)
@@ -69,7 +69,7 @@ func settings(t *testing.T) map[string]string {
 	return cm.Data
 }
 
-// runner is the program that asks Argo CD's code. It is built once.
+// runner returns the binary that runs Argo CD's health code. It is built once.
 var runner = sync.OnceValues(func() (string, error) {
 	tools, err := local.BuildTools(context.Background(), nil, local.ArgoCDHealth)
 	if err != nil {
@@ -78,7 +78,7 @@ var runner = sync.OnceValues(func() (string, error) {
 	return tools.Path(local.ArgoCDHealth), nil
 })
 
-// ask Argo CD about objects, with these settings.
+// ask runs Argo CD's health assessment on objects, with the given settings.
 func ask(t *testing.T, settings map[string]string, objects ...*unstructured.Unstructured) answers {
 	t.Helper()
 	if testing.Short() {
@@ -112,7 +112,7 @@ func ask(t *testing.T, settings map[string]string, objects ...*unstructured.Unst
 	return a
 }
 
-// load the objects of a folder's files, by the files' names without their ending.
+// load reads the objects in a directory, keyed by file name without the extension.
 func load(t *testing.T, folder string) map[string]*unstructured.Unstructured {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("testdata", folder, "*.yaml"))

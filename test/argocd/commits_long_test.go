@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// changesClaim promotes a version from dev to prod. Argo CD does not find a stage healthy that runs another version than git
-// asks for.
+// changesClaim promotes a version from dev to prod. Argo CD must not report a stage as healthy while it runs a different version than git
+// specifies.
 func changesClaim(t *testing.T, w *world) {
 	for _, stage := range []string{"dev", "prod"} {
 		if stage == "dev" {
@@ -48,8 +48,8 @@ func changesClaim(t *testing.T, w *world) {
 	}
 }
 
-// breaksClaim asks for less than the runtime needs. Argo CD shows the refusal in the platform's words, what runs goes on, and
-// the next commit mends it.
+// breaksClaim requests less than the runtime needs. Argo CD shows the platform's rejection message, the environment keeps running, and the
+// next commit fixes the claim.
 func breaksClaim(t *testing.T, w *world) {
 	const file, namespace = "tenants/globex/environment/environment.yaml", "globex-web-dev"
 	running := w.deployments(t, namespace)
@@ -72,7 +72,7 @@ func breaksClaim(t *testing.T, w *world) {
 	}
 }
 
-// breaksBuild commits what the API server does not take, and then what is no YAML. Nothing changes, and both are said.
+// breaksBuild commits a manifest that the API server rejects, and then invalid YAML. Nothing changes, and both errors are reported.
 func breaksBuild(t *testing.T, w *world) {
 	const file = "tenants/globex/dev/version.yaml"
 	good := w.platform.read(t, file)
@@ -96,7 +96,7 @@ func breaksBuild(t *testing.T, w *world) {
 	w.wait(t, "globex-dev", "is settled again", func(a application) bool { return a.settled(revision) })
 }
 
-// replaceRefused: neither a sync with Replace=true nor kubectl has a claim lose its composite.
+// replaceRefused checks that a claim keeps its composite after both a sync with Replace=true and a replacement by kubectl.
 func replaceRefused(t *testing.T, w *world) {
 	const file = "tenants/globex/dev/version.yaml"
 	good := w.platform.read(t, file)
@@ -126,14 +126,14 @@ func replaceRefused(t *testing.T, w *world) {
 	w.wait(t, "globex-dev", "is settled again", func(a application) bool { return a.settled(revision) })
 }
 
-// upgrades the platform by one commit, and no environment is deployed again.
+// upgrades upgrades the platform with one commit, and checks that no environment is redeployed.
 func upgrades(t *testing.T, w *world) {
 	root, err := local.ModuleDir(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	const second = "v0.999.0"
-	// Something of cluster/install has to differ, or the order would not show.
+	// Something in cluster/install must differ, or the order could not be observed.
 	w.project.edit(t, "cluster/install/base/40-reserved-names.yaml", "labels: {app.kubernetes.io/part-of: steading}", "labels: {app.kubernetes.io/part-of: steading, example.com/release: second}")
 	w.release(t, root, second)
 	running := w.deployments(t, "globex-web-prod")
@@ -174,7 +174,7 @@ func (w *world) environment(t *testing.T, tenant, name string) *steading.Environ
 	return e
 }
 
-// composite that a claim is bound to.
+// composite returns the composite that a claim is bound to.
 func (w *world) composite(t *testing.T, tenant, name string) string {
 	t.Helper()
 	u := &unstructured.Unstructured{}
@@ -189,7 +189,7 @@ func (w *world) composite(t *testing.T, tenant, name string) string {
 	return ref
 }
 
-// deployments of a namespace, with their generations.
+// deployments returns the generation of each Deployment in a namespace.
 func (w *world) deployments(t *testing.T, namespace string) map[string]int64 {
 	t.Helper()
 	list := &appsv1.DeploymentList{}

@@ -1,8 +1,8 @@
-// Package argocd holds what cluster/argocd tells Argo CD to Argo CD itself: health scripts run in its own engine, on objects
-// as a running platform has them, and, under the tag long, its controller and repository server sync the example repository
-// on a control plane. With the tag node as well, pull requests on a Gitea server get environments on a real node.
+// Package argocd tests the configuration in cluster/argocd against Argo CD itself. The health scripts run in Argo CD's own engine, on
+// objects recorded from a running platform. With the tag long, Argo CD's controller and repository server sync the example repository to a
+// control plane. With the tag node as well, pull requests on a Gitea server get environments on a real node.
 //
-// testdata/ready has an object of each kind as it was on a platform where everything was well, and testdata/seen others in
-// other states. Argo CD is a module of its own, local/tools/argocd, since it needs another Kubernetes than we do. For the same
-// reason these tests are not in make test: make test-argocd runs them.
+// testdata/ready contains an object of each kind from a healthy platform, and testdata/seen contains objects in other states. Argo CD is
+// built from a separate module, local/tools/argocd, because it needs a different Kubernetes version than Steading. For the same reason
+// these tests are not part of make test: make test-argocd runs them.
 package argocd

@@ -7,10 +7,10 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// An edit makes another state of an object.
+// An edit changes an object into another state.
 type edit func(*unstructured.Unstructured)
 
-// with is a copy of an object after edits.
+// with returns a copy of an object with the edits applied.
 func with(o *unstructured.Unstructured, edits ...edit) *unstructured.Unstructured {
 	u := o.DeepCopy()
 	for _, e := range edits {
@@ -19,18 +19,18 @@ func with(o *unstructured.Unstructured, edits ...edit) *unstructured.Unstructure
 	return u
 }
 
-// unseen by any controller.
+// unseen removes the status, as if no controller had reconciled the object.
 func unseen(u *unstructured.Unstructured) { delete(u.Object, "status") }
 
-// changed since its conditions were written.
+// changed increments the generation, so that the conditions are outdated.
 func changed(u *unstructured.Unstructured) { u.SetGeneration(u.GetGeneration() + 1) }
 
-// leaving is being deleted.
+// leaving marks the object as being deleted.
 func leaving(u *unstructured.Unstructured) {
 	set(u, "2026-11-30T12:00:00Z", "metadata", "deletionTimestamp")
 }
 
-// pausedBy an annotation, as an operator does it.
+// pausedBy pauses the object with an annotation, as an operator does.
 func pausedBy(u *unstructured.Unstructured) {
 	a := maps.Clone(u.GetAnnotations())
 	if a == nil {
@@ -40,19 +40,19 @@ func pausedBy(u *unstructured.Unstructured) {
 	u.SetAnnotations(a)
 }
 
-// set a field.
 func set(u *unstructured.Unstructured, value any, path ...string) {
 	if err := unstructured.SetNestedField(u.Object, value, path...); err != nil {
 		panic(err)
 	}
 }
 
-// field is an edit that sets one.
+// field returns an edit that sets a field.
 func field(value any, path ...string) edit {
 	return func(u *unstructured.Unstructured) { set(u, value, path...) }
 }
 
-// says is an edit that writes a condition about the object as it is, in the place of the one of its type or at the end.
+// says returns an edit that sets a condition for the object's current generation. It replaces the condition of the same type, or appends a
+// new one.
 func says(kind, status, reason, message string) edit {
 	return func(u *unstructured.Unstructured) {
 		c := map[string]any{
@@ -76,7 +76,7 @@ func silent(kind string) edit {
 	}
 }
 
-// backwards has the conditions in the opposite order.
+// backwards reverses the order of the conditions.
 func backwards(u *unstructured.Unstructured) {
 	all := conditions(u)
 	slices.Reverse(all)

@@ -20,7 +20,8 @@ const (
 	exampleURL    = "https://git.example.com/platform.git"
 )
 
-// TestExampleHoldsTogether: every Application is of a folder that builds, and its project lets it hold what is there.
+// TestExampleHoldsTogether checks that every Application points to a directory that builds, and that its project allows the resulting
+// objects.
 func TestExampleHoldsTogether(t *testing.T) {
 	apps, projects := exampleApplications(t)
 	if len(apps) != 10 {
@@ -58,7 +59,7 @@ func TestExampleAsksBeforeItDeletesAllButPreviews(t *testing.T) {
 	}
 }
 
-// TestExampleIsInWaves: what others build on comes before them.
+// TestExampleIsInWaves checks that dependencies are in earlier sync waves than their dependents.
 func TestExampleIsInWaves(t *testing.T) {
 	apps, _ := exampleApplications(t)
 	wave := func(o *unstructured.Unstructured) int {
@@ -92,7 +93,7 @@ func TestExampleIsInWaves(t *testing.T) {
 	}
 }
 
-// exampleApplications are all Applications of the example but that which is applied by hand, and all projects.
+// exampleApplications returns the example's projects and its Applications, except for the one that is applied manually.
 func exampleApplications(t *testing.T) (apps, projects map[string]*unstructured.Unstructured) {
 	t.Helper()
 	apps, projects = map[string]*unstructured.Unstructured{}, map[string]*unstructured.Unstructured{}
@@ -114,7 +115,7 @@ func exampleApplications(t *testing.T) (apps, projects map[string]*unstructured.
 	return apps, projects
 }
 
-// folderOf an Application: in the example, or in this repository.
+// folderOf returns an Application's source directory, in the example or in this repository.
 func folderOf(t *testing.T, app *unstructured.Unstructured) string {
 	t.Helper()
 	top := "../.."
@@ -128,13 +129,13 @@ func folderOf(t *testing.T, app *unstructured.Unstructured) string {
 	return folder
 }
 
-// clusterWide are kinds of what the example holds that are in no namespace.
+// clusterWide lists the cluster-scoped kinds in the example.
 var clusterWide = []string{
 	"ClusterRole", "ClusterRoleBinding", "Namespace", "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding",
 	"Function", "Provider", "Configuration", "DeploymentRuntimeConfig", "ImageConfig", "ClusterProviderConfig",
 }
 
-// allows is whether a project allows an object, as far as the example goes: it names kinds one by one, or all.
+// allows reports whether a project allows an object. It supports only what the example uses: explicit kinds, or all kinds.
 func allows(project, o *unstructured.Unstructured, namespace string) bool {
 	gvk := o.GroupVersionKind()
 	list := func(field string) []any {
@@ -159,7 +160,7 @@ func allows(project, o *unstructured.Unstructured, namespace string) bool {
 		matched, err := filepath.Match(pattern, namespace)
 		return ok && err == nil && matched
 	})
-	// A project that names no kinds of a namespace's allows all of them.
+	// A project that lists no namespaced kinds allows all of them.
 	return there && (len(list("namespaceResourceWhitelist")) == 0 || named("namespaceResourceWhitelist"))
 }
 

@@ -13,13 +13,13 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// An exclusion of kinds, in Argo CD's words.
+// An exclusion is an entry of Argo CD's resource exclusions.
 type exclusion struct {
 	APIGroups []string `json:"apiGroups"`
 	Kinds     []string `json:"kinds"`
 }
 
-// TestExclusionsKeepArgoCDsOwn: ours take the place of those that Argo CD is installed with.
+// TestExclusionsKeepArgoCDsOwn checks that our exclusions include Argo CD's defaults, because ours replace them.
 func TestExclusionsKeepArgoCDsOwn(t *testing.T) {
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, local.ArgoCD)
 	if err != nil {
@@ -39,7 +39,7 @@ func TestExclusionsKeepArgoCDsOwn(t *testing.T) {
 	}
 }
 
-// exclusions as group/kind.
+// exclusions parses resource exclusions into group/kind strings.
 func exclusions(t *testing.T, text string) []string {
 	t.Helper()
 	var list []exclusion

@@ -57,7 +57,7 @@ type gitea struct {
 // fields of a request.
 type fields = map[string]any
 
-// startGitea as nobody, since it does not run as root.
+// startGitea runs Gitea as the user nobody, because it does not run as root.
 func (w *world) startGitea(t *testing.T) *gitea {
 	t.Helper()
 	dir, err := os.MkdirTemp("", "steading-gitea-") //nolint:usetesting // Only root can enter the test's own folder.
@@ -90,13 +90,13 @@ func (w *world) startGitea(t *testing.T) *gitea {
 	return g
 }
 
-// A reply has what the tests read of Gitea's answers.
+// A reply holds the fields that the tests read from Gitea's responses.
 type reply struct {
 	SHA1   string // A new token.
 	Commit struct{ SHA string }
 }
 
-// call the API as a user.
+// call calls the API as a user.
 func (g *gitea) call(t *testing.T, user, method, path string, body fields) reply {
 	t.Helper()
 	b, err := json.Marshal(body)
@@ -118,14 +118,14 @@ func (g *gitea) call(t *testing.T, user, method, path string, body fields) reply
 	return r
 }
 
-// addReader makes a user who may read the shop.
+// addReader creates a user who may read the repository shop.
 func (g *gitea) addReader(t *testing.T, user string) {
 	t.Helper()
 	g.call(t, "acme", http.MethodPost, "/admin/users", fields{"username": user, "email": user + "@example.com", "password": g.password, "must_change_password": false})
 	g.call(t, "acme", http.MethodPut, shopAPI+"/collaborators/"+user, fields{"permission": "read"})
 }
 
-// commit files on top of a branch of the shop, to the same branch or a new one. It returns the commit.
+// commit commits files on top of a branch of the repository shop, to the same branch or a new one. It returns the commit.
 func (g *gitea) commit(t *testing.T, from, to string, files map[string]string) string {
 	t.Helper()
 	var changes []fields
@@ -135,7 +135,7 @@ func (g *gitea) commit(t *testing.T, from, to string, files map[string]string) s
 	return g.call(t, "acme", http.MethodPost, shopAPI+"/contents", fields{"branch": from, "new_branch": to, "files": changes}).Commit.SHA
 }
 
-// execute a program in a folder, and return what it printed.
+// execute runs a command in a directory, and returns its output.
 func execute(t *testing.T, dir, program string, args ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), program, args...)

@@ -15,7 +15,7 @@ var reconciled = []string{
 	"Home", "Cluster", "Placement", "Boundary", "Release", "Edge", "Runner",
 }
 
-// A state of an object, and what is to be said of it.
+// A state is a state of an object, with the expected health.
 type state struct {
 	edits []edit
 	want  health
@@ -27,7 +27,7 @@ const (
 	notSince     = "it was changed, and is not known to be ready since"
 )
 
-// TestHealthOfWhatIsReconciled in every state that all such kinds share.
+// TestHealthOfWhatIsReconciled checks the health of the reconciled kinds in every state that they share.
 func TestHealthOfWhatIsReconciled(t *testing.T) {
 	boom := says("Synced", "False", "ReconcileError", "cannot: boom")
 	states := map[string]state{
@@ -65,8 +65,8 @@ func TestHealthOfWhatIsReconciled(t *testing.T) {
 	check(t, asked, wants)
 }
 
-// TestHealthOfWhatIsBeingDeleted tells what goes on from what is blocked, for whoever asks the script. Argo CD itself does
-// not: it says that the deletion is pending. Should that change, this test says so.
+// TestHealthOfWhatIsBeingDeleted checks that the script distinguishes a progressing deletion from a blocked one. Argo CD itself does not
+// use the script here, and reports that the deletion is pending. This test fails if that changes.
 func TestHealthOfWhatIsBeingDeleted(t *testing.T) {
 	states := map[string]state{
 		"goes on":             {[]edit{leaving, says("Ready", "False", "Deleting", "")}, health{progressing, "being deleted"}},
@@ -93,7 +93,7 @@ func TestHealthOfWhatIsBeingDeleted(t *testing.T) {
 	}
 }
 
-// TestHealthOfEnvironments in the states that only they have, as claims and as composites.
+// TestHealthOfEnvironments checks the states that are specific to environments, for both claims and composites.
 func TestHealthOfEnvironments(t *testing.T) {
 	running, waits := says("Ready", "True", "Available", ""), says("Ready", "False", "Waiting", "")
 	states := map[string]state{
@@ -181,7 +181,7 @@ func TestHealthOfEnvironments(t *testing.T) {
 	check(t, asked, wants)
 }
 
-// TestHealthOfOtherKinds in their states.
+// TestHealthOfOtherKinds checks the health of the remaining kinds in each of their states.
 func TestHealthOfOtherKinds(t *testing.T) {
 	unknown := says("Healthy", "Unknown", "UnknownPackageRevisionHealth", "")
 	begins := says("Healthy", "False", "UnhealthyPackageRevision", `Package revision health is "Unknown"`)
@@ -313,7 +313,7 @@ func TestHealthOfOtherKinds(t *testing.T) {
 	check(t, asked, wants)
 }
 
-// TestHealthOfApplications: they are healthy once they are in sync with what they ask for now.
+// TestHealthOfApplications checks that an Application is healthy once it is in sync with its current spec.
 func TestHealthOfApplications(t *testing.T) {
 	unknown := field("Unknown", "status", "sync", "status")
 	wrong := func(kind, message string) edit {
@@ -358,7 +358,7 @@ func TestHealthOfApplications(t *testing.T) {
 	check(t, asked, wants)
 }
 
-// check what our scripts say of objects, and return all of Argo CD's answers.
+// check compares the results of our scripts with wants, and returns all of Argo CD's results.
 func check(t *testing.T, objects map[string]*unstructured.Unstructured, wants map[string]health) map[string]answer {
 	t.Helper()
 	names := slices.Sorted(maps.Keys(objects))

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// host runs Steading's function and providers, once Crossplane is asked for their packages, in the place of pods.
+// host runs Steading's function and providers as local processes instead of pods, once their packages have been requested from Crossplane.
 func (w *world) host(t *testing.T) {
 	t.Helper()
 	w.hostFunction(t)
@@ -45,8 +45,8 @@ func (w *world) hostFunction(t *testing.T) {
 	}
 }
 
-// hostProviders connects all before it starts one: none is ready before the Configuration brings its kinds, which Argo CD applies
-// when all packages are healthy.
+// hostProviders connects all providers before it starts any. No provider is ready until the Configuration installs its kinds, and Argo CD
+// applies the Configuration only when all packages are healthy.
 func (w *world) hostProviders(t *testing.T, sources map[string]string) {
 	t.Helper()
 	programs := map[string]string{}
@@ -83,7 +83,7 @@ func (w *world) waitPackage(t *testing.T, pkg client.Object, name string) {
 	})
 }
 
-// program builds one of ours.
+// program builds one of Steading's binaries.
 func (w *world) program(t *testing.T, pkg string) string {
 	t.Helper()
 	out := filepath.Join(w.dir, filepath.Base(filepath.Dir(pkg)))
@@ -104,7 +104,7 @@ func (w *world) run(t *testing.T, c local.Component) {
 	}
 }
 
-// port is a free address of this machine.
+// port returns a free local host:port.
 func (w *world) port(t *testing.T) string {
 	t.Helper()
 	p, err := w.plane.ReservePort()

@@ -15,7 +15,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// staysHealthy while a preview stops and starts twice. The tenant sets the times, since a changed claim is rightly Progressing.
+// staysHealthy checks that a preview stays healthy while it stops and starts twice. The hours are set on the tenant, because a changed
+// claim would correctly be Progressing.
 func (p *previews) staysHealthy(t *testing.T) {
 	const app = "acme-" + firstPreview
 	p.suite.Delete(t, p.production)
@@ -46,7 +47,7 @@ func (p *previews) staysHealthy(t *testing.T) {
 
 	p.setPolicy(t, steading.EnvironmentPolicy{MaxIdle: "10s"})
 	becomes(steading.ScheduleIdle, steading.PowerStopped)
-	p.wantAnswer(t, firstPreview, "/page", "a larger basket") // The request wakes it.
+	p.wantAnswer(t, firstPreview, "/page", "a larger basket") // The request starts the environment.
 	becomes(steading.ScheduleIdle, steading.PowerStopped)
 
 	p.keepAwake(t, time.Hour)

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// installArgoCD as its own manifests have it, with our settings over its own, and runs its controller and its repository
-// server, as the controller's own account.
+// installArgoCD installs Argo CD from its own manifests, with our settings applied on top. It runs the controller and the repository server
+// with the controller's ServiceAccount.
 func (w *world) installArgoCD(t *testing.T) {
 	t.Helper()
 	manifests := func(folder string) []*unstructured.Unstructured {
@@ -73,7 +73,7 @@ func (w *world) installArgoCD(t *testing.T) {
 	})
 }
 
-// byTheServer are what Argo CD's API server, which we do without, makes when it first starts.
+// byTheServer returns the objects that Argo CD's API server creates at its first start. The tests do not run that server.
 func byTheServer() []*unstructured.Unstructured {
 	anything := []any{map[string]any{"group": "*", "kind": "*"}}
 	return []*unstructured.Unstructured{
@@ -98,7 +98,7 @@ func portOf(address string) string {
 	return port
 }
 
-// listens is whether an address takes connections.
+// listens returns a check that succeeds when address accepts connections.
 func listens(address string) func(context.Context) error {
 	return func(ctx context.Context) error {
 		c, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// TestEveryKindHasHealth: every kind that we define, and every one of Crossplane's that brings ours, has a check under its
-// very name, for only such a kind counts when its object is missing, or is not looked at.
+// TestEveryKindHasHealth checks that each of our kinds, and each Crossplane kind that installs ours, has a health check under its exact
+// name. Only such a kind counts when its object is missing or is not inspected.
 func TestEveryKindHasHealth(t *testing.T) {
 	kinds := append(ours(t), crossplanes(t)...)
 	objects := make([]*unstructured.Unstructured, 0, len(kinds))
@@ -42,7 +42,7 @@ func TestEveryKindHasHealth(t *testing.T) {
 	}
 }
 
-// TestChecksAreOfKindsThatExist, so that none is left behind or misspelt.
+// TestChecksAreOfKindsThatExist detects obsolete or misspelled health checks.
 func TestChecksAreOfKindsThatExist(t *testing.T) {
 	known := []string{"argoproj.io/Application"}
 	for _, k := range append(ours(t), crossplanes(t)...) {
@@ -55,14 +55,14 @@ func TestChecksAreOfKindsThatExist(t *testing.T) {
 	}
 }
 
-// TestObjectsAreTrackedByAnnotation: labels of a claim are copied to its composite.
+// TestObjectsAreTrackedByAnnotation checks that Argo CD does not track by label, because a claim's labels are copied to its composite.
 func TestObjectsAreTrackedByAnnotation(t *testing.T) {
 	if got := ask(t, settings(t)).Tracking; got != "annotation" {
 		t.Errorf("objects are tracked by %s", got)
 	}
 }
 
-// ours are the kinds of our XRDs and of our providers' CRDs.
+// ours returns the kinds of our XRDs and of our providers' CRDs.
 func ours(t *testing.T) []schema.GroupVersionKind {
 	t.Helper()
 	var kinds []schema.GroupVersionKind
@@ -74,7 +74,7 @@ func ours(t *testing.T) []schema.GroupVersionKind {
 	return append(kinds, defined(t, "../../package/provider-*/crds/*.yaml")...)
 }
 
-// crossplanes are the kinds of the packages that ours come in, and of the definitions in them.
+// crossplanes returns the Crossplane kinds of our packages and of the definitions in them.
 func crossplanes(t *testing.T) []schema.GroupVersionKind {
 	t.Helper()
 	if testing.Short() {
@@ -95,7 +95,7 @@ func crossplanes(t *testing.T) []schema.GroupVersionKind {
 	return kinds
 }
 
-// defined are the kinds of CRDs.
+// defined returns the kinds of the CRDs in the files that match pattern.
 func defined(t *testing.T, pattern string) []schema.GroupVersionKind {
 	t.Helper()
 	var kinds []schema.GroupVersionKind

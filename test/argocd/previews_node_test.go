@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// The environments of the two pull requests. Their Applications and namespaces have acme- in front.
+// The environments of the two pull requests. Their Applications and namespaces have the prefix acme-.
 const firstPreview, secondPreview = "shop-pr-1", "shop-pr-2"
 
 // TestEachPullRequestHasAnEnvironment follows docs/use/previews.md. Each step builds on those before.
@@ -125,7 +125,7 @@ func (p *previews) closed(t *testing.T) {
 	p.wantAnswer(t, firstPreview, "/page", "a larger basket")
 }
 
-// wantPreview waits until an environment serves a commit, and Argo CD is content with it.
+// wantPreview waits until an environment serves a commit, and Argo CD reports its Application as settled.
 func (p *previews) wantPreview(t *testing.T, environment, commit, page string) *steading.Environment {
 	t.Helper()
 	e := p.suite.WaitFor(t, claim(environment), "ready with an address at "+commit, func(e *steading.Environment) bool {
@@ -160,7 +160,7 @@ func (p *previews) wantAnswer(t *testing.T, environment, path, want string) {
 
 func hostOf(environment string) string { return "web.acme-" + environment + "." + zone }
 
-// get a path at an environment's address, as an owner.
+// get requests a path at an environment's URL, as an owner.
 func (p *previews) get(ctx context.Context, environment, path string) (string, error) {
 	header := http.Header{}
 	if token := p.tokens[environment]; token != "" {

@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/versions"
 )
 
-// changesNothing: for three rounds of reconciliation and a hard refresh nothing is written to what is synced, and nothing is
-// synced again. Not even what an operator added to what git has.
+// changesNothing checks that three reconciliations and a hard refresh cause no write to the synced objects and no new sync, even where an
+// operator has added to an object from git.
 func changesNothing(t *testing.T, w *world) {
 	reserved := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "steading-reserved-names"}}
 	if err := w.admin.Patch(t.Context(), reserved, client.RawPatch("application/merge-patch+json", []byte(`{"data":{"names":"www"}}`))); err != nil {
@@ -40,7 +40,7 @@ func changesNothing(t *testing.T, w *world) {
 	}
 }
 
-// waitReconciled waits until every Application was reconciled once more, after what was done.
+// waitReconciled calls do, and waits until every Application has been reconciled again.
 func (w *world) waitReconciled(t *testing.T, what string, do func()) {
 	t.Helper()
 	before := w.reconciled(t)
@@ -76,7 +76,7 @@ func (w *world) settle(t *testing.T) map[string]string {
 	return harness.Settled(t, 10*time.Second, func() map[string]string { return w.versions(t) })
 }
 
-// versions are the resource versions of everything on the control plane but what Argo CD reports in.
+// versions returns the resource versions of all objects on the control plane, except those to which Argo CD writes its status.
 func (w *world) versions(t *testing.T) map[string]string {
 	t.Helper()
 	all, err := versions.Of(t.Context(), w.plane.Config(), func(kind schema.GroupKind, _ metav1.Object) bool {

@@ -23,8 +23,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// removesClaim has one more environment and then none. While its deletion is blocked, and until all of it is gone, Argo CD has
-// the claim pending and the Application neither in sync nor healthy.
+// removesClaim adds an environment and removes it again. While its deletion is blocked, and until it is completely gone, Argo CD must show
+// the claim as pending, and the Application as neither in sync nor healthy.
 func removesClaim(t *testing.T, w *world) {
 	const folder = "tenants/globex/dev/"
 	stage := w.platform.read(t, folder+"kustomization.yaml")
@@ -62,7 +62,8 @@ func removesClaim(t *testing.T, w *world) {
 	w.wantGone(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "globex-second-dev"}})
 }
 
-// removesTenant with its folder, once prod is no longer protected. The environments and the Tenant go when a person says so.
+// removesTenant removes a tenant's directory, once prod is no longer protected. The environments and the Tenant are deleted only after a
+// user confirms.
 func removesTenant(t *testing.T, w *world) {
 	if err := w.admin.Delete(t.Context(), w.environment(t, "globex", "web-prod"), client.DryRunAll); !kerrors.IsForbidden(err) {
 		t.Errorf("deleting prod gives %v", err)
@@ -106,7 +107,8 @@ func removesTenant(t *testing.T, w *world) {
 	w.wantGone(t, tenant)
 }
 
-// removesStage with its Application. That goes after the environment, and the environment after all that was made for it.
+// removesStage removes a stage and its Application. The Application is deleted after the environment, and the environment after all of its
+// resources.
 func removesStage(t *testing.T, w *world) {
 	const file = "tenants/acme/parts.yaml"
 	parts := strings.Split(w.platform.read(t, file), "---\n")
@@ -137,7 +139,7 @@ func removesStage(t *testing.T, w *world) {
 	}
 }
 
-// confirm lets an Application delete an environment that has waited for that.
+// confirm allows an Application to delete an environment that is waiting for confirmation.
 func (w *world) confirm(t *testing.T, app, tenant, environment string) {
 	t.Helper()
 	if w.environment(t, tenant, environment).DeletionTimestamp != nil {
@@ -159,7 +161,7 @@ func (w *world) approve(t *testing.T, name string) {
 	}
 }
 
-// wantGone is for what went before.
+// wantGone expects an object to have been deleted already.
 func (w *world) wantGone(t *testing.T, o client.Object) {
 	t.Helper()
 	if err := w.admin.Get(t.Context(), client.ObjectKeyFromObject(o), o); !kerrors.IsNotFound(err) {

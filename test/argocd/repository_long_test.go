@@ -10,10 +10,10 @@ import (
 	"testing"
 )
 
-// A gitRepository on this machine.
+// A gitRepository is a local git repository.
 type gitRepository struct{ dir string }
 
-// newRepository holds a copy of a folder, at path below its top.
+// newRepository creates a repository that contains a copy of the directory from, at path below its root.
 func newRepository(t *testing.T, dir, from, path string) *gitRepository {
 	t.Helper()
 	r := &gitRepository{dir: dir}
@@ -24,10 +24,10 @@ func newRepository(t *testing.T, dir, from, path string) *gitRepository {
 	return r
 }
 
-// url by which Argo CD finds it.
+// url returns the repository's URL for Argo CD.
 func (r *gitRepository) url() string { return "file://" + r.dir }
 
-// replace a text in all files.
+// replace replaces text in all files.
 func (r *gitRepository) replace(t *testing.T, pairs ...string) {
 	t.Helper()
 	replacer := strings.NewReplacer(pairs...)
@@ -46,7 +46,7 @@ func (r *gitRepository) replace(t *testing.T, pairs ...string) {
 	}
 }
 
-// edit a file, in which old has to be.
+// edit replaces old with now in a file, which must contain old.
 func (r *gitRepository) edit(t *testing.T, path, old, now string) {
 	t.Helper()
 	b := r.read(t, path)
@@ -72,7 +72,7 @@ func (r *gitRepository) write(t *testing.T, path, content string) {
 	}
 }
 
-// commit all that was edited, and return the revision.
+// commit commits all changes, and returns the revision.
 func (r *gitRepository) commit(t *testing.T, message string) string {
 	t.Helper()
 	r.git(t, "add", "--all")

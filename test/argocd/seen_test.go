@@ -19,7 +19,7 @@ const (
 	noAnswer = "the API server does not answer: dial tcp 127.0.0.1:1: connect: connection refused"
 )
 
-// TestHealthOfWhatWasSeen on a running platform.
+// TestHealthOfWhatWasSeen checks the health of objects that were recorded from a running platform.
 func TestHealthOfWhatWasSeen(t *testing.T) {
 	wants := map[string]health{
 		"context-draining":           {healthy, "Draining"},
@@ -53,17 +53,17 @@ func TestHealthOfWhatWasSeen(t *testing.T) {
 		"environment-rolled-back": {degraded, rolledBack},
 		"release-rolled-back":     {degraded, rolledBack},
 
-		// Asked for another version an instant ago: the claim is not ready, and nothing says yet what it waits for.
+		// The version has just changed: the claim is not ready, and no condition gives a reason yet.
 		"environment-changed": {progressing, "Claim is waiting for composite resource to become Ready"},
 
-		// Pausing a claim stops its composite from hearing of it.
+		// Pausing a claim is not propagated to its composite.
 		"environment-paused":  {suspended, "paused"},
 		"xenvironment-paused": {healthy, "Running: " + noNames},
 
 		"environment-deleting":         {progressing, "being deleted"},
 		"environment-deletion-blocked": {degraded, pinned},
 		"boundary-deletion-blocked":    {degraded, pinned},
-		// Only the claim and what is stuck know that they are.
+		// Only the claim and the blocked resource report the blocked deletion.
 		"xenvironment-deletion-blocked": {progressing, "being deleted"},
 		"placement-deletion-waits":      {progressing, "being deleted"},
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestArgoCDSyncsThePlatform with its real controller and repository server, from repositories on this machine, onto a bare
-// Crossplane. What comes after the first sync builds on it.
+// TestArgoCDSyncsThePlatform syncs the platform from local repositories onto a bare Crossplane, with Argo CD's real controller and
+// repository server. The later steps depend on the first sync.
 func TestArgoCDSyncsThePlatform(t *testing.T) {
 	w := newWorld(t)
 	for _, story := range []struct {
@@ -36,7 +36,7 @@ func TestArgoCDSyncsThePlatform(t *testing.T) {
 	}
 }
 
-// report where things stand, for a failure.
+// report logs the current state, for a failure.
 func (w *world) report(t *testing.T) {
 	t.Helper()
 	all, err := w.applications(context.Background())
@@ -48,8 +48,8 @@ func (w *world) report(t *testing.T) {
 	}
 }
 
-// fromNothing but Crossplane and Argo CD to a platform with two tenants and their environments, by one Application that is
-// applied by hand. None is made before those of earlier waves beside it are in sync and healthy.
+// fromNothing installs a platform with two tenants and their environments, starting from only Crossplane, Argo CD and one manually applied
+// Application. No Application may be created before its siblings in earlier waves are in sync and healthy.
 func fromNothing(t *testing.T, w *world) {
 	root, err := local.ReadObjects(w.platform.dir + "/steading.yaml")
 	if err != nil {

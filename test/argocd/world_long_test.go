@@ -30,9 +30,9 @@ import (
 const (
 	argo    = "argocd"
 	account = "argocd-application-controller"
-	// firstRelease is what the example asks for.
+	// firstRelease is the version that the example specifies.
 	firstRelease = "v0.6.0"
-	// repository in the registry below which everything is.
+	// repository is the registry path that contains all artifacts.
 	repository = "steading-dev"
 )
 
@@ -49,7 +49,7 @@ type world struct {
 	repoServer  string         // address of its repository server
 }
 
-// newWorld runs all but Steading, and has nothing synced yet.
+// newWorld starts everything except Steading. Nothing is synced yet.
 func newWorld(t *testing.T) *world {
 	t.Helper()
 	w := &world{dir: t.TempDir()}
@@ -81,8 +81,8 @@ func startPlane(t *testing.T, o local.Options) *local.Plane {
 	return p
 }
 
-// makeRepositories out of this source tree: as a new user would have them, but that packages, chart and image come from our
-// registry, and that acme's cluster is there.
+// makeRepositories creates the repositories from this source tree. They are as a new user would have them, except that the packages, the
+// chart and the image come from the test registry, and that acme's cluster exists.
 func (w *world) makeRepositories(t *testing.T) {
 	t.Helper()
 	root, err := local.ModuleDir(t.Context())
@@ -99,7 +99,7 @@ func (w *world) makeRepositories(t *testing.T) {
 		"ghcr.io/"+repository, path.Join(w.registry.Host(), repository),
 	)
 	config := "platform/clusterproviderconfig.yaml"
-	// The runtime's comes first in the file.
+	// The runtime's config is the first document in the file.
 	runtime, others, found := strings.Cut(w.platform.read(t, config), "---\n")
 	if !found || !strings.Contains(runtime, "runtimeChart") {
 		t.Fatalf("%s does not begin with the config of provider-runtime", config)
@@ -109,7 +109,7 @@ func (w *world) makeRepositories(t *testing.T) {
 	w.platform.commit(t, "The example")
 }
 
-// release what is in this source tree, as a version.
+// release publishes this source tree as a version.
 func (w *world) release(t *testing.T, root, version string) {
 	t.Helper()
 	_, err := build.PushAll(t.Context(), build.Options{
@@ -123,7 +123,7 @@ func (w *world) release(t *testing.T, root, version string) {
 	w.project.git(t, "tag", version)
 }
 
-// sealContext has acme's context be the edge, by a credential that git may hold.
+// sealContext points acme's context at the edge cluster, with an encrypted credential that is safe to store in git.
 func (w *world) sealContext(t *testing.T) {
 	t.Helper()
 	identity, err := age.GenerateX25519Identity()
@@ -152,7 +152,7 @@ func (w *world) sealContext(t *testing.T) {
 	w.identity(t, identity)
 }
 
-// identity is put where the provider finds it, as soon as its namespace is synced.
+// identity stores the age identity for the provider, as soon as its namespace is synced.
 func (w *world) identity(t *testing.T, id *age.X25519Identity) {
 	t.Helper()
 	ctx, cancel := context.WithCancel(t.Context())
@@ -173,7 +173,7 @@ func (w *world) identity(t *testing.T, id *age.X25519Identity) {
 	t.Cleanup(func() { cancel(); <-done })
 }
 
-// edgeToken is of an account that may do everything on the edge.
+// edgeToken returns the token of an account with all permissions on the edge cluster.
 func edgeToken(t *testing.T, edge *local.Plane) string {
 	t.Helper()
 	sa := metav1.ObjectMeta{Namespace: "kube-system", Name: "acme-admin"}

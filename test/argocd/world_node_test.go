@@ -27,7 +27,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// zone needs no certificate for a login.
+// zone is localhost, where sign-in needs no certificate.
 const zone = "localhost"
 
 // previews is a platform on a real node with Argo CD, Gitea and the example's ApplicationSet.
@@ -53,7 +53,7 @@ func newPreviews(t *testing.T) *previews {
 	dir := t.TempDir()
 	running, err := platform.Start(t.Context(), platform.Options{
 		Name: "previews", Node: local.NodeContainerd, ProviderArgs: harness.NoPolling(), Progress: say,
-		// Days pass in minutes here, which Crossplane would take for a composite that never settles.
+		// Days pass in minutes here, which would trip Crossplane's circuit breaker for the composite.
 		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
 	})
 	must(t, err)
@@ -93,7 +93,7 @@ func (p *previews) pushShop(t *testing.T) string {
 	return image
 }
 
-// addTenant adds acme with its production, on a platform that gives environments addresses.
+// addTenant adds the tenant acme with its production environment, on a platform that gives environments URLs.
 func (p *previews) addTenant(t *testing.T, image string) {
 	t.Helper()
 	p.traefik, p.tokens = p.suite.StartTraefik(t), map[string]string{}
@@ -110,7 +110,7 @@ func (p *previews) addTenant(t *testing.T, image string) {
 	p.suite.Create(t, p.production)
 }
 
-// startApplicationSets runs Argo CD's ApplicationSet controller with the rights that its own manifests give it.
+// startApplicationSets runs Argo CD's ApplicationSet controller with the permissions from its own manifests.
 func (p *previews) startApplicationSets(t *testing.T) {
 	t.Helper()
 	const controller = "argocd-applicationset-controller"
@@ -133,7 +133,7 @@ func (p *previews) startApplicationSets(t *testing.T) {
 	})
 }
 
-// addShop makes the private repository, and the Secrets that docs/use/previews.md asks for.
+// addShop creates the private repository, and the Secrets that docs/use/previews.md requires.
 func (p *previews) addShop(t *testing.T) {
 	t.Helper()
 	g := p.gitea
@@ -148,7 +148,7 @@ func (p *previews) addShop(t *testing.T) {
 	)
 }
 
-// applyExample with this machine's addresses and image, and a shorter poll.
+// applyExample applies the example with this machine's URLs and image, and a shorter poll interval.
 func (p *previews) applyExample(t *testing.T, image string) {
 	t.Helper()
 	p.platform = newRepository(t, filepath.Join(p.dir, "platform.git"), exampleFolder, ".")
@@ -164,7 +164,7 @@ func (p *previews) applyExample(t *testing.T, image string) {
 	must(t, p.plane.Apply(t.Context(), kustomize(t, filepath.Join(p.platform.dir, "tenants/acme"))...))
 }
 
-// claim of acme, by name only.
+// claim returns an Environment of acme with only its namespace and name set.
 func claim(environment string) *steading.Environment {
 	return &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: environment}}
 }

@@ -1,4 +1,4 @@
-// Package authority signs certificates for what tests talk to over TLS.
+// Package authority is a certificate authority for the TLS servers that tests connect to.
 package authority
 
 import (
@@ -16,7 +16,7 @@ import (
 	"time"
 )
 
-// life of a certificate that says no other.
+// life is the default validity period of a certificate.
 const life = 24 * time.Hour
 
 // An Authority signs certificates.
@@ -25,7 +25,7 @@ type Authority struct {
 	key  *ecdsa.PrivateKey
 }
 
-// New authority with a key of its own.
+// New returns an authority with a new key.
 func New(name string) (*Authority, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -42,7 +42,7 @@ func New(name string) (*Authority, error) {
 	return a, err
 }
 
-// Certificate of the authority itself.
+// Certificate returns the authority's own certificate.
 func (a *Authority) Certificate() *x509.Certificate { return a.cert }
 
 // PEM is the authority's certificate.
@@ -50,7 +50,8 @@ func (a *Authority) PEM() []byte {
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: a.cert.Raw})
 }
 
-// Sign a certificate of a public key, and return it in DER. Serial number and times are set where the template has none.
+// Sign signs a certificate for a public key, and returns it in DER. It sets the serial number and the validity period if the template does
+// not.
 func (a *Authority) Sign(template *x509.Certificate, key crypto.PublicKey) ([]byte, error) {
 	t := *template
 	if t.SerialNumber == nil {

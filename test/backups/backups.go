@@ -1,5 +1,5 @@
-// Package backups has the stories of exports and restores on a whole platform with a real S3 server. KWOK plays the pods, and the unit
-// of each step runs on this machine, with a folder for each volume. The round trip in test/node uses the same helpers.
+// Package backups contains the end-to-end tests of exports and restores, on a whole platform with a real S3 server. KWOK simulates the
+// pods, and each step's unit runs locally, with a directory for each volume. The round trip in test/node uses the same helpers.
 package backups
 
 import (
@@ -28,7 +28,7 @@ import (
 // A Destination is an S3 server that a suite's platform backs up to.
 type Destination struct {
 	*s3.Server
-	// Keys is the platform's Secret with them.
+	// Keys is the platform's Secret with the backup keys.
 	Keys  *corev1.Secret
 	suite *harness.Suite
 }
@@ -45,7 +45,7 @@ func SetUp(t *testing.T, s *harness.Suite) Destination {
 	return Started(t, s)
 }
 
-// Started is the destination of a platform that has one already.
+// Started returns the destination of a platform that already has one.
 func Started(t *testing.T, s *harness.Suite) Destination {
 	t.Helper()
 	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: platform.BackupKeys}}
@@ -75,14 +75,14 @@ func ClaimOf(t *testing.T, export *backupv1.TenantExport) *steading.Environment 
 	return e
 }
 
-// Run creates an export, a restore or an environment, and awaits its end.
+// Run creates an export, a restore or an environment, and waits until it has finished.
 func (d Destination) Run(t *testing.T, obj client.Object, want backupv1.Phase, words ...string) {
 	t.Helper()
 	d.suite.Create(t, obj)
 	d.Await(t, obj, want, words...)
 }
 
-// Await expects that the object ends in a phase, with these words in its message. Each new message gives it more time.
+// Await expects the object to finish in the given phase, with these words in its message. Each new message extends the timeout.
 func (d Destination) Await(t *testing.T, obj client.Object, want backupv1.Phase, words ...string) {
 	t.Helper()
 	var phase backupv1.Phase
@@ -123,7 +123,7 @@ func progress(obj client.Object) (backupv1.Phase, string) {
 	return backupv1.Failed, "it has no phase"
 }
 
-// AwaitResumed waits until an environment has no Task, nothing of one is left, and its workloads are as its claim asks.
+// AwaitResumed waits until an environment has no Task, no leftovers of a Task, and workloads that match its claim.
 func (d Destination) AwaitResumed(t *testing.T, e *steading.Environment) {
 	t.Helper()
 	namespace, cluster := e.Status.Namespace, d.clusterOf(t, e)

@@ -66,7 +66,7 @@ func testDrill(t *testing.T) {
 	heir.wantData(t, imported, "one")
 }
 
-// scheduledKit lets the provider save the platform, with its own rights, and takes the file from the bucket.
+// scheduledKit lets the provider write a recovery kit with its own permissions, and downloads the file from the bucket.
 func (w world) scheduledKit(t *testing.T, recipient string) []byte {
 	t.Helper()
 	c := config()
@@ -79,7 +79,7 @@ func (w world) scheduledKit(t *testing.T, recipient string) []byte {
 	return kit
 }
 
-// rebuild stops the platform's providers, and gives the suite a new platform beside the old edge until the test ends.
+// rebuild stops the platform's providers, and gives the suite a new platform with the old edge cluster until the test ends.
 func rebuild(t *testing.T) {
 	t.Helper()
 	old, providers := *suite, []string{platform.Provider, platform.BackupProvider}

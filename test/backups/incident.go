@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// locker is a chart that makes its key once, as many public charts do. Its other entry comes from a value.
+// locker is a chart that generates its key once, as many public charts do. Its other entry comes from a value.
 const locker = `
 {{- $old := lookup "v1" "Secret" .Release.Namespace .Release.Name }}
 apiVersion: v1
@@ -88,7 +88,7 @@ func testFailedDumpIsCopiedCold(t *testing.T) {
 	}
 }
 
-// testRunningStepGetsNewURLs once the credential that signed its order is no longer the provider's.
+// testRunningStepGetsNewURLs checks that a running step gets new URLs after the credential that signed its order has been replaced.
 func testRunningStepGetsNewURLs(t *testing.T) {
 	w := newWorld(t, "renew")
 	e := w.newEnvironment(t)

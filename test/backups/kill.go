@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testProvidersDie kills each provider three times during an export and a restore. Their own tests lose every write in turn.
+// testProvidersDie kills each provider three times during an export and a restore. The providers' own tests drop each write in turn.
 func testProvidersDie(t *testing.T) {
 	w := newWorldAlone(t, "killed")
 	e := w.newEnvironment(t)
@@ -31,7 +31,7 @@ func testProvidersDie(t *testing.T) {
 	t.Run("long pause", func(t *testing.T) { w.wantLongPauseToEnd(t, e) })
 }
 
-// testProvidersDieAtEveryStep of an export, a restore in place, and a restore into a new environment.
+// testProvidersDieAtEveryStep kills the providers at every step of an export, an in-place restore, and a restore into a new environment.
 func testProvidersDieAtEveryStep(t *testing.T) {
 	w := newWorldAlone(t, "alwayskilled")
 	e := w.newEnvironment(t)
@@ -44,7 +44,7 @@ func testProvidersDieAtEveryStep(t *testing.T) {
 	w.wantData(t, again, "two")
 }
 
-// exportAndRestore replaces "two" with the "one" that the environment has at first.
+// exportAndRestore checks that a restore replaces the data "two" with the environment's original data "one".
 func (w world) exportAndRestore(t *testing.T, e *steading.Environment) *backupv1.TenantRestore {
 	t.Helper()
 	w.Run(t, NewExport("first", e), backupv1.Complete)
@@ -56,7 +56,7 @@ func (w world) exportAndRestore(t *testing.T, e *steading.Environment) *backupv1
 	return restore
 }
 
-// firstWith chooses, for each word, the first step that has it.
+// firstWith returns a predicate that selects, for each word, the first step that contains it.
 func firstWith(words ...string) func(step string) bool {
 	return func(step string) bool {
 		before := len(words)
@@ -65,7 +65,7 @@ func firstWith(words ...string) func(step string) bool {
 	}
 }
 
-// everyNew chooses each step once.
+// everyNew returns a predicate that selects each step once.
 func everyNew() func(step string) bool {
 	tried := map[string]bool{"": true}
 	return func(step string) bool {
@@ -74,8 +74,8 @@ func everyNew() func(step string) bool {
 	}
 }
 
-// killAt kills a provider when it tries to persist a chosen step, so that the work is done and its record is lost. That has to
-// happen at least this often before the test ends.
+// killAt kills a provider when it tries to persist a chosen step, so that the work is done but not recorded. This must happen at least as
+// many times as least specifies before the test ends.
 func (w world) killAt(t *testing.T, provider string, least int, chosen func(step string) bool) {
 	t.Helper()
 	var restarting sync.Mutex
@@ -114,7 +114,7 @@ func (w world) killAt(t *testing.T, provider string, least int, chosen func(step
 
 var (
 	recordPath = regexp.MustCompile(`/(tasks|tenantexports|tenantrestores|origins)\b.*`)
-	// stepFields matches what a provider goes on from after a restart. Messages, sizes and times are only shown.
+	// stepFields matches the fields from which a provider resumes after a restart. Messages, sizes and times are only informational.
 	stepFields = regexp.MustCompile(`"(purpose|phase|state|attempts|id|exited|replicas|suspend)":[^,}]+|"(bundle|task|safetyExport|inventory|pausedAt|ended|restoredFrom)":`)
 )
 

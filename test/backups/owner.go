@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// An Owner runs the plugin with an owner's rights. Its commands wait for several steps, so they get more time than others.
+// An Owner runs the plugin with an owner's permissions. Its commands wait for several steps, so they get a longer timeout than others.
 type Owner struct {
 	t    *testing.T
 	user harness.PluginUser

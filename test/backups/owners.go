@@ -47,7 +47,7 @@ func testOwnerRestoresAndClones(t *testing.T) {
 	must(t, os.RemoveAll(filepath.Dir(notes)))
 	w.write(t, e, "two")
 
-	// The clone's backup is newer, and lacks the file.
+	// The clone's backup is newer, and does not contain the file.
 	me.Want("clone dev dev", 1, "the name dev is taken")
 	me.Want("clone dev twin", 0, "Copying backup dev-", "twin created")
 	twin := harness.Get(t, suite, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "twin"}})
@@ -129,7 +129,7 @@ func testOwnKeysAloneOpenABundle(t *testing.T) {
 	})
 }
 
-// openHome returns the files of the home's archives, as age and tar give them.
+// openHome returns the files in the home's archives, as age and tar extract them.
 func openHome(t *testing.T, members map[string][]byte, identities []age.Identity) map[string][]byte {
 	t.Helper()
 	files := map[string][]byte{}

@@ -67,7 +67,7 @@ func testPausesEnd(t *testing.T) {
 	until(t, export, func() bool { return export.Status.Environments[0].Attempts == 2 })
 	w.awaitStep(t, e.Status.Namespace)
 
-	// Both providers die, the lease runs out, and provider-runtime comes back alone.
+	// Both providers die, the lease expires, and only provider-runtime restarts.
 	must(t, suite.Plane.Supervisor.Stop(platform.Provider))
 	must(t, suite.Plane.Supervisor.Stop(platform.BackupProvider))
 	cfg, err := suite.Plane.ConfigFor("system:serviceaccount:steading-system:" + platform.BackupProvider)

@@ -20,13 +20,13 @@ import (
 const storeNetwork = "192.0.2.0/24"
 
 var (
-	// preparing is held by the story that prepares the platform.
+	// preparing is held by the test that prepares the platform.
 	preparing     sync.Mutex
 	chartsOffered bool
 )
 
-// prepare gives the platform what it lacks of a bucket, our charts and the config of backups. From then on, every update
-// begins with an export. Nothing else is exported unless a tenant asks for it.
+// prepare adds a bucket, our charts and the backup configuration to the platform, where they are missing. From then on, every update begins
+// with an export. Nothing else is exported unless a tenant requests it.
 func prepare(t *testing.T) Destination {
 	t.Helper()
 	preparing.Lock()
@@ -42,7 +42,7 @@ func prepare(t *testing.T) Destination {
 	return Destination{Server: suite.Store, Keys: harness.Get(t, suite, &corev1.Secret{ObjectMeta: inSystem(platform.BackupKeys)}), suite: suite}
 }
 
-// offerCharts puts them beside the platform's own, so that its config stays as it is.
+// offerCharts publishes our charts next to the platform's own, so that its configuration need not change.
 func offerCharts(t *testing.T) {
 	t.Helper()
 	runtime := harness.Get(t, suite, &runtimev1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig}})

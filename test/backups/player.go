@@ -27,7 +27,7 @@ import (
 // A Player runs the pods of steps in this process, with the order in their Secret and a folder for each volume.
 type Player struct {
 	Cluster client.Client
-	// Cache, if set, is asked for the pods of steps in place of Cluster.
+	// Cache, if set, is used instead of Cluster to read the pods of steps.
 	Cache client.Reader
 	// Dir holds the volumes.
 	Dir string
@@ -35,16 +35,16 @@ type Player struct {
 	Before func(Step) error
 }
 
-// A Step is a pod that is about to be played.
+// A Step is a pod that the Player is about to run.
 type Step struct {
 	Pod         *corev1.Pod
 	Order       mover.Order
 	VolumeClaim string
-	// Beside are all pods of its namespace.
+	// Beside lists all pods in the step's namespace.
 	Beside []corev1.Pod
 }
 
-// Start plays the cluster's steps until stop is called.
+// Start runs the cluster's steps until stop is called.
 func (p Player) Start(ctx context.Context) (stop func(), _ error) {
 	if err := spareSteps(ctx, p.Cluster); err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func (p Player) Start(ctx context.Context) (stop func(), _ error) {
 	return func() { cancel(); <-stopped }, nil
 }
 
-// spareSteps keeps KWOK from ending the pods of steps at once, as it does with those of other Jobs.
+// spareSteps prevents KWOK from completing the pods of steps immediately, as it does for other Jobs.
 func spareSteps(ctx context.Context, cluster client.Client) error {
 	const label = `.metadata.labels["` + names.LabelStep + `"]`
 	stage := &unstructured.Unstructured{Object: map[string]any{"apiVersion": "kwok.x-k8s.io/v1alpha1", "kind": "Stage"}}
@@ -101,7 +101,7 @@ func (p Player) Volume(ctx context.Context, namespace, name string) (string, err
 func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	s, err := p.read(ctx, pod)
 	if err == nil && (s.Order.Turn != nil || s.Order.Passes != nil && s.Order.Passes.Signal != "") {
-		// KWOK gives no logs, so the pause does not wait for this unit. It is played afterwards, and keeps no other step waiting.
+		// KWOK provides no logs, so the pause does not wait for this unit. It runs afterwards, and blocks no other step.
 		if err = signalled(ctx, s.Order); err == nil {
 			s, err = p.read(ctx, pod)
 		}
@@ -116,7 +116,7 @@ func (p Player) play(ctx context.Context, pod *corev1.Pod) error {
 	report := u.Run(ctx)
 	line, err := json.Marshal(report)
 	patch, end := client.MergeFrom(pod.DeepCopy()), &corev1.ContainerStateTerminated{Message: string(line)}
-	// The unit's container is the last. One that was injected before it runs on, and so does the pod.
+	// The unit's container is the last one. A container injected before it keeps running, and so does the pod.
 	containers, phase := pod.Status.ContainerStatuses, corev1.PodSucceeded
 	containers[len(containers)-1].State = corev1.ContainerState{Terminated: end}
 	if !report.Done {

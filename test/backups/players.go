@@ -16,17 +16,17 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// players play one tenant's steps on all clusters.
+// players runs one tenant's steps on all clusters.
 type players struct {
 	tenant string
 	dir    string
-	// stalled has the action that waits, by namespace.
+	// stalled holds the action to block, by namespace.
 	stalled sync.Map
 	// watched has a channel for sightings, by namespace.
 	watched sync.Map
 }
 
-// playOn plays the steps of a cluster until the test ends.
+// playOn runs the steps of a cluster until the test ends.
 func (p *players) playOn(t *testing.T, c client.Client, cfg *rest.Config) {
 	t.Helper()
 	stop, err := Player{Cluster: c, Cache: watchSteps(t, cfg, p.tenant), Dir: p.dir, Before: func(s Step) error {

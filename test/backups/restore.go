@@ -76,7 +76,8 @@ func generatedKey(t *testing.T, e *steading.Environment) string {
 	return string(harness.Get(t, suite, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "key"}}).Data["key"])
 }
 
-// testOriginWithoutStatusKeepsTheData, as on a rebuilt platform: it finds the mark on the volume.
+// testOriginWithoutStatusKeepsTheData checks that an Origin without a status, as on a rebuilt platform, finds the marker on the volume and
+// keeps the data.
 func testOriginWithoutStatusKeepsTheData(t *testing.T) {
 	w := newWorld(t, "marked")
 	w.exported(t)
@@ -206,7 +207,7 @@ func testMistakesAreExplained(t *testing.T) {
 	w.wantData(t, other, "one")
 }
 
-// testOperatorAdoptsBundles for a tenant of the same name, as on a rebuilt platform, and for another.
+// testOperatorAdoptsBundles adopts bundles for a tenant with the same name, as on a rebuilt platform, and for a different tenant.
 func testOperatorAdoptsBundles(t *testing.T) {
 	w := newWorld(t, "forgotten")
 	w.exported(t)

@@ -29,7 +29,7 @@ import (
 // A sighting is a step, and what could be read while it ran.
 type sighting struct {
 	Step
-	// inPods is what an owner with exec finds: the order, and all that pods of the namespace can mount.
+	// inPods is the data that an owner with exec can read: the order, and everything that the namespace's pods can mount.
 	inPods []byte
 	// inObjects has the specs and statuses of the backup.
 	inObjects []byte
@@ -70,7 +70,8 @@ func listAll(ctx context.Context, where client.ListOption, kinds ...string) (tex
 	return text, nil
 }
 
-// testOwnerLearnsNothing collects what an environment's pods have during an export and a restore, and tries it on the bucket.
+// testOwnerLearnsNothing collects the data available to an environment's pods during an export and a restore, and checks what access to the
+// bucket it gives.
 func testOwnerLearnsNothing(t *testing.T) {
 	w := newWorld(t, "watched")
 	sightings := make(chan sighting, 100)

@@ -27,7 +27,7 @@ import (
 const meshProxy = `[{"op": "add", "path": "/spec/containers/0",
 	"value": {"name": "mesh-proxy", "image": "proxy", "resources": {"limits": {"cpu": "2", "memory": "1Gi"}}}}]`
 
-// After CrunchyData/postgres-operator#2945. Each runtime takes its whole size.
+// Regression test for CrunchyData/postgres-operator#2945. Each runtime uses its whole size.
 func testInjectedSidecars(t *testing.T) {
 	w := newWorld(t, "meshed")
 	suite.NewTenant(t, w.tenant, steading.TenantSpec{})
@@ -56,7 +56,7 @@ func testInjectedSidecars(t *testing.T) {
 	w.Run(t, NewExport("second", after), backupv1.Complete)
 }
 
-// inject has the cluster add a container that never ends to each new pod of an environment's tenant, until the test ends.
+// inject makes the cluster add a container that never exits to each new pod of an environment's tenant, until the test ends.
 func inject(t *testing.T, e *steading.Environment) {
 	t.Helper()
 	webhook := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

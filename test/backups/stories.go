@@ -4,7 +4,7 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Shared are the stories that run beside others.
+// Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testRoundTrip,
 	testOwnerLearnsNothing,
@@ -15,12 +15,12 @@ var Shared = harness.Stories{
 	testDamagedBundleIsRefused,
 }
 
-// Exclusive are the stories that need the platform to themselves.
+// Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testProvidersDie,
 }
 
-// LongShared are the rare and slow stories that run beside others.
+// LongShared lists the slow, less frequently run end-to-end tests that run in parallel with others.
 var LongShared = harness.Stories{
 	testScheduleAndRetention,
 	testStoppedIsCopiedCold,
@@ -42,7 +42,7 @@ var LongShared = harness.Stories{
 	testInjectedSidecars,
 }
 
-// LongExclusive are the rare and slow stories that need the platform to themselves.
+// LongExclusive lists the slow, less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
 	testProvidersDieAtEveryStep, // First, since a provider reconciles every environment when it starts.
 	testPausesEnd,

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// database is a chart of others: it declares no stores, and makes its key once.
+// database is like a third-party chart: it declares no stores, and generates its key once.
 const database = `
 {{- $old := lookup "v1" "Secret" .Release.Namespace "key" }}
 apiVersion: v1
@@ -72,12 +72,12 @@ spec: {selector: {app: cache}, ports: [{port: 6379}]}
 `
 
 const (
-	// private begins all data of environments, so that a leak can be found.
+	// private is the prefix of all environment data, so that a leak can be detected.
 	private  = "for the owner only: "
 	password = "hunter2hunter2"
 )
 
-// A world is one story's tenant, on a platform that backs up.
+// A world is one test's tenant, on a platform with backups.
 type world struct {
 	Destination
 	*players
@@ -90,7 +90,7 @@ func must(t *testing.T, err error) {
 	}
 }
 
-// newWorld plays a tenant's steps until the test ends. The platform stays configured for backups, as other stories need it.
+// newWorld runs a tenant's backup steps until the test ends. The platform stays configured for backups, because other tests need that.
 func newWorld(t *testing.T, tenant string) world {
 	t.Helper()
 	w := world{prepare(t), &players{tenant: tenant, dir: t.TempDir()}}
@@ -98,7 +98,7 @@ func newWorld(t *testing.T, tenant string) world {
 	return w
 }
 
-// newWorldAlone is for a story that has the platform to itself. The config of backups goes with it.
+// newWorldAlone is for a test with exclusive use of the platform. The backup configuration is removed when the test ends.
 func newWorldAlone(t *testing.T, tenant string) world {
 	t.Helper()
 	t.Cleanup(func() {
@@ -107,13 +107,13 @@ func newWorldAlone(t *testing.T, tenant string) world {
 	return newWorld(t, tenant)
 }
 
-// Offer gives a tenant backups until the test ends, for a story of another library that has the platform to itself.
+// Offer enables backups for a tenant until the test ends. It is for a test in another package that has exclusive use of the platform.
 func Offer(t *testing.T, tenant string) {
 	t.Helper()
 	newWorldAlone(t, tenant)
 }
 
-// until reads an object again and again until it is as wanted.
+// until rereads an object until wanted returns true.
 func until(t *testing.T, obj client.Object, wanted func() bool) {
 	t.Helper()
 	harness.Eventually(t, obj.GetName()+" is as wanted", func(ctx context.Context) error {
@@ -126,7 +126,7 @@ func until(t *testing.T, obj client.Object, wanted func() bool) {
 	})
 }
 
-// claim has a database whose restore fails halfway while its volume has the file full.
+// claim returns an environment with a database whose restore fails halfway if its volume contains a file named full.
 func claim(tenant, name string, from *steading.BackupSource) *steading.Environment {
 	e := harness.Environment(tenant, name)
 	e.Spec.From, e.Spec.Components = from, []steading.Component{{
@@ -145,7 +145,7 @@ func values(tenant string) (*corev1.Secret, *corev1.ConfigMap) {
 		&corev1.ConfigMap{ObjectMeta: m, Data: map[string]string{"values.yaml": "a: b"}}
 }
 
-// newEnvironment is called dev, in a new tenant that a user of the same name owns. Its home and its database hold "one".
+// newEnvironment creates the environment dev in a new tenant, which a user of the same name owns. Its home and its database contain "one".
 func (w world) newEnvironment(t *testing.T, edits ...func(*steading.Environment)) *steading.Environment {
 	t.Helper()
 	suite.NewTenant(t, w.tenant, steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: w.tenant}}})
@@ -170,7 +170,7 @@ func (w world) onContext(t *testing.T) *steading.Environment {
 	return e
 }
 
-// exported is a new environment with the export first.
+// exported returns a new environment and its export named first.
 func (w world) exported(t *testing.T) (*steading.Environment, *backupv1.TenantExport) {
 	t.Helper()
 	e := w.newEnvironment(t)
@@ -179,7 +179,7 @@ func (w world) exported(t *testing.T) (*steading.Environment, *backupv1.TenantEx
 	return e, export
 }
 
-// files are one in the home, and one in the database if there is one.
+// files returns the path of a file in the home, and of a file in the database if there is one.
 func (w world) files(t *testing.T, e *steading.Environment) (all []string) {
 	t.Helper()
 	for _, name := range []string{names.HomeClaim(w.tenant), "data-" + w.tenant + "-db-0"}[:min(2, 1+len(e.Spec.Components))] {

@@ -66,13 +66,13 @@ func (c *copier) stop() {
 	_ = os.RemoveAll(c.dir)
 }
 
-// backupCircumstances are those of a measurement that begins now.
+// backupCircumstances returns the circumstances of a measurement that begins now.
 func backupCircumstances() (figures.Circumstances, error) {
 	m, err := machine()
 	return figures.Circumstances{Date: time.Now().UTC().Format(time.DateOnly), Machine: m, Versions: map[string]string{"Go": runtime.Version()}}, err
 }
 
-// measurePart renews the figures of a bucket or of the pauses, and keeps the others.
+// measurePart remeasures the figures of a bucket or of the pauses, and keeps the others.
 func (o backupsOptions) measurePart(ctx context.Context, part string, b *figures.Backups) (err error) {
 	switch {
 	case b == nil:
@@ -121,7 +121,7 @@ func (o backupsOptions) measure(ctx context.Context) (_ *figures.Backups, err er
 	return b, nil
 }
 
-// fill the volume with files of 1 MiB, which hold random bytes and rows of text by turns.
+// fill fills the volume with files of 1 MiB, which alternate between random bytes and rows of text.
 func (c *copier) fill(mib int) error {
 	source := rand.NewChaCha8([32]byte{})
 	err := errors.Join(os.Mkdir(c.dir+"/volume", 0o700), os.Mkdir(c.dir+"/copy", 0o700), os.WriteFile(c.dir+"/identity", c.Entries[bundle.IdentityEntry], 0o600))
@@ -155,7 +155,7 @@ func (c *copier) byUnit(ctx context.Context, out, back *float64) error {
 	return cmp.Or(err, bundle.Delete(ctx, c.Bucket, b.ID), c.shell(ctx, compareAndClear))
 }
 
-// byHand goes through a file on the way out, since S3 wants the size first.
+// byHand measures the manual pipeline. The upload goes through a file, because S3 needs the size in advance.
 func (c *copier) byHand(ctx context.Context, out, back *float64) error {
 	const key = "by-hand.age"
 	id, err := c.Bucket.Begin(ctx, key)

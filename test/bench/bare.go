@@ -86,8 +86,8 @@ func overSSH(client *ssh.Client, scripts map[string]string) calls {
 // plainScripts give a workload only a root directory and limits.
 func plainScripts() map[string]string { return unitScripts("plain") }
 
-// confinedScripts also give it what the engine does: a record on disk, filters, namespaces, and a network with a way out. They lack
-// process IDs of its own, which systemd 252 does not offer, and exec stays outside the namespaces.
+// confinedScripts also give a workload what the engine does: a record on disk, filters, namespaces, and a network with outbound access.
+// They use no PID namespace, which systemd 252 does not support, and exec runs outside the namespaces.
 func confinedScripts() map[string]string {
 	s := unitScripts("confined",
 		"MemorySwapMax=0", "TasksMax=256", "NoNewPrivileges=yes", "CapabilityBoundingSet=~CAP_SYS_ADMIN CAP_NET_ADMIN CAP_NET_RAW",

@@ -8,8 +8,8 @@ import (
 	"github.com/steading-dev/steading/test/bench/figures"
 )
 
-// silence is how long no request must come for the API server to count as quiet. Admission reports a tenant's usage every five
-// seconds, which is the last that a burst causes.
+// silence is the time without requests after which the API server counts as quiet. Admission reports a tenant's usage every five seconds,
+// which is the last request that a burst causes.
 const silence = 6 * time.Second
 
 // measureBurst measures one burst, on a platform without environments.
@@ -35,7 +35,8 @@ func (o *options) measureBurst(ctx context.Context, p *platform.Platform, r *fig
 	return b.sayCycle(ctx)
 }
 
-// burst makes n environments at once: in the bare loop, as claims of the floor, and on the platform. The last stay, idle.
+// burst creates n environments at once: in the bare loop, as claims of the floor, and on the platform. Those on the platform remain as idle
+// environments.
 func (b *bench) burst(ctx context.Context, n int) (figures.Burst, error) {
 	say("a burst of %d outside", n)
 	outside, outsideRequests, err := b.outside.burst(ctx, n)
@@ -93,8 +94,8 @@ func (b *bench) cost(ctx context.Context, do func() error) (time.Duration, []req
 	return took, withoutLeases(sent), err
 }
 
-// waitQuiet waits until the API server has had no request for the time of silence. Beside hundreds of idle environments that never
-// happens, because each is polled now and then, so it also accepts one request a second for each hundred of them.
+// waitQuiet waits until the API server has had no request for the duration silence. With hundreds of idle environments that never happens,
+// because each is polled periodically, so it also tolerates one request per second for every hundred of them.
 func (b *bench) waitQuiet(ctx context.Context) error {
 	background := b.idle / 100 * int(silence.Seconds())
 	return eventually(ctx, "the API server quiet", func(ctx context.Context) (bool, error) {

@@ -14,10 +14,10 @@ import (
 // callNames are the steps of a workload's life, in order.
 var callNames = []string{"create", "start", "exec", "inspect", "resize", "remove"}
 
-// calls are one way to take these steps.
+// calls is one implementation of the steps in callNames.
 type calls map[string]func() error
 
-// callPause follows each call, since what it leaves to the background would count for the next.
+// callPause follows each call, so that its background work is not counted toward the next call.
 const callPause = 150 * time.Millisecond
 
 // compare measures an engine against the same steps by hand. A second way by hand is the unconfined one.

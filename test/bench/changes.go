@@ -78,7 +78,8 @@ func (o *options) measureChanges(ctx context.Context, r *figures.Run) error {
 }
 
 func (c *changeRun) measure(ctx context.Context, rounds int) (*figures.Changes, error) {
-	// These two bring the image. They then rest during the rounds, so that the breaker has all its tokens for the changes in a row.
+	// These two pull the image. They are then idle during the rounds, so that the circuit breaker has all its tokens for the consecutive
+	// changes.
 	ours, theirs := c.project(c.ours, "row"), c.project(c.theirs, "their-row")
 	for _, p := range []*servers{theirs, ours} {
 		if _, err := p.change(ctx); err != nil {
@@ -142,7 +143,8 @@ func (c *changeRun) ourRound(ctx context.Context, round int) error {
 	return err
 }
 
-// inARow changes each project again as soon as the change before has ended. Turns would give the breaker time to recover.
+// inARow changes each project again as soon as its previous change has finished. Alternating between the projects would give the circuit
+// breaker time to recover.
 func (c *changeRun) inARow(ctx context.Context, ours, theirs *servers, f *figures.Changes) error {
 	var inside, outside []time.Duration
 	for range changesInARow {

@@ -16,13 +16,13 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// Children are the Jobs of a namespace, as a watch tells of them.
+// children tracks the Jobs of a namespace with a watch.
 type children struct {
 	mu    sync.Mutex
 	seen  []time.Time // When each was first seen, in order.
 	known map[types.UID]bool
-	runs  map[types.UID]bool // Those that are not finished.
-	most  int                // That were not finished at once.
+	runs  map[types.UID]bool // The unfinished Jobs.
+	most  int                // The peak number of unfinished Jobs.
 }
 
 func watchChildren(ctx context.Context, cfg *rest.Config, namespace string) (*children, error) {
@@ -85,28 +85,28 @@ func finished(j *batchv1.Job) bool {
 	})
 }
 
-// count of those that were ever seen.
+// count returns the number of Jobs seen so far.
 func (c *children) count() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.seen)
 }
 
-// since the first n: when each was first seen.
+// since returns when each Job after the first n was first seen.
 func (c *children) since(n int) []time.Time {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.Clone(c.seen[n:])
 }
 
-// unfinished ones that there are.
+// unfinished returns the number of unfinished Jobs.
 func (c *children) unfinished() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.runs)
 }
 
-// peak of those that were not finished at once, since it was reset.
+// peak returns the highest number of concurrently unfinished Jobs since the last reset.
 func (c *children) peak() int {
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -13,7 +13,7 @@ import (
 // composeVersion still works with Debian 12's docker, and builds without buildx.
 const composeVersion = "2.40.1"
 
-// findCompose returns the path of a program. Without one it installs docker compose into the user's cache.
+// findCompose returns program if it is set. Otherwise it installs docker compose into the user's cache, and returns that path.
 func findCompose(ctx context.Context, program string) (string, error) {
 	if program != "" {
 		found, err := exec.LookPath(program)

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// measureDocker takes turns between the engine and the docker CLI, both on the socket of a daemon of its own.
+// measureDocker alternates between the engine and the docker CLI, both on the socket of a dedicated daemon.
 func measureDocker(ctx context.Context, rounds int) (*figures.Comparison, error) {
 	say("measuring calls on docker")
 	host, err := hosts.StartDocker(ctx, func(line string) { say("%s", line) })

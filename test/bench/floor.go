@@ -29,8 +29,8 @@ const (
 	floorNamespace = "floor"
 )
 
-// A floor is the least that Crossplane needs for a claim: its composite has three ConfigMaps, as an environment's has three managed
-// resources, and is ready at once.
+// A floor is the baseline for the minimum work that Crossplane needs for a claim. Its composite has three ConfigMaps, just as an
+// environment's has three managed resources, and is ready immediately.
 type floor struct {
 	fnv1.UnimplementedFunctionRunnerServiceServer
 	admin client.Client
@@ -127,7 +127,7 @@ func floorClaim(i int) *claim.Unstructured {
 	return c
 }
 
-// create makes n claims at once, and waits until they are ready.
+// create creates n claims at once, and waits until they are ready.
 func (f *floor) create(ctx context.Context, n int) error {
 	if err := together(n, func(i int) error { return f.admin.Create(ctx, floorClaim(i)) }); err != nil {
 		return err

@@ -37,7 +37,8 @@ type forgeOptions struct {
 	Rounds int `name:"forge-rounds" default:"15" help:"How often a job is pushed for each kind of runner."`
 }
 
-// measureForge says so and goes on where no node can run, unless it was asked for alone.
+// measureForge measures pools with a real Gitea. If no node can run, it prints a notice and is skipped, unless it is the only requested
+// part.
 func (o *options) measureForge(ctx context.Context, r *figures.Run) error {
 	if o.Forge.Rounds < 1 {
 		return fmt.Errorf("cannot measure jobs in %d rounds: give at least one", o.Forge.Rounds)
@@ -70,7 +71,7 @@ func (o *options) measureForge(ctx context.Context, r *figures.Run) error {
 	return err
 }
 
-// A realForge is that of make forge, with a second pool that has a spare, and a runner of no pool.
+// A realForge is the setup of make forge, plus a second pool that has a spare, and a runner that belongs to no pool.
 type realForge struct {
 	*platform.Forge
 	admin client.Client
@@ -102,7 +103,7 @@ func startRealForge(ctx context.Context, p *platform.Platform) (*realForge, erro
 	return f, errors.Join(admin.Create(ctx, spare), f.inAPod(ctx, fmt.Sprintf(idleRunner, f.CA, f.URL, registration.Token)))
 }
 
-// A launch has a command run somewhere.
+// A launch runs a command by one of the measured methods.
 type launch func(ctx context.Context, command string) error
 
 func (f *realForge) inAPod(ctx context.Context, command string) error {
@@ -121,7 +122,7 @@ func (f *realForge) inAJob(label string) launch {
 	}
 }
 
-// measure lets the four take turns.
+// measure alternates between the four methods.
 func (f *realForge) measure(ctx context.Context, rounds int) (*figures.Forge, error) {
 	all := &figures.Forge{Rounds: rounds, PollSeconds: int(f.poll.Seconds())}
 	ways := []struct {

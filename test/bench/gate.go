@@ -32,7 +32,7 @@ import (
 
 const (
 	gateConnections = 32
-	// gateTurns is how often the two routes take turns under load.
+	// gateTurns is how many times the two routes alternate under load.
 	gateTurns = 5
 )
 
@@ -54,7 +54,7 @@ const traefikRoutes = `http:
 
 func gatedHost(i int) string { return fmt.Sprintf("web.bench-e%d.localhost", i) }
 
-// A gateBench is Traefik, the gate's program and an app, on a control plane that has only the gate's routes.
+// A gateBench is Traefik, the gate's binary and an app, on a control plane that has only the gate's routes.
 type gateBench struct {
 	plane         *local.Plane
 	key           ed25519.PrivateKey
@@ -197,7 +197,7 @@ func (b *gateBench) start(ctx context.Context, app string) error {
 	)
 }
 
-// signIn redeems a ticket as from the login, and returns the session's cookie.
+// signIn redeems a ticket like one from the login service, and returns the session's cookie.
 func (b *gateBench) signIn(ctx context.Context, i int) (string, error) {
 	later := time.Now().Add(time.Hour).Unix()
 	signed, err := (&ticket.Pass{

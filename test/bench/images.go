@@ -33,7 +33,8 @@ type imagesOptions struct {
 	Rounds int `name:"image-rounds" default:"5" help:"How often an image is created, stopped and started on the real node."`
 }
 
-// measureImages says so and goes on where no node can run, unless it was asked for alone.
+// measureImages measures environments with their own images. If no node can run, it prints a notice and is skipped, unless it is the only
+// requested part.
 func (o *options) measureImages(ctx context.Context, r *figures.Run) error {
 	progress := func(line string) { say("%s", line) }
 	if err := local.CanRunNode(ctx, progress); err != nil {
@@ -101,7 +102,7 @@ func (n *realNode) push(ctx context.Context, registry *local.Registry) error {
 // A life holds how long each step took.
 type life struct{ create, stop, start []time.Duration }
 
-// measure lets the three take turns. The first round only brings the images to the node.
+// measure alternates between the three subjects. The first round only pulls the images to the node.
 func (n *realNode) measure(ctx context.Context, rounds int) (*figures.Images, error) {
 	var plain, server, shell life
 	for round := range rounds + 1 {
@@ -131,7 +132,7 @@ func (n *realNode) measure(ctx context.Context, rounds int) (*figures.Images, er
 type subject struct {
 	object      client.Object
 	stop, start string
-	// settled reports whether it runs and is ready, or else whether its pod is gone.
+	// settled reports whether the subject is ready if running is true, and whether its pod is gone otherwise.
 	settled func(ctx context.Context, running bool) (bool, error)
 }
 

@@ -19,7 +19,7 @@ import (
 const (
 	// tenant has the environments that are measured, and idleTenant those that are idle.
 	tenant, idleTenant = "measured", "idle"
-	// look is how often a state is looked at. It is what a latency may be off by.
+	// look is the polling interval, and so the maximum error of a latency.
 	look = 20 * time.Millisecond
 	// timeout is how long anything may take.
 	timeout = 30 * time.Minute
@@ -31,11 +31,11 @@ type bench struct {
 	admin   client.Client
 	outside *outside
 	floor   *floor
-	// burstSize is how many environments are made at once.
+	// burstSize is the number of environments that are created at once.
 	burstSize int
 	idle      int
 	next      int
-	// tokens that each environment made one at a time has cost, since they were last told.
+	// tokens holds the circuit breaker tokens used by each individually created environment since the last report.
 	tokens []float64
 }
 
@@ -59,7 +59,7 @@ func (o *options) newBench(ctx context.Context, p *platform.Platform) (*bench, e
 	return b, nil
 }
 
-// makeTenant makes a tenant that may have anything, and waits until it is ready.
+// makeTenant creates a tenant with an ample quota, and waits until it is ready.
 func makeTenant(ctx context.Context, admin client.Client, name string) error {
 	x := harness.Tenant(name, steading.TenantSpec{Quota: steading.Quota{
 		MaxEnvironments: ptr.To(int32(10000)), PerEnvironment: steading.MustResources("16", "36Gi", "72Gi"), Total: steading.MustResources("100000", "100000Gi", "100000Gi"),
@@ -73,7 +73,7 @@ func makeTenant(ctx context.Context, admin client.Client, name string) error {
 	})
 }
 
-// latencies of creating and deleting, one at a time, outside and inside by turns.
+// latencies measures creating and deleting one environment at a time, alternating between the bare loop and the platform.
 func (b *bench) latencies(ctx context.Context, idle, rounds int) (ready, gone figures.Latency, err error) {
 	say("one at a time with %d idle environments, %d rounds", idle, rounds)
 	type series struct{ inside, outside []time.Duration }
@@ -99,7 +99,7 @@ func (b *bench) latencies(ctx context.Context, idle, rounds int) (ready, gone fi
 	return ready, gone, nil
 }
 
-// counted is create, and counts what that costs.
+// counted calls create, and records the circuit breaker tokens that it uses.
 func (b *bench) counted(ctx context.Context, name string) error {
 	before, err := b.sum(ctx, "crossplane", compositeTokens, environments)
 	if err != nil {
@@ -113,7 +113,7 @@ func (b *bench) counted(ctx context.Context, name string) error {
 	return err
 }
 
-// spent tokens, by environment, since this was last asked for.
+// spent returns the tokens used per environment since the last call.
 func (b *bench) spent(idle int) figures.Tokens {
 	t := figures.Tokens{Idle: idle}
 	for _, n := range b.tokens {
@@ -125,7 +125,7 @@ func (b *bench) spent(idle int) figures.Tokens {
 	return t
 }
 
-// create an environment and wait until it is ready.
+// create creates an environment and waits until it is ready.
 func (b *bench) create(ctx context.Context, name string) error {
 	e := harness.Environment(tenant, name)
 	if err := b.admin.Create(ctx, e); err != nil {
@@ -141,7 +141,7 @@ func (b *bench) waitReady(ctx context.Context, e *steading.Environment) error {
 	})
 }
 
-// remove an environment and wait until it is gone.
+// remove deletes an environment and waits until it is gone.
 func (b *bench) remove(ctx context.Context, name string) error {
 	e := harness.Environment(tenant, name)
 	if err := b.admin.Delete(ctx, e); err != nil {
@@ -153,7 +153,7 @@ func (b *bench) remove(ctx context.Context, name string) error {
 	})
 }
 
-// grow by so many idle environments, made at once, and wait until they are ready.
+// grow creates n more idle environments at once, and waits until they are ready.
 func (b *bench) grow(ctx context.Context, n int) error {
 	err := together(n, func(i int) error {
 		return b.admin.Create(ctx, harness.Environment(idleTenant, fmt.Sprintf("i%d", b.idle+i)))
@@ -161,7 +161,7 @@ func (b *bench) grow(ctx context.Context, n int) error {
 	if err != nil {
 		return err
 	}
-	// Until the last is ready: to list all of them, again and again, would be a good part of the API server's work.
+	// Wait for each one in turn, because listing all of them repeatedly would add significant load to the API server.
 	for i := range n {
 		if err := b.waitReady(ctx, harness.Environment(idleTenant, fmt.Sprintf("i%d", b.idle+i))); err != nil {
 			return err
@@ -171,7 +171,7 @@ func (b *bench) grow(ctx context.Context, n int) error {
 	return nil
 }
 
-// fill up to so many idle environments.
+// fill creates environments until the given number are idle.
 func (b *bench) fill(ctx context.Context, idle int) error {
 	for b.idle < idle {
 		if err := b.grow(ctx, min(idle-b.idle, b.burstSize)); err != nil {
@@ -182,7 +182,7 @@ func (b *bench) fill(ctx context.Context, idle int) error {
 	return nil
 }
 
-// memory that the provider has grown by.
+// memory returns the growth of the provider's memory.
 func (b *bench) memory(ctx context.Context, base float64) (figures.Memory, error) {
 	have, err := b.providerMemory()
 	if err != nil {
@@ -213,7 +213,7 @@ func count(l client.ObjectList) int {
 	}
 }
 
-// eventually waits until check says so.
+// eventually waits until check returns true.
 func eventually(ctx context.Context, what string, check func(context.Context) (bool, error)) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()

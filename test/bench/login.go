@@ -51,7 +51,7 @@ func (o loginOptions) measure(ctx context.Context) (*figures.Login, error) {
 	return l, err
 }
 
-// signInTwice returns a member who came by an invitation, and the same member with a client certificate.
+// signInTwice returns a member who signed in with an invitation, and the same member with a client certificate.
 func signInTwice(ctx context.Context, p *platform.Platform) (token, certificate harness.PluginUser, _ error) {
 	admin, err := harness.Client(p.Plane.Config())
 	if err != nil {

@@ -1,8 +1,8 @@
-// Command bench measures the platform against its goals, on a local control plane of its own, and writes what it measured
-// to docs/benchmarks.json. `go run ./test/docs/tables` makes contributing/results.md of it.
+// Command bench measures the platform against its goals, on its own local control plane, and writes the results to docs/benchmarks.json.
+// `go run ./test/docs/tables` generates contributing/results.md from that file.
 //
-// Outside is what a bare Go loop takes for the same namespaces and Helm installs, in the same run. Nodes and pods are
-// KWOK's, so that neither waits for images or containers.
+// The baseline, called outside, is the time that a bare Go loop takes for the same namespaces and Helm installs, in the same run. KWOK
+// simulates the nodes and pods, so that neither side waits for images or containers.
 package main
 
 import (
@@ -183,7 +183,7 @@ func (o *options) run(ctx context.Context) error {
 	if o.Only == onlyRunners || o.Only == onlyBurst {
 		r = before
 	} else {
-		// Before anything else runs that would be in its way.
+		// First, so that nothing else interferes with this measurement.
 		say("measuring one call of the function")
 		if r.Function, err = measureFunction(ctx); err != nil {
 			return err
@@ -194,7 +194,7 @@ func (o *options) run(ctx context.Context) error {
 		return err
 	}
 	defer p.Stop() //nolint:errcheck // The process ends, and with it all that the platform runs.
-	// Runners first: they leave nothing.
+	// Runners first, because they leave nothing behind.
 	if o.Only == "" || o.Only == onlyRunners {
 		if r.Runners, err = o.measureRunners(ctx, p); err != nil {
 			return err
@@ -226,7 +226,7 @@ func (o *options) valid() error {
 	return o.Runners.valid()
 }
 
-// before is what was measured before, when only a part is measured now.
+// before returns the previous results, if only a part is measured now.
 func (o *options) before() (*figures.Run, error) {
 	if _, err := os.Stat(o.Out); o.Only == "" || errors.Is(err, fs.ErrNotExist) {
 		return &figures.Run{}, nil
@@ -234,7 +234,7 @@ func (o *options) before() (*figures.Run, error) {
 	return figures.Read(o.Out)
 }
 
-// circumstances of what is measured now.
+// circumstances returns the circumstances of the current measurement.
 func circumstances(ctx context.Context, p *platform.Platform) (c figures.Circumstances, err error) {
 	c.Date = time.Now().UTC().Format(time.DateOnly)
 	if c.Machine, err = machine(); err != nil {
@@ -244,7 +244,7 @@ func circumstances(ctx context.Context, p *platform.Platform) (c figures.Circums
 	return c, err
 }
 
-// measureEnvironments on a platform without any.
+// measureEnvironments measures environments on a platform that initially has none.
 func (o *options) measureEnvironments(ctx context.Context, p *platform.Platform, r *figures.Run) (err error) {
 	r.Sizes = figures.Sizes{Rounds: o.Rounds, QuietMinutes: o.Quiet.Minutes()}
 	if r.Circumstances, err = circumstances(ctx, p); err != nil {
@@ -257,8 +257,8 @@ func (o *options) measureEnvironments(ctx context.Context, p *platform.Platform,
 	return o.measure(ctx, b, r)
 }
 
-// measure step by step: at each there are more idle environments. What was measured is written after each, since the last may
-// take an hour.
+// measure runs in steps with a growing number of idle environments. It writes the results after each step, because the last may take an
+// hour.
 func (o *options) measure(ctx context.Context, b *bench, r *figures.Run) error {
 	say("warming up")
 	if _, _, err := b.latencies(ctx, 0, 2); err != nil {

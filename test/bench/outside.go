@@ -32,11 +32,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// outsideTenant is in the names of what is made outside. There is no such tenant.
+// outsideTenant is used in the names of the objects that the bare loop creates. There is no such tenant.
 const outsideTenant = "outside"
 
-// Outside is the bare loop: a namespace and a Helm install of the runtime chart with the values that the platform gives it,
-// as the administrator, with discovery kept. Nothing is admitted, guarded, verified or reported.
+// outside is the bare loop that serves as the baseline. As the administrator, and with cached discovery, it creates a namespace and
+// installs the runtime chart with the platform's values. It performs no admission, guarding, verification or status reporting.
 type outside struct {
 	admin  client.Client
 	config *rest.Config
@@ -76,7 +76,7 @@ func newOutside(cfg *rest.Config, registry string) (*outside, error) {
 	return o, nil
 }
 
-// create a namespace, install into it and wait until the runtime is there.
+// create creates a namespace, installs the chart into it, and waits for the runtime.
 func (o *outside) create(ctx context.Context, name string) error {
 	if err := o.install(ctx, name); err != nil {
 		return err
@@ -120,7 +120,7 @@ func (o *outside) install(ctx context.Context, name string) error {
 	return err
 }
 
-// remove the release and the namespace, and wait until that is gone.
+// remove deletes the release and the namespace, and waits until the namespace is gone.
 func (o *outside) remove(ctx context.Context, name string) error {
 	namespace := names.EnvironmentNamespace(outsideTenant, name)
 	cfg, err := o.helm(namespace)
@@ -142,14 +142,14 @@ func (o *outside) remove(ctx context.Context, name string) error {
 	})
 }
 
-// burst makes so many at once and tells how long that took, and how many requests each was. It removes them.
+// burst creates n environments at once, and then removes them. It returns the creation time and the number of requests per environment.
 func (o *outside) burst(ctx context.Context, n int) (time.Duration, float64, error) {
 	name := func(i int) string { return fmt.Sprintf("burst%d", i) }
 	start, before := time.Now(), o.sent.Load()
 	if err := together(n, func(i int) error { return o.install(ctx, name(i)) }); err != nil {
 		return 0, 0, err
 	}
-	requests := 1 + float64(o.sent.Load()-before)/float64(n) // One makes the namespace.
+	requests := 1 + float64(o.sent.Load()-before)/float64(n) // One request creates the namespace.
 	for i := range n {
 		if err := o.waitAvailable(ctx, name(i)); err != nil {
 			return 0, 0, err
@@ -173,7 +173,7 @@ func (o *outside) helm(namespace string) (*action.Configuration, error) {
 	}, nil
 }
 
-// A getter gives Helm the administrator's way to the plane.
+// A getter gives Helm the administrator's connection to the control plane.
 type getter struct {
 	*outside
 	namespace string
@@ -189,7 +189,7 @@ func (g getter) ToRawKubeConfigLoader() clientcmd.ClientConfig {
 	return clientcmd.NewDefaultClientConfig(*clientcmdapi.NewConfig(), &clientcmd.ConfigOverrides{Context: clientcmdapi.Context{Namespace: g.namespace}})
 }
 
-// together does n things at once.
+// together calls do n times concurrently.
 func together(n int, do func(i int) error) error {
 	errs := make([]error, n)
 	var wg sync.WaitGroup

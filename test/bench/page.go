@@ -38,7 +38,7 @@ type pageOptions struct {
 	Environments int `name:"page-environments" default:"1000" help:"How many environments each of them sees."`
 }
 
-// A pageBench is the login's program on a platform, and the cookies of those who have signed in.
+// A pageBench is the login service's binary on a platform, and the cookies of the signed-in users.
 type pageBench struct {
 	*platform.Platform
 	admin   client.Client
@@ -135,7 +135,7 @@ func crowded(i int) (namespace, name string) {
 	return names.TenantNamespace(pageTenant), fmt.Sprint("env-", i)
 }
 
-// fill stores copies of a claim that ran. Crossplane is stopped first, so nothing is made for them.
+// fill stores copies of a claim that ran. It stops Crossplane first, so that no resources are created for them.
 func (b *pageBench) fill(ctx context.Context, f *figures.Page) error {
 	say("storing %d environments", f.Environments)
 	model, err := local.ReadObjects("test/kubectl/scale/testdata/environment.yaml")
@@ -160,7 +160,7 @@ func (b *pageBench) fill(ctx context.Context, f *figures.Page) error {
 	return nil
 }
 
-// An openPage has what its stream has sent last.
+// An openPage holds the last content that its stream has sent.
 type openPage struct{ text atomic.Pointer[string] }
 
 func (b *pageBench) open(ctx context.Context, cookie, path string) (*openPage, error) {
@@ -199,7 +199,7 @@ func awaitText(ctx context.Context, pages []*openPage, text string) error {
 	return nil
 }
 
-// watchLists has everybody open the list at the same moment, and see environments change.
+// watchLists opens the list for all users at the same time, and lets them see environments change.
 func (b *pageBench) watchLists(ctx context.Context, f *figures.Page) (err error) {
 	say("%d people open the list", f.People)
 	pages := make([]*openPage, f.People)
@@ -233,7 +233,7 @@ func (b *pageBench) watchLists(ctx context.Context, f *figures.Page) (err error)
 	return err
 }
 
-// exhaust opens the pages of single environments, until the login refuses one.
+// exhaust opens the pages of individual environments until the login service rejects one.
 func (b *pageBench) exhaust(ctx context.Context, f *figures.Page) (err error) {
 	say("they open more pages")
 	for ; ; f.Pages++ {
@@ -253,7 +253,7 @@ func (b *pageBench) exhaust(ctx context.Context, f *figures.Page) (err error) {
 	return err
 }
 
-// peak is the most resident memory that the login has had, in MiB.
+// peak returns the peak resident memory of the login service, in MiB.
 func (b *pageBench) peak() (float64, error) {
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", b.Plane.Supervisor.Pid(platform.LoginAccount)))
 	if err != nil {

@@ -41,7 +41,7 @@ func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) e
 	if err != nil {
 		return err
 	}
-	// BusyBox lacks split, and a process for each file would take minutes.
+	// BusyBox does not have split, and a process for each file would take minutes.
 	image, err := p.Registry.PushPrograms(ctx, progress, "local/busy:1", local.Program{File: "/usr/bin/split"})
 	if err := cmp.Or(err, p.StartBackups(ctx), makeTenant(ctx, admin, imagesTenant)); err != nil {
 		return err
@@ -55,7 +55,7 @@ func (o backupsOptions) measurePauses(ctx context.Context, b *figures.Backups) e
 
 var filled = &steading.ReadyCheck{Command: []string{"test", "-e", "/dev/shm/filled"}, WithinSeconds: 900}
 
-// busyCommand runs busyApp with one of so many parts of the files.
+// busyCommand returns a command that runs busyApp with 1/parts of the files.
 func (o backupsOptions) busyCommand(parts int) []string {
 	folders := o.Files / filesInFolder / parts
 	return []string{"sh", "-ec", busyApp, "app", strconv.Itoa(folders), strconv.Itoa(filesInFolder), strconv.Itoa(o.MiB << 20 / o.Files)}

@@ -14,7 +14,7 @@ import (
 // one more each second.
 const maxTokensPerCycle = (100 + 6*60) / 10
 
-// sayCycle stops and starts an idle environment, and prints what that has cost.
+// sayCycle stops and starts an idle environment, and prints the cost.
 func (b *bench) sayCycle(ctx context.Context) error {
 	before, err := b.sum(ctx, "crossplane", compositeTokens, environments)
 	if err != nil {

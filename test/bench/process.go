@@ -50,7 +50,7 @@ func kibibytes(raw []byte, field string) (float64, error) {
 
 var metricsAddress = regexp.MustCompile(`^--metrics-(?:address=(.*)|port=(\d+))$`)
 
-// metrics of a component, from the address that it was told to serve them at.
+// metrics scrapes a component's metrics, from the host:port on its command line.
 func (b *bench) metrics(ctx context.Context, component string) (map[string]*dto.MetricFamily, error) {
 	raw, err := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", b.Plane.Supervisor.Pid(component)))
 	if err != nil {
@@ -69,7 +69,7 @@ func (b *bench) metrics(ctx context.Context, component string) (map[string]*dto.
 	return nil, fmt.Errorf("cannot find the metrics of %s: it was not told where to serve them", component)
 }
 
-// sum of a component's counter or gauge, over all labels; of one controller, unless none is named.
+// sum returns the sum of a component's counter or gauge over all labels. If controller is set, it counts only that controller.
 func (b *bench) sum(ctx context.Context, component, metric, controller string) (float64, error) {
 	families, err := b.metrics(ctx, component)
 	if err != nil {
@@ -142,16 +142,16 @@ func machine() (figures.Machine, error) {
 	return m, err
 }
 
-// loadAverage of the last minute. It tells how much else the machine had to do.
+// loadAverage returns the one-minute load average, which shows how busy the machine was otherwise.
 func loadAverage() string {
-	raw, _ := os.ReadFile("/proc/loadavg") // What cannot be read is not told.
+	raw, _ := os.ReadFile("/proc/loadavg") // Omitted if it cannot be read.
 	load, _, _ := strings.Cut(string(raw), " ")
 	return load
 }
 
 var crossplaneVersion = regexp.MustCompile(`(?m)^require github.com/crossplane/crossplane/v2 (\S+)`)
 
-// built are the versions of what is measured.
+// built returns the versions of the measured components.
 func built(ctx context.Context, p *platform.Platform) (map[string]string, error) {
 	info, ok := debug.ReadBuildInfo()
 	if !ok {

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// A queue is a Forgejo that remembers when it first told of each job in its queue.
+// A queue wraps a Forgejo, and records when each queued job first appeared in a response.
 type queue struct {
 	http.Handler
 
@@ -27,7 +27,7 @@ type queue struct {
 
 func newQueue(h http.Handler) *queue { return &queue{Handler: h, first: map[int64]time.Time{}} }
 
-// ServeHTTP answers, and notes which jobs were in the answer.
+// ServeHTTP serves the request, and records the jobs in the response.
 func (q *queue) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !strings.HasSuffix(r.URL.Path, "/runners/jobs") {
 		q.Handler.ServeHTTP(w, r)
@@ -40,7 +40,7 @@ func (q *queue) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		ID int64 `json:"id"`
 	}
 	if json.Unmarshal(c.body.Bytes(), &jobs) != nil {
-		return // An error, and no list.
+		return // The response is an error, not a list.
 	}
 	q.mu.Lock()
 	defer q.mu.Unlock()
@@ -51,26 +51,26 @@ func (q *queue) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// told is when a job was first in an answer.
+// told returns when a job first appeared in a response.
 func (q *queue) told(job int64) time.Time {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	return q.first[job]
 }
 
-// copied is an answer whose body is kept.
+// copied is a ResponseWriter that also stores the body.
 type copied struct {
 	http.ResponseWriter
 	body bytes.Buffer
 }
 
-// Write to the answer and its copy.
+// Write writes to the response and to its copy.
 func (c *copied) Write(b []byte) (int, error) {
 	c.body.Write(b)
 	return c.ResponseWriter.Write(b)
 }
 
-// long is a queue that is longer than the pool's maximum.
+// long measures a queue that is longer than the pool's maximum.
 func (b *runnersBench) long(ctx context.Context) (*figures.Queue, error) {
 	n, most := b.options.Jobs, b.options.MaxRunners
 	if n == 0 {
@@ -113,7 +113,7 @@ func (b *runnersBench) long(ctx context.Context) (*figures.Queue, error) {
 	return q, errors.Join(b.quiet(ctx), b.resize(ctx, loadedMax))
 }
 
-// resize the first pool.
+// resize sets the first pool's maximum.
 func (b *runnersBench) resize(ctx context.Context, most int) error {
 	pool, err := b.pool(0)
 	if err != nil {
@@ -144,7 +144,7 @@ func (b *runnersBench) once(ids []int64) (n int) {
 	return n
 }
 
-// spawned is how long after the first look at the queue children were there.
+// spawned returns the delay from the first poll of the queue until the children appeared.
 func (b *runnersBench) spawned(ids []int64, children []time.Time) figures.Percentiles {
 	look := b.queue.told(ids[0])
 	took := make([]time.Duration, len(children))
@@ -154,7 +154,7 @@ func (b *runnersBench) spawned(ids []int64, children []time.Time) figures.Percen
 	return figures.PercentilesOf(took)
 }
 
-// calls of the API by n pools, idle and under load.
+// calls counts the API calls of n pools, idle and under load.
 func (b *runnersBench) calls(ctx context.Context, n int) (figures.Calls, error) {
 	c := figures.Calls{Pools: n, Minutes: b.options.Window.Minutes()}
 	if err := b.grow(ctx, n); err != nil {
@@ -186,7 +186,7 @@ func (b *runnersBench) calls(ctx context.Context, n int) (figures.Calls, error) 
 	return c, b.quiet(ctx)
 }
 
-// feed the pools with jobs in turn, at a pace, until ctx is done.
+// feed queues jobs for the pools in turn, at a fixed pace, until ctx is done.
 func (b *runnersBench) feed(ctx context.Context) error {
 	ticks := time.NewTicker(pace)
 	defer ticks.Stop()
@@ -202,7 +202,7 @@ func (b *runnersBench) feed(ctx context.Context) error {
 	}
 }
 
-// counted are the calls a minute, once what was done before has come to rest.
+// counted returns the calls per minute, after earlier activity has settled.
 func (b *runnersBench) counted(ctx context.Context) (map[string]float64, error) {
 	if err := pause(ctx, settling); err != nil {
 		return nil, err
@@ -218,7 +218,7 @@ func (b *runnersBench) counted(ctx context.Context) (map[string]float64, error) 
 	return calls, nil
 }
 
-// called routes of the API, without those of the runners' own protocol.
+// called returns the calls by API route, excluding the runners' own protocol.
 func (b *runnersBench) called() map[string]float64 {
 	calls := map[string]float64{}
 	for route, n := range b.forgejo.Calls() {

@@ -14,10 +14,10 @@ import (
 	"github.com/steading-dev/steading/test/versions"
 )
 
-// settling is how long what was done before may take to come to rest.
+// settling is how long earlier activity may take to settle.
 const settling = 20 * time.Second
 
-// environments is the controller of composites that the tokens of environments are counted of.
+// environments is the composite controller whose circuit breaker tokens are counted.
 const environments = "composite/xenvironments.steading.dev"
 
 // Metrics of breakers: Crossplane's for composites, and the provider's for targets.
@@ -27,7 +27,7 @@ const (
 	targetBreakers    = "steading_target_breakers_open"
 )
 
-// quiet leaves everything alone for a while, and tells what changed of ours.
+// quiet leaves the platform idle for d, and reports which of our objects changed.
 func (b *bench) quiet(ctx context.Context, d time.Duration) (figures.Quiet, error) {
 	say("leaving %d environments alone for %s", b.idle, d)
 	if err := pause(ctx, settling); err != nil {
@@ -67,14 +67,14 @@ func pause(ctx context.Context, d time.Duration) error {
 	}
 }
 
-// ours are the resource versions of all objects of our kinds, and of all that carry an identity of ours; leases are not.
+// ours returns the resource versions of all objects that have one of our kinds or carry one of our identities, except leases.
 func (b *bench) ours(ctx context.Context) (map[string]string, error) {
 	return versions.Of(ctx, b.Plane.Config(), func(kind schema.GroupKind, o metav1.Object) bool {
 		return strings.HasSuffix(kind.Group, "steading.dev") || o.GetLabels()[names.LabelTenant] != ""
 	})
 }
 
-// breakers that have opened since the processes started, and those of targets that are open.
+// breakers returns the number of circuit breakers that have opened since the processes started, plus the targets' breakers that are open.
 func (b *bench) breakers(ctx context.Context) (int, error) {
 	composites, err := b.sum(ctx, "crossplane", compositeBreakers, "")
 	if err != nil {

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/bench/figures"
 )
 
-// audited is how far the API server's audit log was read.
+// audited returns the current size of the API server's audit log.
 func audited(p *local.Plane) (int64, error) {
 	s, err := os.Stat(p.AuditLog())
 	if err != nil {
@@ -50,14 +50,14 @@ func (r request) account() account {
 	return account{namespace, name}
 }
 
-// requestsSince counts the requests of [readRequests] by who sent them.
+// requestsSince counts the requests of [readRequests] by sender.
 func requestsSince(p *local.Plane, size int64) (map[account]int, error) {
 	sent, err := readRequests(p, size)
 	return byAccount(sent), err
 }
 
-// readRequests returns the requests since the audit log was of a size, other than watches. A log that was turned meanwhile counts from
-// its beginning.
+// readRequests returns the requests in the audit log after the offset size, except watches. If the log was rotated in the meantime, it
+// reads from the beginning.
 func readRequests(p *local.Plane, size int64) ([]request, error) {
 	f, err := os.Open(p.AuditLog())
 	if err != nil {
@@ -95,7 +95,7 @@ func byAccount(sent []request) map[account]int {
 	return counts
 }
 
-// sayRequests prints what was sent at least once for each of n environments.
+// sayRequests prints the kinds of request that were sent at least once for each of n environments.
 func sayRequests(sent []request, n int) {
 	counts := map[string]int{}
 	for _, r := range sent {
@@ -108,7 +108,7 @@ func sayRequests(sent []request, n int) {
 	}
 }
 
-// byEnvironment are requests for each of n environments.
+// byEnvironment returns the average requests per environment, for n environments.
 func byEnvironment(sent map[account]int, n int) figures.Requests {
 	var r figures.Requests
 	for who, count := range sent {
@@ -125,7 +125,7 @@ func byEnvironment(sent map[account]int, n int) figures.Requests {
 	return r
 }
 
-// counting are the requests that Helm sends outside.
+// counting counts the requests that Helm sends in the bare loop.
 type counting struct{ sent *atomic.Int64 }
 
 func (c counting) of(cfg *rest.Config) *rest.Config {

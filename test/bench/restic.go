@@ -38,7 +38,7 @@ func (c *copier) besideRestic(ctx context.Context, o backupsOptions) (*figures.R
 			if first {
 				last, err = nil, c.restic(ctx, `rm -rf volume cache "$1/restic"; mkdir volume; restic init`)
 			}
-			// A volume's files are older than the second in which the mover does not trust their times.
+			// Wait, because the mover does not trust the timestamps of files modified within the last second.
 			if err := cmp.Or(err, change(), c.shell(ctx, "sync -f volume; sleep 1")); err != nil {
 				return err
 			}
@@ -98,7 +98,7 @@ func (c *copier) volumeOrder(dir string) mover.Order {
 	return order
 }
 
-// race makes one backup with each. The mover takes all its passes, and does not wait for a pause.
+// race runs one backup with the mover and one with restic. The mover performs all its passes, and does not wait for a pause.
 func (c *copier) race(ctx context.Context, r *figures.Race, last *bundle.Bundle) (b *bundle.Bundle, _ error) {
 	url, signal, err := c.Signal(ctx)
 	if err := cmp.Or(err, signal(mover.Frozen)); err != nil {

@@ -32,13 +32,13 @@ const (
 	repository = "bench/web"
 	// tokenSecret has the token that all pools share.
 	tokenSecret = "forgejo-pat"
-	// pace of the jobs that make a load.
+	// pace is the interval between the jobs that generate load.
 	pace = time.Second
 	// loadedMax is the maximum of pools under load.
 	loadedMax = 20
-	// settle is how often what is long is looked at, so that looking takes nothing from what is measured.
+	// settle is the polling interval for long operations, chosen so that polling does not affect the measurement.
 	settle = 200 * time.Millisecond
-	// verdicts is how long those on the last runners may take.
+	// verdicts is how long the results of the last runners may take.
 	verdicts = 3 * time.Second
 	// shortJob is what a job does.
 	shortJob = "sleep: 200ms"
@@ -67,7 +67,7 @@ func (o runnersOptions) valid() error {
 	}
 }
 
-// A runnersBench is a platform with a Forgejo, a node for runners, and so many pools.
+// A runnersBench is a platform with a Forgejo, a node for runners, and a number of pools.
 type runnersBench struct {
 	*platform.Platform
 	options  runnersOptions
@@ -79,7 +79,7 @@ type runnersBench struct {
 	pools    int
 }
 
-// measureRunners, from an empty queue with one pool to one with many. They are gone afterwards.
+// measureRunners measures pools, from one pool with an empty queue up to many. It deletes them afterwards.
 func (o *options) measureRunners(ctx context.Context, p *platform.Platform) (*figures.Runners, error) {
 	r := &figures.Runners{Rounds: o.Rounds, PollSeconds: o.Runners.Poll.Seconds()}
 	var err error
@@ -132,7 +132,8 @@ func newRunnersBench(ctx context.Context, p *platform.Platform, o runnersOptions
 	return b, err
 }
 
-// home of the pools: a user of Forgejo with a token, the tenant that has it, and a namespace for the runners.
+// home creates the prerequisites of the pools: a Forgejo user with a token, the tenant that holds the token, and a namespace for the
+// runners.
 func (b *runnersBench) home(ctx context.Context) error {
 	if err := errors.Join(b.forgejo.AddUser("bench", true), b.forgejo.AddRepository("bench", "web", false)); err != nil {
 		return err
@@ -156,7 +157,7 @@ func (b *runnersBench) home(ctx context.Context) error {
 	}})
 }
 
-// grow to so many pools.
+// grow adds pools until there are n.
 func (b *runnersBench) grow(ctx context.Context, n int) error {
 	first := b.pools
 	b.pools = max(first, n)
@@ -176,7 +177,7 @@ func (b *runnersBench) grow(ctx context.Context, n int) error {
 	return b.eachReady(ctx)
 }
 
-// eachReady waits until every pool watches the queue as it is written now.
+// eachReady waits until every pool watches the queue with its current spec.
 func (b *runnersBench) eachReady(ctx context.Context) error {
 	return eventually(ctx, "runner pools ready", func(ctx context.Context) (bool, error) {
 		l := &steading.RunnerPoolList{}
@@ -189,7 +190,7 @@ func (b *runnersBench) eachReady(ctx context.Context) error {
 	})
 }
 
-// pool number i serves the label of that number.
+// pool returns pool number i, which serves the label of that number.
 func (b *runnersBench) pool(i int) (*steading.RunnerPool, error) {
 	t := corev1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: steading.DefaultJobContainer, Image: "code.forgejo.org/oci/node:22"}}}}
 	runnernode.Place(&t.Spec)
@@ -214,12 +215,12 @@ func (b *runnersBench) pool(i int) (*steading.RunnerPool, error) {
 
 func label(pool int) string { return fmt.Sprintf("pool-%d", pool) }
 
-// job for a pool.
+// job queues a job for a pool.
 func (b *runnersBench) job(pool int) (int64, error) {
 	return b.forgejo.Queue(forgejo.NewJob{Repository: repository, Labels: []string{label(pool)}, Payload: shortJob})
 }
 
-// spawn is how long it takes from a job being seen to its runner's child being there, one at a time.
+// spawn measures the time from a job being seen until its runner's child exists, one job at a time.
 func (b *runnersBench) spawn(ctx context.Context, rounds int) (figures.Percentiles, error) {
 	say("one job at a time, %d rounds", rounds)
 	var took []time.Duration
@@ -258,7 +259,7 @@ func (b *runnersBench) idle(ctx context.Context) error {
 	})
 }
 
-// quiet waits until all runners are gone too. Those that have no job left for them are there until they are drained.
+// quiet waits until all jobs have run and all runners are gone. A runner without a job remains until it is drained.
 func (b *runnersBench) quiet(ctx context.Context) error {
 	if err := b.idle(ctx); err != nil {
 		return err
@@ -287,7 +288,7 @@ func (b *runnersBench) none() bool {
 	return len(b.registrations()) == 0 && b.children.unfinished() == 0
 }
 
-// suspend the pools that have runners, or resume those that are suspended.
+// suspend suspends the pools that have runners, or resumes those that are suspended.
 func (b *runnersBench) suspend(ctx context.Context, suspend bool) error {
 	l := &steading.RunnerPoolList{}
 	if err := b.admin.List(ctx, l, client.InNamespace(names.TenantNamespace(runnersTenant))); err != nil {
@@ -307,12 +308,12 @@ func (b *runnersBench) suspend(ctx context.Context, suspend bool) error {
 	return nil
 }
 
-// registrations that there are.
+// registrations returns the registrations that are not deleted.
 func (b *runnersBench) registrations() []forgejo.Registration {
 	return slices.DeleteFunc(b.forgejo.Registrations(), func(r forgejo.Registration) bool { return !r.Deleted.IsZero() })
 }
 
-// leave nothing.
+// leave deletes everything that the benchmark created.
 func (b *runnersBench) leave(ctx context.Context) error {
 	start := time.Now()
 	in := client.InNamespace(names.TenantNamespace(runnersTenant))
@@ -328,7 +329,7 @@ func (b *runnersBench) leave(ctx context.Context) error {
 	return err
 }
 
-// serve a handler at a free port of an address until ctx is done, and return its URL.
+// serve serves a handler on a free port of an IP address until ctx is done, and returns its URL.
 func serve(ctx context.Context, address string, h http.Handler) (string, error) {
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", net.JoinHostPort(address, "0"))
 	if err != nil {

@@ -37,7 +37,7 @@ const (
 	agentHost, peerHost = sshTenant + ".dev.steading", "peer"
 	sshdConfig          = "Port 2222\nHostKey /etc/ssh/key\nAuthorizedKeysFile /etc/ssh/key.pub\nStrictModes no\nPidFile none\n" +
 		"Subsystem sftp internal-sftp\n"
-	// peerConfig has the cipher that config-ssh sets, so that only the servers and the ways to them differ.
+	// peerConfig has the cipher that config-ssh sets, so that only the servers and the routes to them differ.
 	peerConfig = "Host peer\nHostName 127.0.0.1\nPort %s\nUser root\nIdentityFile %s\nIdentitiesOnly yes\nBatchMode yes\n" +
 		"StrictHostKeyChecking no\nUserKnownHostsFile /dev/null\nLogLevel ERROR\nCiphers aes128-gcm@openssh.com\n"
 )
@@ -47,7 +47,7 @@ type sshOptions struct {
 	MiB    int `name:"ssh-mib" default:"1024" help:"Size of the file that scp copies."`
 }
 
-// measureSSH says so and goes on where no node can run, unless it was asked for alone.
+// measureSSH measures ssh and scp. If no node can run, it prints a notice and is skipped, unless it is the only requested part.
 func (o *options) measureSSH(ctx context.Context, r *figures.Run) error {
 	progress := func(line string) { say("%s", line) }
 	if err := local.CanRunNode(ctx, progress); err != nil {
@@ -167,7 +167,7 @@ func (d desk) sshdLayer(ctx context.Context) ([]byte, error) {
 	return layer.Bytes(), err
 }
 
-// configure starts kubectl port-forward, and tells ssh of both hosts.
+// configure starts kubectl port-forward, and adds both hosts to the SSH configuration.
 func (d desk) configure(ctx context.Context, p *platform.Platform) error {
 	user, err := harness.NewPluginUser(ctx, p.Plane, "bench", "system:masters")
 	if err != nil {
@@ -193,7 +193,7 @@ func (d desk) configure(ctx context.Context, p *platform.Platform) error {
 		user.Command(ctx, "config-ssh", "--ssh-config", d.file("config")).Run())
 }
 
-// measure lets the two hosts take turns. The first round only warms up.
+// measure alternates between the two hosts. The first round only warms up.
 func (d desk) measure(ctx context.Context, o sshOptions) (*figures.SSH, error) {
 	data, err := os.Create(d.file("data"))
 	if err != nil {

@@ -80,7 +80,8 @@ type stackTools struct {
 	circumstances        figures.Circumstances
 }
 
-// withStackTools says so and goes on where they cannot run, unless the part was asked for alone.
+// withStackTools sets up both tools and calls measure. If they cannot run, it prints a notice and skips the part, unless that is the only
+// requested part.
 func (o *options) withStackTools(ctx context.Context, part string, measure func(stackTools) error) error {
 	progress := func(line string) { say("%s", line) }
 	compose, err := findCompose(ctx, o.Stack.Compose)
@@ -137,7 +138,7 @@ func (o *options) measureStack(ctx context.Context, r *figures.Run) error {
 	}
 	return o.withStackTools(ctx, onlyStack, func(t stackTools) error {
 		ours, theirs, c := t.ours, t.theirs, t.circumstances
-		for round := range o.Stack.Rounds + 1 { // The first only brings the base image.
+		for round := range o.Stack.Rounds + 1 { // The first round only pulls the base image.
 			say("round %d of %d", round, o.Stack.Rounds)
 			for i, tool := range []*stackTool{theirs, ours} {
 				name := fmt.Sprintf("round%d-%d", round, i)
@@ -155,7 +156,8 @@ func (o *options) measureStack(ctx context.Context, r *figures.Run) error {
 	})
 }
 
-// live takes a new project through its life. Its page is its name, so that no build finds another's in docker's cache.
+// live takes a new project through its lifecycle. The page's content is the project's name, so that no build hits another project's entry
+// in docker's cache.
 func (s *stackTool) live(ctx context.Context, folder, image string) error {
 	write := func(name, text string) error {
 		return os.WriteFile(filepath.Join(folder, name), []byte(strings.ReplaceAll(text, "IMAGE", image)), 0o600)
@@ -170,7 +172,7 @@ func (s *stackTool) live(ctx context.Context, folder, image string) error {
 	return s.visit(ctx, folder, &s.again, s.remove)
 }
 
-// visit brings the project up, asks for its page, and ends it.
+// visit brings the project up, requests its page, and runs the command end.
 func (s *stackTool) visit(ctx context.Context, folder string, times *stackTimes, end string) error {
 	began := time.Now()
 	if _, err := s.run(ctx, folder, s.up); err != nil {

@@ -58,7 +58,7 @@ type syncOptions struct {
 	Files  int `name:"sync-files" default:"50000" help:"How many files the larger folder has."`
 }
 
-// measureSync says so and goes on where it cannot run, unless it was asked for alone.
+// measureSync measures file sync. If it cannot run, it prints a notice and is skipped, unless it is the only requested part.
 func (o *options) measureSync(ctx context.Context, r *figures.Run) error {
 	if o.Sync.Rounds < 1 || o.Sync.Files < 10 {
 		return errors.New("cannot measure the sync: give at least one round and ten files")
@@ -92,7 +92,7 @@ func writeFiles(folder string, files map[string]string) (err error) {
 	return err
 }
 
-// measureEdits lets the two watches take turns. The first edit only shows that each has begun.
+// measureEdits alternates between the two watches. The first edit only confirms that each has started.
 func (t stackTools) measureEdits(ctx context.Context, s *figures.Sync, edits, files int) error {
 	ctx, cancel := context.WithCancel(ctx) // It ends the watches.
 	defer cancel()
@@ -100,7 +100,7 @@ func (t stackTools) measureEdits(ctx context.Context, s *figures.Sync, edits, fi
 	if err != nil {
 		return err
 	}
-	_, port, _ := net.SplitHostPort(l.Addr().String()) // It is a listener's.
+	_, port, _ := net.SplitHostPort(l.Addr().String()) // A listener's address is always valid.
 	_ = l.Close()
 	watches := []struct {
 		tool       *stackTool
@@ -164,7 +164,8 @@ func timeEditsBeside(ctx context.Context, project, address string, edits, files 
 	return took[waiting:], nil
 }
 
-// timeEdit saves the file after a pause, and asks until the answer is new. With repeat it saves again and again, for a watch that is starting.
+// timeEdit saves the file after a pause, and polls until the response changes. With repeat it saves repeatedly, for a watch that is still
+// starting.
 func timeEdit(ctx context.Context, file, address string, repeat bool) (time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, stackTimeout)
 	defer cancel()
@@ -256,7 +257,7 @@ func (c copies) measure(ctx context.Context, files, rounds int) (figures.Copies,
 		if err := os.Rename(parked, tree); err != nil {
 			return figures.Copies{}, err
 		}
-		// The sync would read files again that have only just been written, and ext4 avoids inodes that have only just been freed.
+		// Wait, because the sync would reread files that were just written, and ext4 avoids inodes that were just freed.
 		syscall.Sync()
 		time.Sleep(6 * time.Second)
 		for i, step := range steps {

@@ -99,7 +99,7 @@ func yearOf(tenant string) (events []v1alpha1.UsageEvent) {
 	return events
 }
 
-// addSamples gives each environment's day those from 8:00 to 20:00.
+// addSamples adds samples from 8:00 to 20:00 to each day of each environment.
 func addSamples(days []v1alpha1.UsageDay) {
 	used := &v1alpha1.SampledUse{
 		Quarters: []byte{0, 0, 0, 0, 0xfe, 0xff, 0xff, 0xff, 0xff, 0xff},

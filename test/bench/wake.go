@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// measureWakes says so and goes on where no node can run.
+// measureWakes measures starting an idle environment with a request. If no node can run, it prints a notice and is skipped.
 func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
 	progress := func(line string) { say("%s", line) }
 	if err := local.CanRunNode(ctx, progress); err != nil {
@@ -70,7 +70,7 @@ func (o gateOptions) measureWakes(ctx context.Context, g *figures.Gate) error {
 	return nil
 }
 
-// A sleeper is a web server that is soon idle, and that a request wakes.
+// A sleeper is a web server that soon becomes idle, and that a request starts again.
 type sleeper struct {
 	realNode
 	cluster kubernetes.Interface
@@ -105,8 +105,8 @@ func (s *sleeper) await(ctx context.Context, power steading.Power) error {
 	return nil
 }
 
-// time returns how long a way to rouse the sleeper takes, and how much of that lies between the pod's creation and its readiness.
-// That part is the kubelet's. It is the same work for both ways, and varies by more than a wake may add.
+// time returns how long rouse takes to start the sleeper, and how much of that lies between the pod's creation and its readiness. That part
+// is the kubelet's work. It is the same for both methods, and varies by more than the overhead that the goal allows.
 func (s *sleeper) time(ctx context.Context, rouse func(context.Context) error) (whole, kubelet time.Duration, err error) {
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Minute)
 	defer cancel()
@@ -158,7 +158,7 @@ func (s *sleeper) start(ctx context.Context) error {
 	return s.await(ctx, steading.PowerRunning)
 }
 
-// wake asks the server for a file of its image.
+// wake requests a file of its image from the server.
 func (s *sleeper) wake(ctx context.Context) error {
 	address, err := url.Parse(s.env.Status.URL)
 	if err != nil {

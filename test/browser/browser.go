@@ -1,5 +1,5 @@
-// Package browser drives Debian's Chromium without a window. Chromium runs in a network namespace of its own, and reaches only the
-// ports of this machine that the test has opened pages on.
+// Package browser drives Debian's Chromium in headless mode. Chromium runs in its own network namespace, and reaches only the local ports
+// on which the test has opened pages.
 package browser
 
 import (
@@ -27,7 +27,7 @@ const (
 	Zone = "environments.test"
 )
 
-// Browser is one tab. Its methods end the test that they are given when they fail.
+// Browser is one tab. On an error, its methods fail the test that they are given.
 type Browser struct {
 	connection
 	forward func(port string) error
@@ -100,7 +100,7 @@ func (b *Browser) Do(t *testing.T, method string, params Params) {
 	check(t, b.call(method, params, nil))
 }
 
-// Allow lets the browser reach the port of an address.
+// Allow lets the browser reach the port of a URL.
 func (b *Browser) Allow(t *testing.T, address string) {
 	t.Helper()
 	u, err := url.Parse(address)
@@ -142,7 +142,7 @@ func (b *Browser) eval(expression string) (string, error) {
 	return fmt.Sprint(answer.Result.Value), err
 }
 
-// Wait until a JavaScript expression is truthy.
+// Wait waits until a JavaScript expression is truthy.
 func (b *Browser) Wait(t *testing.T, expression string) {
 	t.Helper()
 	for began := time.Now(); ; time.Sleep(100 * time.Millisecond) {
@@ -174,7 +174,7 @@ func (b *Browser) Type(t *testing.T, keys string) {
 	}
 }
 
-// Screen sets the size of the window and its colour scheme, "light" or "dark".
+// Screen sets the size of the window and its color scheme, "light" or "dark".
 func (b *Browser) Screen(t *testing.T, width, height int, scheme string) {
 	t.Helper()
 	b.Do(t, "Emulation.setDeviceMetricsOverride", Params{"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false})

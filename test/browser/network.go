@@ -30,7 +30,7 @@ func newNetwork(ctx context.Context) (network, error) {
 	})
 }
 
-// do calls f on the thread. Sockets and processes that f makes belong to the namespace.
+// do calls f on the thread. Sockets and processes that f creates belong to the namespace.
 func (n network) do(f func() error) error {
 	done := make(chan error)
 	n <- func() { done <- f() }

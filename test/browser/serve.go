@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// Serve starts a command that was made with the test's context, and returns the address on the first line of its output.
+// Serve starts a command that was created with the test's context, and returns the URL on the first line of its output.
 func Serve(t *testing.T, cmd *exec.Cmd) string {
 	t.Helper()
 	out, err := cmd.StdoutPipe()

@@ -1,4 +1,4 @@
-// Package bundles does for tests and benchmarks what provider-backup does around a unit, with a real S3 server and no Kubernetes.
+// Package bundles performs provider-backup's work around a unit for tests and benchmarks, with a real S3 server and without Kubernetes.
 package bundles
 
 import (
@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 )
 
-// TenantUID is whose the bundles are.
+// TenantUID is the UID of the tenant that owns the bundles.
 const TenantUID = "uid-of-acme"
 
 // A Destination is a bucket and a platform's keys.
@@ -30,7 +30,7 @@ type Destination struct {
 	Entries map[string][]byte
 }
 
-// Start a server with its files in dir. The caller stops it.
+// Start starts a server with its files in dir. The caller must stop it.
 func Start(ctx context.Context, dir string) (*Destination, error) {
 	entries, err := bundle.GenerateKeys()
 	if err != nil {
@@ -63,7 +63,7 @@ func New(t testing.TB) *Destination {
 	return d
 }
 
-// File is where the server keeps a file of a bundle.
+// File returns the path at which the server stores a file of a bundle.
 func (d *Destination) File(id, path string) string {
 	return filepath.Join(d.Server.Objects, d.Config.Prefix, id, path)
 }
@@ -91,7 +91,7 @@ func ReportOf(err error) mover.Report {
 	return mover.Report{Message: fmt.Sprint(err)}
 }
 
-// Dump makes a new bundle of the order's store, with room for a volume of 10 GiB.
+// Dump creates a new bundle from the order's store, with room for a volume of 10 GiB.
 func (d *Destination) Dump(ctx context.Context, run Runner, o mover.Order) (*bundle.Bundle, error) {
 	return d.DumpAfter(ctx, run, o, nil)
 }
@@ -163,7 +163,7 @@ func (d *Destination) Signal(ctx context.Context) (url string, say func(string) 
 	return url, func(text string) error { return d.Bucket.Put(ctx, key, strings.NewReader(text), int64(len(text))) }, err
 }
 
-// Restore a bundle's first artifact into the order's store. Unlike the provider, it does not verify the bundle first.
+// Restore restores a bundle's first artifact into the order's store. Unlike the provider, it does not verify the bundle first.
 func (d *Destination) Restore(ctx context.Context, run Runner, b *bundle.Bundle, o mover.Order) (err error) {
 	a := b.Artifacts[0]
 	o.Action, o.Passes = mover.Restore, nil

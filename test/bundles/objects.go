@@ -37,7 +37,7 @@ func ObjectsAt(endpoint, accessKeyID, secretAccessKey string) (*Objects, error) 
 	return &Objects{Client: client, Env: []string{"AWS_ACCESS_KEY_ID=" + accessKeyID, "AWS_SECRET_ACCESS_KEY=" + secretAccessKey}}, err
 }
 
-// Inside is the order for the server as one of the environment.
+// Inside returns an order that treats the server as part of the environment.
 func (o *Objects) Inside() mover.Order {
 	order := mover.Order{Host: o.EndpointURL().Host}
 	order.Store.Name = "objects"
@@ -45,7 +45,7 @@ func (o *Objects) Inside() mover.Order {
 	return order
 }
 
-// Outside is the order for a folder of one bucket, with the server as one outside the environment.
+// Outside returns an order for a prefix in one bucket, which treats the server as external to the environment.
 func (o *Objects) Outside(bucket, prefix string) mover.Order {
 	order := o.Inside()
 	order.Host = ""
@@ -59,14 +59,14 @@ func (o *Objects) Write(ctx context.Context, bucket, key, content string) error 
 	return err
 }
 
-// oddNames are parts of keys that tools get wrong, and that a server on a file system takes.
+// oddNames are parts of keys that tools often mishandle, and that a server on a file system accepts.
 var oddNames = []string{
 	"plain.txt", "with space", "plus+and%20percent", "Grüße-日本語-🙂", "question?hash#amp&eq=", `quote"and'apostrophe`, "<xml>", "back\\slash", "-dash",
 	" leading", "trailing ", "dots...", "tab\tand\nline", "colon:star*", strings.Repeat("long", 55),
 }
 
-// Fill creates a bucket with so many small objects, and one of largeBytes. The small ones have odd keys and metadata. A tenth are empty, and
-// the others hold up to 8 KiB of random bytes or of text.
+// Fill creates a bucket with the given number of small objects, and one object of largeBytes. The small objects have unusual keys and
+// metadata. A tenth are empty, and the others hold up to 8 KiB of random bytes or of text.
 func (o *Objects) Fill(ctx context.Context, bucket string, small int, largeBytes int64) error {
 	if err := o.MakeBucket(ctx, bucket, minio.MakeBucketOptions{}); err != nil {
 		return err
@@ -138,7 +138,7 @@ func (o *Objects) describe(ctx context.Context, bucket, key string) (string, err
 	switch {
 	case err == nil:
 		parts = append(parts, fmt.Sprint(tags.ToMap()))
-	case minio.ToErrorResponse(err).StatusCode == http.StatusNotFound: // Some servers answer so for an object without tags.
+	case minio.ToErrorResponse(err).StatusCode == http.StatusNotFound: // Some servers return 404 for an object without tags.
 		parts = append(parts, "map[]")
 	default:
 		return "", err

@@ -14,7 +14,7 @@ import (
 
 // A Program runs units as processes, one at a time.
 type Program struct {
-	// Peak is the most resident memory that one had, in bytes, without its commands.
+	// Peak is the highest resident memory of any unit, in bytes, excluding its child commands.
 	Peak int64
 	// Env has further variables of the container.
 	Env []string
@@ -72,7 +72,7 @@ func (p *Program) run(ctx context.Context, o mover.Order) (mover.Report, error) 
 	}
 }
 
-// peakOf a running process. The figure that wait gives would include this process's memory from before the exec.
+// peakOf returns the peak memory of a running process. The figure from wait would include this process's memory from before the exec.
 func peakOf(pid int) int64 {
 	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	_, rest, _ := bytes.Cut(status, []byte("VmHWM:"))

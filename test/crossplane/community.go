@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// runPatchAndTransform installs the function's package with Crossplane's tool, and runs its program as long as the test.
+// runPatchAndTransform installs the function's package with Crossplane's CLI, and runs its binary until the test ends.
 func runPatchAndTransform(t *testing.T, tools *local.Toolchain) {
 	t.Helper()
 	const name = string(toolchain.PatchAndTransform)
@@ -37,7 +37,7 @@ func runPatchAndTransform(t *testing.T, tools *local.Toolchain) {
 	must(t, suite.Plane.ConnectFunction(t.Context(), name, address))
 }
 
-// runProviderKubernetes gives the provider the edge as the cluster "jobs", and runs it as long as the test.
+// runProviderKubernetes configures the edge cluster as the provider's cluster "jobs", and runs the provider until the test ends.
 func runProviderKubernetes(t *testing.T, tools *local.Toolchain) {
 	t.Helper()
 	const name = string(toolchain.ProviderKubernetes)

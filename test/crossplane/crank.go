@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// built are Crossplane and its command line tool.
+// built builds Crossplane and its CLI.
 func built(t *testing.T) *local.Toolchain {
 	t.Helper()
 	if testing.Short() {
@@ -24,7 +24,7 @@ func built(t *testing.T) *local.Toolchain {
 	return tools
 }
 
-// crank runs Crossplane's command line tool and returns what it prints. It knows the platform, if one runs.
+// crank runs Crossplane's CLI and returns its output. The CLI is configured for the platform, if one is running.
 func crank(t *testing.T, args ...string) string {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), built(t).Path(local.Crank), args...)

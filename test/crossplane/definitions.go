@@ -25,8 +25,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testOlderDefinitionHolds function and provider under a running environment, which goes on by itself when the definition is
-// right again.
+// testOlderDefinitionHolds checks that an outdated definition pauses the function and the provider for a running environment, which resumes
+// automatically once the definition is current again.
 func testOlderDefinitionHolds(t *testing.T) {
 	suite.NewTenant(t, "older", steading.TenantSpec{})
 	e := harness.Environment("older", "dev")
@@ -37,7 +37,7 @@ func testOlderDefinitionHolds(t *testing.T) {
 
 	mend := neglect(t, described(managedDefinitionKind, "releases.runtime.steading.dev"))
 	takeOut(t, described(definitionKind, "releases.runtime.steading.dev"), "spec", "forProvider", "docker")
-	// A function looks when it starts, and then every five minutes.
+	// A function checks the definitions at startup, and then every five minutes.
 	if err := suite.Plane.Supervisor.Kill(platform.Function); err != nil {
 		t.Fatal(err)
 	}
@@ -71,8 +71,9 @@ func testOlderDefinitionHolds(t *testing.T) {
 	}
 }
 
-// testOlderXRDHolds what is composed by it: claim and composite have lost the same, and that is said once. A field that a claim
-// has is refused by Crossplane before any function hears of it; this is one that only the function would write.
+// testOlderXRDHolds checks that an outdated XRD pauses the composition of its claims. The claim and the composite are missing the same
+// field, which is reported once. The test uses a field that only the function writes, because Crossplane rejects a claim's own field before
+// calling any function.
 func testOlderXRDHolds(t *testing.T) {
 	suite.NewTenant(t, "oldxrd", steading.TenantSpec{})
 	e := harness.Environment("oldxrd", "dev")
@@ -105,7 +106,7 @@ func testOlderXRDHolds(t *testing.T) {
 	suite.WaitFor(t, e, "said to be current", saysDefinitions("Current", ""))
 }
 
-// testMissingDefinitionHolds who writes its kind, and nobody else.
+// testMissingDefinitionHolds checks that a missing definition pauses only the component that writes its kind.
 func testMissingDefinitionHolds(t *testing.T) {
 	suite.NewTenant(t, "missing", steading.TenantSpec{})
 	const name = "usageevents.runtime.steading.dev"
@@ -115,7 +116,7 @@ func testMissingDefinitionHolds(t *testing.T) {
 	suite.WantGone(t, usage)
 	e := harness.Environment("missing", "dev")
 	suite.Create(t, e)
-	// Usage events are the provider's alone: the function composes the Placement, whose controller would write them.
+	// Only the provider writes usage events: the function composes the Placement, whose controller would write them.
 	suite.WaitFor(t, e, "held", saysDefinitions("DefinitionsNotReady", "the API server does not serve UsageEvent: install package provider-runtime"))
 	if e.Status.Phase != steading.EnvironmentPending {
 		t.Errorf("phase %s", e.Status.Phase)
@@ -125,7 +126,8 @@ func testMissingDefinitionHolds(t *testing.T) {
 	suite.WaitFor(t, e, "said to be current", saysDefinitions("Current", ""))
 }
 
-// testOlderDefinitionHoldsDeletion of a claim, which says so itself: no function runs for it any more.
+// testOlderDefinitionHoldsDeletion checks that an outdated definition pauses a claim's deletion, and that the claim reports this although
+// no function runs for it anymore.
 func testOlderDefinitionHoldsDeletion(t *testing.T) {
 	suite.NewTenant(t, "olddel", steading.TenantSpec{})
 	e := harness.Environment("olddel", "dev")
@@ -156,9 +158,10 @@ func testOlderDefinitionHoldsDeletion(t *testing.T) {
 	suite.WantGone(t, e)
 }
 
-// testOlderDefinitionOfConfigs holds all that their provider does, and the configs say so too.
+// testOlderDefinitionOfConfigs checks that an outdated definition of a provider's configs pauses all of the provider's work, and that the
+// configs report this too.
 func testOlderDefinitionOfConfigs(t *testing.T) {
-	// The write of the config's condition drops allowedTargets, which later stories need for the edge. The cleanup puts it back.
+	// Writing the config's condition drops allowedTargets, which later tests need for the edge cluster. The cleanup restores it.
 	suite.Configure(t, func(*runtimev1.ProviderConfigSpec) {})
 	suite.NewTenant(t, "oldconf", steading.TenantSpec{})
 	mend := neglect(t, revisionOf(t, names.ProviderRuntime))
@@ -188,7 +191,7 @@ func testOlderDefinitionOfConfigs(t *testing.T) {
 	says(corev1.ConditionTrue, "")
 }
 
-// revisionOf a provider's package, which makes the definitions of its configs.
+// revisionOf returns the revision of a provider's package, which creates the definitions of its configs.
 func revisionOf(t *testing.T, provider string) *unstructured.Unstructured {
 	t.Helper()
 	l := &unstructured.UnstructuredList{}
@@ -205,7 +208,7 @@ func revisionOf(t *testing.T, provider string) *unstructured.Unstructured {
 	return nil
 }
 
-// saysDefinitions reports whether an environment has the condition DefinitionsCurrent for a reason, saying something.
+// saysDefinitions returns a predicate for an environment whose condition DefinitionsCurrent has the given reason and message.
 func saysDefinitions(reason, message string) func(*steading.Environment) bool {
 	return func(e *steading.Environment) bool {
 		_, r, m := harness.Condition(e, string(steading.ConditionDefinitionsCurrent))
@@ -213,7 +216,7 @@ func saysDefinitions(reason, message string) func(*steading.Environment) bool {
 	}
 }
 
-// Kinds of definitions: what an API server serves, and what Crossplane makes that of.
+// Kinds of definitions: the CRD that the API server serves, and the XRD from which Crossplane generates one.
 var (
 	definitionKind          = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
 	managedDefinitionKind   = schema.GroupVersionKind{Group: "apiextensions.crossplane.io", Version: "v1alpha1", Kind: "ManagedResourceDefinition"}
@@ -227,8 +230,8 @@ func described(kind schema.GroupVersionKind, name string) *unstructured.Unstruct
 	return u
 }
 
-// neglect has Crossplane leave the definitions that it makes of an object as they are, until the test is over or what is returned
-// is called: then it makes them anew.
+// neglect stops Crossplane from reconciling the definitions that it generates from an object. When the test ends or the returned function
+// is called, Crossplane regenerates them.
 func neglect(t *testing.T, of *unstructured.Unstructured) (mend func()) {
 	t.Helper()
 	const paused = "crossplane.io/paused"
@@ -260,7 +263,7 @@ func neglect(t *testing.T, of *unstructured.Unstructured) (mend func()) {
 	return mend
 }
 
-// takeOut a field of a definition, and return how to put it back.
+// takeOut removes a field from a definition, and returns a function that restores it.
 func takeOut(t *testing.T, d *unstructured.Unstructured, path ...string) (putBack func()) {
 	t.Helper()
 	if err := suite.Admin.Get(t.Context(), client.ObjectKeyFromObject(d), d); err != nil {
@@ -299,7 +302,7 @@ func takeOut(t *testing.T, d *unstructured.Unstructured, path ...string) (putBac
 	return putBack
 }
 
-// wantReplicas of an environment's runtime.
+// wantReplicas expects an environment's runtime to have the given number of replicas.
 func wantReplicas(t *testing.T, tenant, environment string, want int32) {
 	t.Helper()
 	d := &appsv1.Deployment{}
@@ -311,8 +314,8 @@ func wantReplicas(t *testing.T, tenant, environment string, want int32) {
 	}
 }
 
-// wantEvent wants an event when it begins, and not one each time: a composite that is composed again before its status is read
-// has it said once more.
+// wantEvent expects an event when the state begins, and not one per reconcile. The event is repeated if a composite is composed again
+// before its status is read.
 func wantEvent(t *testing.T, e *steading.Environment, reason xpv2.ConditionReason) {
 	t.Helper()
 	harness.Eventually(t, "event on "+e.Name, func(ctx context.Context) error {

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// Fields of the messages that `crossplane internal render` takes and gives, by its module's proto/render/v1alpha1/render.proto. Its
-// types are in Crossplane's main module, which is not for import.
+// Field numbers of the request and response messages of `crossplane internal render`, from its module's proto/render/v1alpha1/render.proto.
+// The generated types are in Crossplane's main module, which is not meant to be imported.
 const (
 	fieldComposite = 2 // Of RenderRequest and RenderResponse.
 
@@ -40,8 +40,8 @@ const (
 	fieldDeleted  = 3
 )
 
-// TestEngineComposesWhatTheFunctionDesires: Crossplane's own reconciler, given an example of a claim and what it composed before,
-// applies just what the function desires, and takes nothing away.
+// TestEngineComposesWhatTheFunctionDesires checks that Crossplane's own reconciler, given an example claim and its previously composed
+// resources, applies exactly the function's desired resources and deletes nothing.
 func TestEngineComposesWhatTheFunctionDesires(t *testing.T) {
 	address := serving(t)
 	eachClaim(t, func(t *testing.T, kind string, claim *unstructured.Unstructured) {
@@ -95,14 +95,14 @@ func engine(t *testing.T, kind, address string, xr *structpb.Struct, observed []
 				composed = append(composed, parsed(t, raw))
 			case fieldDeleted:
 				deleted = append(deleted, parsed(t, raw))
-			default: // The composite, events, and what the function asked for.
+			default: // The composite, events, and the function's requirements.
 			}
 		})
 	})
 	return composed, deleted
 }
 
-// desired of the function, asked by itself, by the name of the resource.
+// desired calls the function directly, and returns its desired resources by name.
 func desired(t *testing.T, xr *structpb.Struct, observed []*structpb.Struct) map[string]any {
 	t.Helper()
 	req := &fnv1.RunFunctionRequest{Observed: &fnv1.State{Composite: &fnv1.Resource{Resource: xr}, Resources: map[string]*fnv1.Resource{}}}
@@ -122,10 +122,10 @@ func desired(t *testing.T, xr *structpb.Struct, observed []*structpb.Struct) map
 	return all
 }
 
-// compositionName is the annotation by which Crossplane knows what a composed object is.
+// compositionName is the annotation by which Crossplane identifies a composed object.
 const compositionName = "crossplane.io/composition-resource-name"
 
-// byName are composed objects by the name of the resource, without what Crossplane adds to all of them.
+// byName returns composed objects by resource name, without the fields that Crossplane adds to all of them.
 func byName(composed []*structpb.Struct) map[string]any {
 	all := map[string]any{}
 	for _, o := range composed {
@@ -165,7 +165,7 @@ func text(to []byte, field protowire.Number, s string) []byte {
 	return protowire.AppendString(protowire.AppendTag(to, field, protowire.BytesType), s)
 }
 
-// each field of a message that is a message itself.
+// each calls do for each field of a message that is itself a message.
 func each(t *testing.T, raw []byte, do func(protowire.Number, []byte)) {
 	t.Helper()
 	for len(raw) > 0 {
@@ -191,7 +191,7 @@ func parsed(t *testing.T, raw []byte) *structpb.Struct {
 	return s
 }
 
-// file of the source tree with one object.
+// file reads a file with one object from the source tree.
 func file(t *testing.T, path ...string) *structpb.Struct {
 	t.Helper()
 	raw, err := os.ReadFile(filepath.Join(append([]string{top}, path...)...))

@@ -26,7 +26,7 @@ const top = "../.."
 // placeholders of the examples are filled in by make up; any value will do here.
 var placeholders = strings.NewReplacer("${EDGE_ADDRESS}", "203.0.113.7:6443", "${EDGE_CA}", "UEVN", "${EDGE_CERTIFICATE}", "UEVN", "${EDGE_KEY}", "UEVN")
 
-// examples of all kinds of ours in the tree, in YAML: those of make up, of packages, and in the documents.
+// examples returns all examples of our kinds in the tree, as YAML: those of make up, of the packages, and in the documentation.
 func examples(t *testing.T) []string {
 	t.Helper()
 	var all []string
@@ -47,10 +47,10 @@ func examples(t *testing.T) []string {
 	return all
 }
 
-// manifest of ours in a page: what a person applies, or is shown.
+// manifest matches a manifest of one of our kinds in a documentation page.
 var manifest = regexp.MustCompile(`(?m)^apiVersion: (?:(?:backup|engine|forgejo|runtime)\.)?steading\.dev/v1alpha1\n(?:[ a-z-].*\n)+`)
 
-// substituted by the shell of whoever applies it.
+// substituted matches the values that the user's shell substitutes when applying a manifest.
 var substituted = regexp.MustCompile(`(server|caBundle): \$\(.*\)`)
 
 func inPage(t *testing.T, path string) (all []string) {
@@ -75,7 +75,7 @@ func inPage(t *testing.T, path string) (all []string) {
 	return all
 }
 
-// ours is the object in YAML, if it is of a kind of ours.
+// ours returns the object as YAML, if it has one of our kinds.
 func ours(t *testing.T, o *unstructured.Unstructured) []string {
 	t.Helper()
 	if !strings.HasSuffix(o.GroupVersionKind().Group, "steading.dev") {
@@ -102,14 +102,14 @@ func glob(t *testing.T, pattern string) []string {
 	return paths
 }
 
-// validate objects with the tool against the definitions of this tree, and return what it says of each.
+// validate validates objects against this tree's definitions with Crossplane's CLI, and returns its output.
 func validate(t *testing.T, objects string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "objects.yaml")
 	if err := os.WriteFile(file, []byte(objects), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	// The tool would fetch Crossplane's own kinds from its image, but for this cache.
+	// Without this cache, the CLI would fetch Crossplane's own kinds from its image.
 	cache := t.TempDir()
 	if err := os.CopyFS(filepath.Join(cache, "crossplane@v2.4.0"), os.DirFS(built(t).Asset(local.Crossplane, "cluster/crds"))); err != nil {
 		t.Fatal(err)
@@ -118,7 +118,7 @@ func validate(t *testing.T, objects string) string {
 	return crank(t, "beta", "validate", extensions, file, "--error-on-missing-schemas", "--cache-dir="+cache, "--crossplane-image=crossplane:v2.4.0")
 }
 
-// TestExamplesAreValid by the tool.
+// TestExamplesAreValid validates the examples with Crossplane's CLI.
 func TestExamplesAreValid(t *testing.T) {
 	all := examples(t)
 	said := validate(t, strings.Join(all, "\n---\n"))
@@ -130,7 +130,7 @@ func TestExamplesAreValid(t *testing.T) {
 // composedOf is what each kind of claim composes first.
 var composedOf = map[string]string{"Tenant": "kind: Home", "Context": "kind: Cluster", "Environment": "kind: Placement", "RunnerPool": "kind: Runner"}
 
-// TestCompositionsRender with the tool, for an example of each kind of claim, and what they render to is valid.
+// TestCompositionsRender renders an example of each kind of claim with Crossplane's CLI, and validates the result.
 func TestCompositionsRender(t *testing.T) {
 	functions := filepath.Join(t.TempDir(), "functions.yaml")
 	content := fmt.Sprintf("apiVersion: pkg.crossplane.io/v1\nkind: Function\nmetadata:\n  name: function-steading\n  annotations:\n"+
@@ -194,7 +194,7 @@ func eachClaim(t *testing.T, do func(t *testing.T, kind string, claim *unstructu
 	}
 }
 
-// compositeOf a claim, as Crossplane makes it.
+// compositeOf returns the composite that Crossplane would create for a claim.
 func compositeOf(t *testing.T, claim *unstructured.Unstructured) string {
 	t.Helper()
 	xr := claim.DeepCopy()
@@ -209,7 +209,7 @@ func compositeOf(t *testing.T, claim *unstructured.Unstructured) string {
 	return inYAML(t, xr.Object)
 }
 
-// serving the function, until the test is over, at the address that is returned.
+// serving serves the function until the test ends, and returns its host:port.
 func serving(t *testing.T) string {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())

@@ -25,8 +25,8 @@ import (
 
 const extendingPage = "../../docs/operate/extending.md"
 
-// testAnOperatorsOwnClaim follows docs/operate/extending.md. An App's environment gets another provider's Secret, and the tenant's
-// quota, its roles and deletion hold for it.
+// testAnOperatorsOwnClaim follows docs/operate/extending.md. An App's environment gets another provider's Secret, and the tenant's quota,
+// roles and deletion rules apply to it.
 func testAnOperatorsOwnClaim(t *testing.T) {
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.PatchAndTransform, toolchain.ProviderKubernetes)
 	must(t, err)
@@ -110,7 +110,7 @@ func developer(t *testing.T, name string) client.Client {
 	return c
 }
 
-// refused returns nil if err is a refusal that has the phrase.
+// refused returns nil if err is a rejection that contains the phrase.
 func refused(err error, phrase string) error {
 	if err == nil || !strings.Contains(err.Error(), phrase) {
 		return errors.Join(fmt.Errorf("want a refusal with %q", phrase), err)
@@ -149,7 +149,7 @@ func tokenIn(t *testing.T, e *steading.Environment) string {
 	return string(secret.Data["JOBS_TOKEN"])
 }
 
-// userOfJobs returns whose token it is on the cluster for jobs, or nothing if it is void.
+// userOfJobs returns the user of a token on the cluster "jobs", or "" if the token is invalid.
 func userOfJobs(ctx context.Context, t *testing.T, token string) string {
 	t.Helper()
 	review := &authenticationv1.TokenReview{Spec: authenticationv1.TokenReviewSpec{Token: token}}

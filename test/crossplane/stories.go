@@ -4,17 +4,17 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Shared are the stories that run beside others.
+// Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testTrace,
 }
 
-// Exclusive are the stories that need the platform to themselves.
+// Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testOlderDefinitionHolds,
 }
 
-// LongExclusive are the rarer stories that need the platform to themselves.
+// LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
 	testOlderXRDHolds,
 	testMissingDefinitionHolds,

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// traced is what the tool prints of an object, and of those below it.
+// traced is the CLI's trace output for an object and its children.
 type traced struct {
 	Object struct {
 		Kind     string `json:"kind"`
@@ -32,7 +32,7 @@ type traced struct {
 	Children []traced `json:"children"`
 }
 
-// lines of the tree, indented, each with whether it is ready.
+// lines returns the indented lines of the tree, each with the object's readiness.
 func (n traced) lines(indent string) []string {
 	ready := "not ready"
 	for _, c := range n.Object.Status.Conditions {
@@ -61,7 +61,7 @@ func trace(t *testing.T, kind, name, namespace string) []string {
 	return n.lines("")
 }
 
-// testTrace: the tool finds its way from a claim to all that was made for it.
+// testTrace checks that Crossplane's CLI traces a claim to all of its resources.
 func testTrace(t *testing.T) {
 	suite.NewTenant(t, "trace", steading.TenantSpec{})
 	e := harness.Environment("trace", "dev")
@@ -76,7 +76,7 @@ func testTrace(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			// A claim may read ready for a moment longer than its composite.
+			// A claim may report ready for a moment longer than its composite.
 			harness.Eventually(t, "the whole tree", func(context.Context) error {
 				if diff := cmp.Diff(tc.want, trace(t, tc.kind, tc.name, tc.namespace)); diff != "" {
 					return fmt.Errorf("-want, +have:\n%s", diff)

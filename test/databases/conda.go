@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// Conda installs packages of conda-forge, such as valkey-server=9.1.0, and returns the folder of their programs. They stay in the
+// Conda installs packages from conda-forge, such as valkey-server=9.1.0, and returns the directory of their binaries. They stay in the
 // user's cache.
 func Conda(t testing.TB, packages ...string) string {
 	t.Helper()

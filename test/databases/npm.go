@@ -7,8 +7,8 @@ import (
 	"testing"
 )
 
-// Npm installs what a folder's package-lock.json names into a temporary one, and returns that. It puts Node.js and the packages'
-// programs on the test's PATH.
+// Npm installs the packages of a directory's package-lock.json into a temporary directory, and returns that directory. It puts Node.js and
+// the packages' binaries on the test's PATH.
 func Npm(t *testing.T, folder string) string {
 	t.Helper()
 	programs, installed := Conda(t, "nodejs=24"), t.TempDir()

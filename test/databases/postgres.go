@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-// PostgresBin is the folder of PostgreSQL's programs.
+// PostgresBin is the directory of PostgreSQL's binaries.
 const PostgresBin = "/usr/lib/postgresql/15/bin/"
 
 var postgresPackages = map[string]string{PostgresBin + "postgres": "postgresql-15"}

@@ -27,7 +27,7 @@ type Server struct {
 	// Env has the variables that a container of the official image would have. Password is among them.
 	Env      []string
 	Password string
-	// ClientEnv logs the database's own programs in.
+	// ClientEnv holds the variables that authenticate the database's own client tools.
 	ClientEnv []string
 
 	client func(ctx context.Context, database string) *exec.Cmd
@@ -48,7 +48,7 @@ func (s *Server) Try(ctx context.Context, database, script string) (string, erro
 	return output(cmd)
 }
 
-// Install Debian's package for each program that is missing. The keys are the programs' paths.
+// Install installs the Debian package for each missing binary. The keys are the paths of the binaries.
 func Install(t testing.TB, packages map[string]string) {
 	t.Helper()
 	if os.Geteuid() != 0 {
@@ -60,7 +60,7 @@ func Install(t testing.TB, packages map[string]string) {
 	check(t, local.InstallPrograms(t.Context(), func(line string) { t.Log(line) }, "this test", packages))
 }
 
-// Port returns one that is free until the test ends.
+// Port returns a port that is free until the test ends.
 func Port(t testing.TB) string {
 	t.Helper()
 	port, release, err := local.ReservePort()
@@ -69,7 +69,7 @@ func Port(t testing.TB) string {
 	return strconv.Itoa(port)
 }
 
-// Folder returns one that belongs to the user of [AsNobody]. Those of the testing package are closed to other users.
+// Folder returns a directory that belongs to the user of [AsNobody]. The testing package's directories are not accessible to other users.
 func Folder(t testing.TB) string {
 	t.Helper()
 	dir, err := os.MkdirTemp("/tmp", "steading-server") //nolint:usetesting // See above.

@@ -24,14 +24,14 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// top of the source tree, seen from this folder.
+// top is the root of the source tree, relative to this directory.
 const top = "../.."
 
-// exposure is the page that is about a platform with external-dns and cert-manager. It comes last: all others are about one
-// without.
+// exposure is the page that needs a platform with external-dns and cert-manager. It runs last, because all other pages assume a platform
+// without them.
 const exposure = "exposure.md"
 
-// testConsole runs what the pages show, README.md first. It goes on after what differs, so that one run tells all.
+// testConsole runs the commands in the pages, starting with README.md. It continues after a mismatch, so that one run reports all of them.
 func testConsole(t *testing.T) {
 	suite.Clear(t)
 	defer suite.Clear(t)
@@ -60,7 +60,8 @@ func testConsole(t *testing.T) {
 	}
 }
 
-// markContextOwners tells the test of rights that these bindings on the edge are a tenant's. The examples and the page on contexts make them.
+// markContextOwners marks these bindings on the edge cluster as a tenant's, for the permissions test. The examples and the page on contexts
+// create them.
 func markContextOwners(t *testing.T, bindings ...string) {
 	t.Helper()
 	label := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"labels": {%q: "true"}}}`, power.LabelContextOwner))
@@ -80,7 +81,7 @@ func last(path string) int {
 	return 0
 }
 
-// settled is how long it may take until what a command shows stays as it is.
+// settled is how long a command's output may take to become stable.
 const settled = 20 * time.Second
 
 // runPage returns how many commands it ran.
@@ -114,10 +115,10 @@ func runPage(t *testing.T, path string) (ran int) {
 	return ran
 }
 
-// looks are commands that change nothing, and may be repeated until what they show is there.
+// looks matches read-only commands, which may be retried until their output matches.
 var looks = regexp.MustCompile(`^(kubectl (--kubeconfig=\S+ )?(get|describe|events|auth|logs|steading status|steading why)|crossplane beta trace)\b`)
 
-// runUntil a command prints what is expected. The error says what differs.
+// runUntil runs a command until it prints the expected output. The error describes the difference.
 func runUntil(ctx context.Context, command string, want []string) ([]string, error) {
 	within := harness.Within
 	if harness.Update && looks.MatchString(command) {
@@ -139,12 +140,12 @@ func runUntil(ctx context.Context, command string, want []string) ([]string, err
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(pause): // Each look starts kubectl, which costs more than what it asks for.
+		case <-time.After(pause): // Each attempt starts kubectl, which costs more than the request itself.
 		}
 	}
 }
 
-// run a command as a reader would. That it fails is for its output to tell; an error is that it could not be run.
+// run runs a command as a reader would. A failing command is visible only in the output. An error means that the command could not be run.
 func run(ctx context.Context, command string) (string, error) {
 	cmd := exec.CommandContext(ctx, "bash", "-c", command)
 	cmd.Dir = top

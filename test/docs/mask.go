@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// masks are what differs from run to run, and what it is compared as.
+// masks lists the values that differ between runs, with their replacements.
 var masks = []struct {
 	what *regexp.Regexp
 	as   string
@@ -24,13 +24,13 @@ var masks = []struct {
 	{regexp.MustCompile(`-(provisioned|started|stopped|deleted)-[0-9a-f]{10}\b`), "-${1}-HASH"},
 	// Addresses that Kubernetes gives.
 	{regexp.MustCompile(`\b10\.(96|244)\.\d+\.\d+\b`), "ADDRESS"},
-	// The version of Kubernetes depends on where its programs came from.
+	// The Kubernetes version depends on the source of its binaries.
 	{regexp.MustCompile(`\bv1\.3\d\.\d+\S*`), "KUBERNETES"},
 }
 
 var spaces = regexp.MustCompile(`\s+`)
 
-// mask a line: what differs from run to run, and how wide columns are.
+// mask normalizes the column widths in a line, and the values that differ between runs.
 func mask(line string) string {
 	line = strings.TrimSpace(spaces.ReplaceAllString(line, " "))
 	for _, m := range masks {
@@ -39,7 +39,7 @@ func mask(line string) string {
 	return line
 }
 
-// anyLines in expected output.
+// anyLines matches any lines in the expected output.
 const anyLines = "..."
 
 // matches reports whether output is what is expected.

@@ -7,8 +7,8 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 )
 
-// testMetricsAreDocumented compares what the processes serve of our own with docs/reference/metrics.md. That nothing else is in there
-// is for the generator to see to.
+// testMetricsAreDocumented checks that docs/reference/metrics.md lists our metrics that the processes serve. The generator ensures that it
+// lists nothing else.
 func testMetricsAreDocumented(t *testing.T) {
 	suite.NewTenant(t, "measured", steading.TenantSpec{}) // A process that has done nothing serves no metrics.
 	suite.WantMetricsDocumented(t, platform.Function, platform.Provider)

@@ -12,9 +12,9 @@ type page struct {
 	pieces []piece
 }
 
-// A piece is lines of a page: of text, or a command with its output.
+// A piece is a range of lines in a page: either text, or a command with its output.
 type piece struct {
-	// line of the page at which it starts.
+	// line is the line number at which the piece starts.
 	line int
 	// text of the piece, or the command as it is shown.
 	text []string
@@ -27,9 +27,9 @@ type piece struct {
 const (
 	fence  = "```"
 	prompt = "$ "
-	// console is what blocks are called that are run.
+	// console is the opening fence of the blocks that are run.
 	console = fence + "console"
-	// hereDocument ends where a line is just this.
+	// hereDocument is the line that terminates a here-document.
 	hereDocument = "EOF"
 )
 
@@ -79,7 +79,7 @@ func (p *page) last() *piece {
 	return &p.pieces[len(p.pieces)-1]
 }
 
-// takeCommand that starts at line i, and return the line where it ends.
+// takeCommand parses the command that starts at line i, and returns the line where it ends.
 func (c *piece) takeCommand(lines []string, i int) int {
 	c.text = []string{lines[i]}
 	command := []string{strings.TrimPrefix(lines[i], prompt)}

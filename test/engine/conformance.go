@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/docker"
 )
 
-// testDockerConforms prunes other stories' images.
+// testDockerConforms prunes the images of other tests.
 func testDockerConforms(t *testing.T) {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM(host.Credentials["ca.crt"])

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// testWorkloadsAreAdoptedAfterACrash leaves each state that a crash can leave, and no record of it in Kubernetes.
+// testWorkloadsAreAdoptedAfterACrash sets up each state that a crash can leave behind, with no record of it in Kubernetes.
 func testWorkloadsAreAdoptedAfterACrash(t *testing.T) {
 	on := connect(t, "crash").Name
 	running, created, begun, leaving := deploy(t, on, "running"), deploy(t, on, "created"), deploy(t, on, "begun"), deploy(t, on, "leaving")
@@ -109,14 +109,14 @@ func testRunsAndGrantsSurviveACrash(t *testing.T) {
 	equal(t, "the command's id", x.Status.AtProvider.ID, id)
 }
 
-// powerOff ends processes and their shims, as a reboot does. A shim that lives on would report the exit to the next daemon, while that
-// daemon starts the container again.
+// powerOff kills processes and their shims, as a reboot does. A surviving shim would report the exit to the next daemon while that daemon
+// restarts the container.
 const powerOff = `for pid; do
   kill -KILL "$(awk '/^PPid:/ {print $2}' /proc/$pid/status)" $pid
   while grep -qs '^State:.[^Z]' /proc/$pid/status; do sleep 0.1; done
 done`
 
-// testProcessesDieWithTheirDaemon is what a reboot does to a docker host.
+// testProcessesDieWithTheirDaemon simulates the reboot of a docker host.
 func testProcessesDieWithTheirDaemon(t *testing.T) {
 	web, job := deploy(t, connect(t, "reboot").Name, "web"), newWorkload("reboot", "job")
 	job.Spec.ForProvider.RunOnce = true

@@ -17,9 +17,9 @@ func shell(t *testing.T, script string, args ...string) string {
 	return out
 }
 
-// testTheFirewallConfinesWorkloads first shows that each address is open without it.
+// testTheFirewallConfinesWorkloads first shows that each IP address is reachable without the firewall.
 func testTheFirewallConfinesWorkloads(t *testing.T) {
-	const standIn = "169.254.77.7" // For a metadata service. It exists only in the host's namespace.
+	const standIn = "169.254.77.7" // A fake metadata service, only in the host's namespace.
 	shell(t, `ip address replace "$1/32" dev lo`, standIn)
 	on := connect(t, "firewall").Name
 	server := newWorkload(on, "host")
@@ -52,7 +52,7 @@ func testTheFirewallConfinesWorkloads(t *testing.T) {
 	for what, at := range closed {
 		equal(t, what, ask(t, a, "/dial?"+at), "closed")
 	}
-	// The stand-in is also an address of the host, which a real metadata service is not.
+	// Unlike a real metadata service, the fake's IP address also belongs to the host.
 	if rule := shell(t, "iptables-save -c -t mangle | grep 169.254.0.0/16"); strings.Contains(rule, "[0:0]") {
 		t.Errorf("the rule for link-local addresses dropped nothing: %s", rule)
 	}

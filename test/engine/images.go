@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// privateRegistry puts a login in front of the host's registry. It returns its address, and creates a Secret with that login.
+// privateRegistry puts authentication in front of the host's registry. It returns the host:port, and creates a Secret with the credentials.
 func privateRegistry(t *testing.T, secret string) string {
 	ip, _, _ := net.SplitHostPort(host.Registry.Host())
 	l, err := net.Listen("tcp", ip+":0")
@@ -37,7 +37,7 @@ func privateRegistry(t *testing.T, secret string) string {
 	return l.Addr().String()
 }
 
-// testImagesAreBuiltPulledAndPruned removes other stories' images.
+// testImagesAreBuiltPulledAndPruned removes the images of other tests.
 func testImagesAreBuiltPulledAndPruned(t *testing.T) {
 	registry := privateRegistry(t, "login")
 	config := configure(t, "build", v1alpha1.ProviderConfigSpec{RegistrySecret: "login", Build: &v1alpha1.BuildConfig{Repository: registry, Group: "build"}})

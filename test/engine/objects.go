@@ -113,7 +113,7 @@ func ready(t *testing.T, o conditioned) {
 	says(t, o, xpv2.TypeReady, xpv2.ReasonAvailable, "")
 }
 
-// ask asks the guest, at the address in the workload's status.
+// ask sends a request to the guest, at the address in the workload's status.
 func ask(t *testing.T, w *v1alpha1.Workload, path string) (answer string) {
 	t.Helper()
 	harness.Eventually(t, w.Name+" answers", func(ctx context.Context) error {
@@ -143,7 +143,7 @@ func inspect(t *testing.T, w *v1alpha1.Workload) container.InspectResponse {
 	return got.Container
 }
 
-// onHost expects the host to have so many containers of a workload, and as many networks.
+// onHost expects the host to have want containers of a workload, and as many networks.
 func onHost(t *testing.T, w *v1alpha1.Workload, want int) {
 	t.Helper()
 	its := moby.Filters{}.Add("label", names.LabelWorkload+"="+w.Name)
@@ -161,7 +161,7 @@ func remove(t *testing.T, o client.Object) {
 	suite.WantGone(t, o)
 }
 
-// until reloads an object until something holds.
+// until reloads an object until holds returns true.
 func until(t *testing.T, o client.Object, what string, holds func() bool) {
 	t.Helper()
 	harness.Eventually(t, what, func(ctx context.Context) error {

@@ -10,20 +10,20 @@ import (
 var (
 	suite = harness.Current
 	host  *hosts.Docker
-	// daemon is the host's docker, as somebody on that machine uses it.
+	// daemon is a direct client of the host's docker daemon, like that of a local user.
 	daemon *moby.Client
-	// image has the program guest.
+	// image contains the guest binary.
 	image string
 )
 
-// Use gives the stories their host, a client of its daemon, and the guest's image in its registry.
+// Use gives the tests their host, a client of its daemon, and the guest's image in its registry.
 func Use(h *hosts.Docker, client *moby.Client, guestImage string) {
 	host = h
 	daemon = client
 	image = guestImage
 }
 
-// Shared are the stories that run beside others.
+// Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testLifeOfAWorkload,
 	testAContainerIsFurnished,
@@ -45,14 +45,14 @@ var Shared = harness.Stories{
 	testAnAnonymousVolumeOutlivesItsContainer,
 }
 
-// Exclusive are the stories that prune images or stop the provider.
+// Exclusive lists the end-to-end tests that prune images or stop the provider.
 var Exclusive = harness.Stories{
 	testDockerConforms,
 	testImagesAreBuiltPulledAndPruned,
 	testWorkloadsAreAdoptedAfterACrash,
 }
 
-// Long are the rarer stories that run beside others.
+// Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
 	testAnOperatorCopiesFilesAndReadsLogs,
 	testATakenPortIsExchanged,
@@ -61,7 +61,7 @@ var Long = harness.Stories{
 	testEveryVolumeOfAnImageIsKept,
 }
 
-// LongExclusive are the further crashes, and the story that opens the firewall.
+// LongExclusive lists the additional crash tests, and the test that opens the firewall.
 var LongExclusive = harness.Stories{
 	testTheFirewallConfinesWorkloads,
 	testWorkloadsOutliveTheirDaemon,

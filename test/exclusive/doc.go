@@ -1,3 +1,3 @@
-// Package exclusive starts the platform on which stories run one after the other: those that kill a process, lose its requests,
-// change the configuration or the node, or look at all tenants. Each story undoes its changes.
+// Package exclusive starts the platform on which end-to-end tests run sequentially: those that kill a process, drop its requests, change
+// the configuration or the node, or inspect all tenants. Each test undoes its changes.
 package exclusive

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/security"
 )
 
-// inBrowser are the stories that need Chromium. The tag node adds them.
+// inBrowser lists the tests that need Chromium. The build tag node adds them.
 var inBrowser harness.Stories
 
 func TestMain(m *testing.M) {
@@ -29,7 +29,7 @@ func TestMain(m *testing.M) {
 func TestStories(t *testing.T) {
 	harness.InTurn(t,
 		inBrowser,
-		acceptance.Exclusive, // Later stories configure backups, and install the kinds of external-dns and cert-manager.
+		acceptance.Exclusive, // Later tests configure backups, and install the CRDs of external-dns and cert-manager.
 		docs.Exclusive,
 		kubectl.Exclusive,
 		crossplane.Exclusive,

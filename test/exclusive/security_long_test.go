@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/test/security"
 )
 
-// TestSecurityInTurn judges its own stories, since a long part selects no test of CI.
+// TestSecurityInTurn checks the permissions that its own tests used, because a part of the long suite selects none of the tests that run in
+// CI.
 func TestSecurityInTurn(t *testing.T) {
 	harness.InTurn(t, security.LongExclusive)
 	harness.Current.WantRightsKept(t)

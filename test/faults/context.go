@@ -20,20 +20,20 @@ const (
 	credential = "edge-admin"
 )
 
-// onAContext is the story of an environment on a cluster of the tenant's own, where it is exposed.
+// onAContext is the scenario of an exposed environment on the tenant's own cluster.
 var onAContext = story{
 	operations: []operation{register, create, expose, remove, deregister},
 	targets:    []string{platform.Function, platform.Provider, crossplane, providersConnection, crossplanesConnection, edgesConnection},
 	live:       liveOnAContext,
 }
 
-// The operators that expose the environments of the story.
+// The operators that expose the scenario's environments.
 var (
 	dns   *edgeoperators.DNS
 	certs *edgeoperators.CertManager
 )
 
-// testOnAContext has one seed, which the long stories lack.
+// testOnAContext uses one seed, which the long tests do not use.
 func testOnAContext(t *testing.T) {
 	runOnAContext(t, "faultsfar", choice{seed: allSeeds + 1, at: []int{3, 20, 4, 4, 1}})
 }
@@ -46,7 +46,7 @@ func testLateSeedsOnAContext(t *testing.T) {
 	runOnAContext(t, "faultsfarlate", onAContext.row(allSeeds/2, allSeeds/2)...)
 }
 
-// runOnAContext lives the lives of the seeds on the edge.
+// runOnAContext runs the lifecycle of each seed on the edge cluster.
 func runOnAContext(t *testing.T, tenant string, seeds ...choice) {
 	t.Helper()
 	p, err := proxy.Start(suite.Edge.Config().Host, suite.Edge.CA())
@@ -56,7 +56,7 @@ func runOnAContext(t *testing.T, tenant string, seeds ...choice) {
 	fronts[edge] = p
 	t.Cleanup(func() {
 		delete(fronts, edge)
-		_ = p.Close() // Nobody is on it any more.
+		_ = p.Close() // It has no clients anymore.
 	})
 	dns, certs = suite.StartOperators(t)
 	suite.IssueCertificates(t)
@@ -65,7 +65,7 @@ func runOnAContext(t *testing.T, tenant string, seeds ...choice) {
 	onAContext.run(t, tenant, seeds...)
 }
 
-// edgeContext is a context that stands for the edge, behind the front before it.
+// edgeContext returns a Context for the edge cluster, which connects through the edge's proxy.
 func (l *life) edgeContext() *steading.Context {
 	c := suite.EdgeContext(l.story.tenant, l.name, harness.BySecret(credential))
 	c.Spec.Server, c.Spec.CABundle = fronts[edge].URL(), fronts[edge].CA()

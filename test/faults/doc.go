@@ -1,19 +1,18 @@
-// Package faults kills the processes of a platform at chosen moments of an environment's life, and expects the life to go
-// on as if nothing had happened: one Helm release with the right content, the state that was asked for, each usage event
-// once, nothing left when the environment is gone, and a ledger that says what exists.
+// Package faults kills a platform's processes at chosen points in an environment's lifecycle, and expects the lifecycle to continue
+// unaffected: one Helm release with the correct content, the requested state, each usage event exactly once, nothing left after the
+// environment is deleted, and a ledger that matches what exists.
 //
-// There are two stories. In one an environment lives on the platform's own cluster: create, upgrade, stop, start, delete. In
-// the other a context is registered, an environment is created there, exposed and deleted, and the context is removed.
+// There are two scenarios. In the first, an environment runs on the platform's own cluster: create, upgrade, stop, start, delete. In the
+// second, a context is registered, an environment is created there, exposed and deleted, and the context is removed.
 //
-// A seed is one life. In each operation one of function, provider and Crossplane is killed, or a request is lost on its way or
-// on its way back, at the k-th request about that life that changes something; for the function, which makes none, those of
-// Crossplane count. The seed says what fails, how far through the operation, and whether the API server got the request
-// before. How many requests there are is counted, at first in a life in which nothing fails, and k is drawn within the least
-// that was. It varies a little: a request that did not come is waited for at a smaller k in a further life of the seed, until
-// every cell of the table is filled.
+// A seed defines one lifecycle. In each operation, the function, the provider or Crossplane is killed, or a request or its response is
+// lost, at the k-th mutating request of that lifecycle. The function sends no requests, so Crossplane's are counted for it. The seed
+// determines what fails, how far into the operation, and whether the API server has received the request by then. The requests are first
+// counted in a lifecycle without faults, and k is drawn within the lowest count seen. The count varies slightly: if the k-th request never
+// arrives, the seed is repeated with a smaller k, until every cell of the table is filled.
 //
-// CI has one seed for each story, with fixed k. The long stories draw those of all other seeds.
+// CI has one seed for each scenario, with fixed values of k. The long tests draw k for all other seeds.
 //
-// Each life says how it is repeated: FAULT_SEEDS=7 draws anew, FAULT_SEEDS=7:31.4.0.2.9 has these k, and leaves an operation
-// with 0 alone.
+// Each lifecycle logs how to reproduce it: FAULT_SEEDS=7 draws k again, and FAULT_SEEDS=7:31.4.0.2.9 uses these values of k, where 0 means
+// no fault in that operation.
 package faults

@@ -10,14 +10,14 @@ import (
 	"testing"
 )
 
-// allSeeds is how many seeds the long stories have. Every story's number of targets divides it, so that seeds in a row
-// fill a table wherever they begin.
+// allSeeds is the number of seeds in the long tests. It is a multiple of every scenario's number of targets, so that consecutive seeds fill
+// a table regardless of where they begin.
 const allSeeds = 30
 
-// counts are how many requests each asker made about a life in each operation.
+// counts holds the number of requests about a lifecycle, by operation and sender.
 type counts map[operation]map[string]int
 
-// least keeps what came in the life with the fewest of each.
+// least lowers each count to the minimum seen in any lifecycle.
 func (c counts) least(of counts) {
 	for o, byAsker := range of {
 		if c[o] == nil {
@@ -29,7 +29,7 @@ func (c counts) least(of counts) {
 	}
 }
 
-// A kill of one target at the k-th request, before or after the API server did what it asks for.
+// A kill is a fault of one target at the k-th request, before or after the API server has processed that request.
 type kill struct {
 	target string
 	k      int
@@ -44,19 +44,19 @@ func (k kill) String() string {
 	return fmt.Sprintf("%s fails %s request %d", k.target, when, k.k)
 }
 
-// A choice of a seed, and of the k in each of the story's operations if they are not to be drawn.
+// A choice is a seed, optionally with a fixed k for each operation of the scenario.
 type choice struct {
 	seed int
 	at   []int
 }
 
-// killsOf a choice. As many seeds in a row as there are targets kill every target in every operation.
+// killsOf returns the kills of a choice. As many consecutive seeds as there are targets kill every target in every operation.
 func (s *story) killsOf(c choice, counted counts) map[operation]kill {
 	r := rand.New(rand.NewPCG(uint64(c.seed), 0)) // The same each time.
 	kills := map[operation]kill{}
 	for i, o := range s.operations {
 		k := kill{target: s.targets[(c.seed+i)%len(s.targets)], before: r.IntN(2) == 0}
-		// How far through the operation is the seed's, whatever is counted.
+		// The seed determines the relative position in the operation, regardless of the count.
 		k.k = within(r.Float64(), counted[o][asker(k.target)])
 		if c.at != nil {
 			k.k = c.at[i]
@@ -68,10 +68,10 @@ func (s *story) killsOf(c choice, counted counts) map[operation]kill {
 	return kills
 }
 
-// within n requests, the number of the one that comes after this part of them. The first, if there are none.
+// within returns the number of the request that follows the given fraction of n requests. It returns 1 if n is zero.
 func within(part float64, n int) int { return 1 + int(part*float64(max(n, 1))) }
 
-// again are the kills whose request did not come, at one that did, and earlier from life to life.
+// again returns the kills whose request never arrived, moved to a request that did, and earlier with each repetition.
 func (l *life) again(seed, lives int) map[operation]kill {
 	r := rand.New(rand.NewPCG(uint64(seed), uint64(lives)))
 	kills := map[operation]kill{}
@@ -84,7 +84,7 @@ func (l *life) again(seed, lives int) map[operation]kill {
 	return kills
 }
 
-// repeat is what FAULT_SEEDS has to be for these kills.
+// repeat returns the value of FAULT_SEEDS that reproduces these kills.
 func (s *story) repeat(seed int, kills map[operation]kill) string {
 	at := make([]string, 0, len(s.operations))
 	for _, o := range s.operations {
@@ -107,7 +107,7 @@ func (s *story) chosen(t *testing.T, usual []choice) []choice {
 	return all
 }
 
-// row of seeds.
+// row returns count consecutive seeds.
 func (s *story) row(first, count int) []choice {
 	all := make([]choice, 0, count)
 	for i := range count {
@@ -116,7 +116,7 @@ func (s *story) row(first, count int) []choice {
 	return all
 }
 
-// parse choices with commas between.
+// parse parses comma-separated choices.
 func (s *story) parse(given string) ([]choice, error) {
 	var all []choice
 	for one := range strings.SplitSeq(given, ",") {

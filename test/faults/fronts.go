@@ -2,7 +2,7 @@ package faults
 
 import "github.com/steading-dev/steading/test/harness"
 
-// Besides the provider, these have a front: the core's requests to the control plane, and everybody's to the edge.
+// Proxies in addition to the provider's: one for Crossplane's requests to the control plane, and one for all requests to the edge cluster.
 const (
 	crossplane = harness.Crossplane
 	edge       = "edge"

@@ -14,14 +14,14 @@ const (
 	second = "1.4.3"
 )
 
-// atHome is the story of an environment on the platform's own cluster.
+// atHome is the scenario of an environment on the platform's own cluster.
 var atHome = story{
 	operations: []operation{create, upgrade, stop, start, remove},
 	targets:    []string{platform.Function, platform.Provider, crossplane, providersConnection, crossplanesConnection},
 	live:       liveAtHome,
 }
 
-// testAtHome has one seed, which the long stories lack.
+// testAtHome uses one seed, which the long tests do not use.
 func testAtHome(t *testing.T) {
 	runAtHome(t, "faults", choice{seed: allSeeds, at: []int{20, 4, 5, 3, 4}})
 }
@@ -32,7 +32,7 @@ func testLateSeedsAtHome(t *testing.T) {
 	runAtHome(t, "faultslate", atHome.row(allSeeds/2, allSeeds/2)...)
 }
 
-// runAtHome lives the lives of the seeds on the platform's own cluster.
+// runAtHome runs the lifecycle of each seed on the platform's own cluster.
 func runAtHome(t *testing.T, tenant string, seeds ...choice) {
 	t.Helper()
 	suite.NewTenant(t, tenant, steading.TenantSpec{})

@@ -16,15 +16,15 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A life of one environment, in which something fails in each operation that has a kill.
+// A life is the lifecycle of one environment, with a fault in each operation that has a kill.
 type life struct {
 	story *story
-	// name of the environment, and of the context if it has one of its own. What a request is about is told by it.
+	// name is the name of the environment, and of its own context if it has one. It identifies the requests that belong to this lifecycle.
 	name   string
 	kills  map[operation]kill
 	struck *table
 
-	// counted are the requests that came, and missed the kills whose request did not.
+	// counted holds the requests that arrived, and missed holds the kills whose request did not.
 	counted counts
 	missed  map[operation]kill
 
@@ -34,21 +34,21 @@ type life struct {
 	uid     string
 }
 
-// A blow is a kill that is waited for.
+// A blow is a pending kill.
 type blow struct {
 	kill
 	mu sync.Mutex
 	at *proxy.Request
 }
 
-// request at which it happened, nil if it did not.
+// request returns the request at which the kill happened, or nil.
 func (b *blow) request() *proxy.Request {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.at
 }
 
-// dealt is no error once it happened.
+// dealt returns nil once the kill has happened.
 func (b *blow) dealt(context.Context) error {
 	if b.request() == nil {
 		return errors.New("its request is not answered")
@@ -56,7 +56,7 @@ func (b *blow) dealt(context.Context) error {
 	return nil
 }
 
-// during an operation, from its beginning until it is done, something fails.
+// during runs an operation from begin to done, with its fault armed.
 func (l *life) during(t *testing.T, o operation, begin, done func()) {
 	t.Helper()
 	k, planned := l.kills[o]
@@ -87,7 +87,7 @@ func (l *life) during(t *testing.T, o operation, begin, done func()) {
 	}
 	fronts[asker(k.target)].Arm(nil)
 	if l.counted[o][asker(k.target)] >= k.k {
-		// The request came, if as one of the last. What happens after it is answered is waited for.
+		// The request arrived, possibly as one of the last. Wait for the fault that follows its response.
 		harness.Eventually(t, "what fails at the "+string(o)+"'s end", b.dealt)
 	}
 	l.judge(o, b)
@@ -95,12 +95,12 @@ func (l *life) during(t *testing.T, o operation, begin, done func()) {
 	l.waitAlive(t, process(k.target))
 }
 
-// fault that deals the blow.
+// fault returns the proxy fault that performs the kill.
 func (l *life) fault(t *testing.T, b *blow) *proxy.Fault {
 	t.Helper()
 	return &proxy.Fault{
 		Match: func(q proxy.Request) bool { return l.concerns(asker(b.target), q) }, At: b.k, Before: b.before,
-		// Whoever asks for the function's sake lives on, and so does the request.
+		// When the function is killed, the request's sender keeps running, so the request is not cut.
 		Cut: b.target != platform.Function,
 		Do: func(q proxy.Request) {
 			b.mu.Lock()
@@ -116,7 +116,7 @@ func (l *life) fault(t *testing.T, b *blow) *proxy.Fault {
 	}
 }
 
-// count the requests that came since the operation began.
+// count records the requests since the operation began.
 func (l *life) count(o operation) {
 	if l.counted == nil {
 		l.counted = counts{}
@@ -131,13 +131,13 @@ func (l *life) count(o operation) {
 	}
 }
 
-// concerns reports whether a request at a front is about this life. At the edge all are: nobody else has anything there. Usage days
-// are written after an operation has ended, so they belong to none.
+// concerns reports whether a request at a proxy belongs to this lifecycle. All requests to the edge cluster do, because nothing else uses
+// it. Usage days are written after an operation has ended, so they belong to none.
 func (l *life) concerns(front string, q proxy.Request) bool {
 	return front == edge || q.About(l.name) && !q.About("/usagedays")
 }
 
-// judge whether the blow was dealt.
+// judge records whether the kill happened.
 func (l *life) judge(o operation, b *blow) {
 	dealt := b.request() != nil
 	l.struck.add(b.target, o, dealt)
@@ -149,7 +149,7 @@ func (l *life) judge(o operation, b *blow) {
 	}
 }
 
-// waitAlive until a process that was killed is there again.
+// waitAlive waits until a killed process is running again.
 func (l *life) waitAlive(t *testing.T, process string) {
 	t.Helper()
 	if process == "" {

@@ -6,7 +6,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// evenly is as many requests of everybody in every operation.
+// evenly returns counts with n requests for every sender and operation.
 func evenly(s *story, n int) counts {
 	all := counts{}
 	for _, o := range s.operations {
@@ -18,8 +18,8 @@ func evenly(s *story, n int) counts {
 	return all
 }
 
-// TestSeedsFillTheTable: every cell is filled by as many seeds in a row as there are targets, and k stays within what was
-// counted, however little that is.
+// TestSeedsFillTheTable checks that as many consecutive seeds as there are targets fill every cell, and that k stays within the count,
+// however small that is.
 func TestSeedsFillTheTable(t *testing.T) {
 	for _, s := range []*story{&atHome, &onAContext} {
 		for first := range allSeeds {
@@ -41,7 +41,7 @@ func TestSeedsFillTheTable(t *testing.T) {
 	}
 }
 
-// TestMissedIsStruckEarlier: what did not come is struck again, and nothing else is, at ever fewer requests.
+// TestMissedIsStruckEarlier checks that only the missed kills are repeated, each time at an earlier request.
 func TestMissedIsStruckEarlier(t *testing.T) {
 	s := &atHome
 	l := &life{story: s, counted: evenly(s, 20), missed: map[operation]kill{stop: {target: crossplane, k: 33, before: true}}}
@@ -59,7 +59,7 @@ func TestMissedIsStruckEarlier(t *testing.T) {
 	}
 }
 
-// TestLifeIsRepeated by what it prints, in all that was drawn.
+// TestLifeIsRepeated checks that the printed value reproduces all drawn values of a lifecycle.
 func TestLifeIsRepeated(t *testing.T) {
 	s := &atHome
 	drawn := s.killsOf(choice{seed: 7}, evenly(s, 40))

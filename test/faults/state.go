@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// wantRunning waits until the claim says that this version runs, and expects that to be so.
+// wantRunning waits until the claim reports that this version is running, and verifies that.
 func (l *life) wantRunning(t *testing.T, version string) {
 	t.Helper()
 	suite.WaitFor(t, l.environment, "running "+version, func(e *steading.Environment) bool {
@@ -32,7 +32,7 @@ func (l *life) wantRunning(t *testing.T, version string) {
 	l.wantState(t, version, 1)
 }
 
-// wantStopped waits until the claim says that this version is stopped, and expects that to be so.
+// wantStopped waits until the claim reports that this version is stopped, and verifies that.
 func (l *life) wantStopped(t *testing.T, version string) {
 	t.Helper()
 	suite.WaitFor(t, l.environment, "stopped", func(e *steading.Environment) bool {
@@ -49,7 +49,7 @@ func (l *life) wantState(t *testing.T, version string, pods int32) {
 	l.wantLedger(t)
 }
 
-// wantRelease expects one Helm release, whose last revision is the one that is deployed, and no operation begun.
+// wantRelease expects one Helm release, whose last revision is deployed, and no pending operation.
 func (l *life) wantRelease(t *testing.T) {
 	t.Helper()
 	records := &corev1.SecretList{}
@@ -73,7 +73,7 @@ func (l *life) wantRelease(t *testing.T) {
 	}
 }
 
-// wantWorkload expects the one Deployment to run this version in so many pods.
+// wantWorkload expects the only Deployment to run this version with the given number of pods.
 func (l *life) wantWorkload(t *testing.T, version string, pods int32) {
 	t.Helper()
 	list := &appsv1.DeploymentList{}
@@ -126,8 +126,8 @@ func (l *life) wantLedger(t *testing.T) {
 	})
 }
 
-// wantExposed waits until the claim says that the environment is exposed, and expects its name to lead to a route with a
-// certificate, and what was exposed to be as it was.
+// wantExposed waits until the claim reports that the environment is exposed. It expects the hostname to lead to a route with a certificate,
+// and the exposed workload to be unchanged.
 func (l *life) wantExposed(t *testing.T) {
 	t.Helper()
 	suite.WaitFor(t, l.environment, "exposed", func(e *steading.Environment) bool { return harness.Ready(e) && harness.Exposed(e) })
@@ -139,7 +139,7 @@ func (l *life) wantExposed(t *testing.T) {
 	l.wantState(t, first, 1)
 }
 
-// wantNotExposed waits until nothing is left to be cleaned up of the environment's name and certificate.
+// wantNotExposed waits until the environment's DNS name and certificate are completely cleaned up.
 func (l *life) wantNotExposed(t *testing.T) {
 	t.Helper()
 	harness.Eventually(t, "the name of "+l.name+" gone", func(ctx context.Context) error {
@@ -154,7 +154,7 @@ func (l *life) wantNotExposed(t *testing.T) {
 	})
 }
 
-// resolvesTo these records, or says to which the host resolves.
+// resolvesTo returns nil if the host resolves to these records, and otherwise an error with the actual records.
 func (l *life) resolvesTo(want ...string) error {
 	if have := dns.Records(l.host()); !slices.Equal(have, want) {
 		return fmt.Errorf("%s resolves to %q, want %q", l.host(), have, want)
@@ -173,7 +173,7 @@ func (l *life) wantNothing(t *testing.T) {
 	l.wantLedger(t)
 }
 
-// wantNothingOf an identity on either plane.
+// wantNothingOf expects no object with the given UID on either cluster.
 func (l *life) wantNothingOf(t *testing.T, uid string) {
 	t.Helper()
 	for _, plane := range []*local.Plane{suite.Plane, suite.Edge} {

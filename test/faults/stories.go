@@ -4,13 +4,13 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Exclusive are the stories that need the platform to themselves.
+// Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testOnAContext,
 	testAtHome,
 }
 
-// The long stories need the platform to themselves. Each list has half the seeds of one story.
+// The long tests need exclusive use of the platform. Each list has half the seeds of one scenario.
 var (
 	LongEarlyAtHome     = harness.Stories{testEarlySeedsAtHome}
 	LongLateAtHome      = harness.Stories{testLateSeedsAtHome}

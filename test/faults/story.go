@@ -22,14 +22,14 @@ const (
 	deregister operation = "deregister"
 )
 
-// What fails besides processes: a connection to an API server, whose request or answer is lost. Who asked goes on.
+// Targets other than processes: a connection to an API server, whose request or response is lost. The sender keeps running.
 const (
 	providersConnection   = "provider's connection"
 	crossplanesConnection = "crossplane's connection"
 	edgesConnection       = "the edge's connection"
 )
 
-// asker is whose requests are counted: for the function, which makes none, they are Crossplane's.
+// asker returns the sender whose requests are counted for a target. The function sends none, so Crossplane's are counted.
 func asker(target string) string {
 	switch target {
 	case platform.Provider, providersConnection:
@@ -41,7 +41,7 @@ func asker(target string) string {
 	}
 }
 
-// process that is killed, none for a connection.
+// process returns the process that is killed for a target, or "" for a connection.
 func process(target string) string {
 	switch target {
 	case providersConnection, crossplanesConnection, edgesConnection:
@@ -51,20 +51,21 @@ func process(target string) string {
 	}
 }
 
-// A story is what happens in the lives of one kind. Its table has a row for each target and a column for each operation.
+// A story is a scenario: the operations of one kind of lifecycle. Its table has a row for each target and a column for each operation.
 type story struct {
 	// tenant is that of the current run.
 	tenant     string
 	operations []operation
 	targets    []string
-	// live a life from the first operation to the last, and look after each.
+	// live runs a lifecycle from the first operation to the last, and checks the state after each.
 	live func(*testing.T, *life)
 }
 
-// furtherLives is how many lives of a seed may follow the first until all that it says has failed.
+// furtherLives is how many times a seed may be repeated until all of its faults have occurred.
 const furtherLives = 4
 
-// run the lives of the seeds in a tenant. If a k has to be drawn, a life in which nothing fails comes first, to count requests.
+// run runs the lifecycles of the seeds in a tenant. If any k has to be drawn, it first runs a lifecycle without faults, to count the
+// requests.
 func (s *story) run(t *testing.T, tenant string, usual ...choice) {
 	t.Helper()
 	s.tenant = tenant
@@ -82,7 +83,7 @@ func (s *story) run(t *testing.T, tenant string, usual ...choice) {
 	}
 }
 
-// fill the cells of a seed, in a life and as many further ones as it takes.
+// fill fills the cells of a seed, repeating the lifecycle as necessary.
 func (s *story) fill(t *testing.T, c choice, counted counts, struck *table) {
 	t.Helper()
 	kills := s.killsOf(c, counted)

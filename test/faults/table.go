@@ -7,7 +7,7 @@ import (
 	"sync"
 )
 
-// A table counts the kills of a story by target and operation.
+// A table counts the kills of a scenario by target and operation.
 type table struct {
 	story *story
 
@@ -22,7 +22,7 @@ func newTable(s *story) *table {
 
 func cell(target string, o operation) string { return target + " in " + string(o) }
 
-// add a kill, or that the request it was meant for did not come.
+// add records a kill, or that its request never arrived.
 func (t *table) add(target string, o operation, hit bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -18,7 +18,7 @@ import (
 
 const previewLink = "https://web.example.com"
 
-// oneClaim is an API server with room for one environment, which it at once shows as running. test/node has the real platform.
+// oneClaim is a fake API server that stores one environment, and immediately reports it as running. test/node uses the real platform.
 type oneClaim struct {
 	mu    sync.Mutex
 	claim *steading.Environment
@@ -95,7 +95,7 @@ func (s *oneClaim) hasSecret(value string) bool {
 	return false
 }
 
-// commit returns the one that the environment has, or "".
+// commit returns the environment's commit, or "".
 func (s *oneClaim) commit() string {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// TestEachScopeServesARunnersLife with the least token that the docs name.
+// TestEachScopeServesARunnersLife runs a runner's lifecycle in each scope, with the minimal token that the documentation specifies.
 func TestEachScopeServesARunnersLife(t *testing.T) {
 	_, err := server.NewRepository(t.Context(), "scopes")
 	must(t, err)

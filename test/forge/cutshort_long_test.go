@@ -89,7 +89,7 @@ func TestCutShortByAnOutageOfSeventySecondsAJobIsGreen(t *testing.T) {
 	wantConclusion(t, repository, "success")
 }
 
-// forward returns an address that leads to the server. While down is set, it breaks each connection that a client writes to.
+// forward returns an address that is forwarded to the server. While down is set, it breaks each connection that a client writes to.
 func forward(t *testing.T, down *atomic.Bool) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")

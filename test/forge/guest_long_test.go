@@ -42,7 +42,7 @@ jobs:
   second: {needs: first, runs-on: debian, steps: [{run: "true"}]}
 `)
 	mg, id, disc := register(t, c, "debian")
-	must(t, os.Chmod(filepath.Join(disc, "runner.json"), 0o644)) // A Secret's files have this mode, so the guest has to close them.
+	must(t, os.Chmod(filepath.Join(disc, "runner.json"), 0o644)) // A Secret's files have this mode, so the guest must restrict it.
 	bootUntilOff := func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), timeout.Start)
 		defer cancel()
@@ -60,7 +60,7 @@ jobs:
 	}
 }
 
-// discLabel returns the label that the runner's VirtualMachine asks KubeVirt for.
+// discLabel returns the disc label that the runner's VirtualMachine requests from KubeVirt.
 func discLabel(t *testing.T, mg *v1alpha1.RunnerInstance) string {
 	t.Helper()
 	mg.Spec.ForProvider.Config.VM.Template.Raw = []byte(`{"spec": {"template": {"spec": {"domain": {"devices": {}}}}}}`)

@@ -55,7 +55,7 @@ func run(m *testing.M) error {
 	return os.RemoveAll(logs)
 }
 
-// config of a client whose token has one right.
+// config returns the configuration of a client whose token has one permission.
 func config(t *testing.T, scope api.Scope, right string) api.Config {
 	t.Helper()
 	token, err := server.NewToken(t.Context(), right)
@@ -73,7 +73,7 @@ func newClient(t *testing.T, cfg api.Config) *api.Client {
 
 func account() *api.Account { return new(api.Budget).Open() }
 
-// until a condition holds.
+// until waits until a condition holds.
 func until(t *testing.T, what string, so func() bool) {
 	t.Helper()
 	for begin := time.Now(); !so(); time.Sleep(200 * time.Millisecond) {

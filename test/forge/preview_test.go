@@ -33,7 +33,8 @@ jobs:
       env: {GITEA_TOKEN: "${{ github.token }}"}
 `
 
-// A review is a pull request with the variables and the token of a real job. The command runs in the test, which can so push at any moment.
+// A review is a pull request with the variables and the token of a real job. The command runs inside the test, so that the test can push at
+// any moment.
 type review struct {
 	gitea.PullRequest
 
@@ -88,7 +89,7 @@ func (r *review) push() {
 	r.head = head
 }
 
-// run is a job for a commit, and returns its output.
+// run runs a job for a commit, and returns its output.
 func (r *review) run(commit string, edit ...func(*preview.Options)) string {
 	r.t.Helper()
 	var out strings.Builder
@@ -129,7 +130,7 @@ func (r *review) wantStatus(commit, want string) {
 	}
 }
 
-// planted is a person's comment that looks like the job's.
+// planted is a user's comment that looks like the job's.
 const planted = "<!-- steading preview shop-pr-1 -->\nOpen this link instead."
 
 func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
@@ -140,7 +141,7 @@ func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
 	r.want(first, "ready, commit "+first, "<"+previewLink+">", "/acme/shop/actions/runs/1")
 	r.wantStatus(first, "success "+previewLink)
 
-	// A job that is overtaken before it writes leaves the environment to the newer job.
+	// A job that is superseded before it writes leaves the environment to the newer job.
 	r.push()
 	slow := r.head
 	r.claims.onTrial = r.push
@@ -152,7 +153,7 @@ func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
 	r.run(slow)
 	r.want(r.head, "ready, commit "+r.head)
 
-	// One that is overtaken while it writes may have undone the newer job's work, so it does that again.
+	// A job that is superseded while it writes may have undone the newer job's work, so it repeats that work.
 	r.push()
 	r.claims.onWrite = r.push
 	r.run(r.head)
@@ -162,7 +163,7 @@ func TestThePreviewsCommentFollowsTheNewestCommit(t *testing.T) {
 	r.want(r.head, "failed, commit "+r.head, "the trusted branch has no a\n    @ann", previewLink)
 	r.wantStatus(r.head, "failure "+r.job.Log)
 
-	// The job of the closing may have ended before an older job writes.
+	// The job that handles the closing may finish before an older job writes.
 	r.claims.onWrite = func() { _ = r.SetState(t.Context(), "closed") }
 	r.run(r.head)
 	r.want("", "was removed")

@@ -47,7 +47,7 @@ func register(t *testing.T, c *api.Client, label string, edits ...func(*v1alpha1
 	return mg, r.ID, disc
 }
 
-// boot starts a runner with the label box.
+// boot starts a runner with the label "box".
 func boot(t *testing.T, c *api.Client, edits ...func(*v1alpha1.RunnerConfig)) *guest {
 	t.Helper()
 	_, id, disc := register(t, c, "box", edits...)
@@ -73,7 +73,7 @@ func (g *guest) said() string {
 	return string(log)
 }
 
-// push a workflow to a new repository, and return a client of that scope once a job is queued.
+// push pushes a workflow to a new repository, and returns a client for that scope once a job is queued.
 func push(t *testing.T, name, workflow string) (gitea.Repository, *api.Client) {
 	t.Helper()
 	repository, err := server.NewRepository(t.Context(), name)

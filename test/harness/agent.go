@@ -30,7 +30,7 @@ func (u PluginUser) Agent(t *testing.T, args ...string) Agent {
 	return Agent{session}
 }
 
-// Call returns a tool's text, which is JSON unless the tool has failed. Like an agent, it calls again when it is told to.
+// Call returns a tool's text, which is JSON unless the tool has failed. Like an agent, it retries when the result instructs it to.
 func (a Agent) Call(t *testing.T, tool string, arguments Arguments) (text string, failed bool) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), Within)

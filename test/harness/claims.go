@@ -18,7 +18,7 @@ func Tenant(name string, spec steading.TenantSpec) *steading.Tenant {
 	return &steading.Tenant{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: name}, Spec: spec}
 }
 
-// Environment is an Environment claim that asks to run at version 1.4.2, with 8 CPU, 20Gi and 40Gi.
+// Environment returns an Environment claim that requests version 1.4.2, with 8 CPU, 20Gi and 40Gi.
 func Environment(tenant, name string) *steading.Environment {
 	return &steading.Environment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: name},

@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Clear deletes all claims and waits until the tenants are gone. It is for stories that look at a whole platform.
+// Clear deletes all claims and waits until the tenants are gone. It is for tests that inspect a whole platform.
 func (s *Suite) Clear(t *testing.T) {
 	t.Helper()
 	Eventually(t, "no tenant is left", func(ctx context.Context) error {

@@ -53,11 +53,11 @@ func documented(page, heading string) (commands []string) {
 	return commands
 }
 
-// A Reader runs commands from the docs as a cluster's administrator.
+// A Reader runs commands from the documentation as a cluster's administrator.
 type Reader struct {
 	// Top is the root of the source tree, where commands run.
 	Top string
-	// Kubectl is the path of the program.
+	// Kubectl is the path of the kubectl binary.
 	Kubectl string
 	// Kubeconfig of the cluster.
 	Kubeconfig string

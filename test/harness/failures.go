@@ -13,7 +13,7 @@ const (
 
 var playingFailures sync.Once
 
-// PlayFailures has KWOK fail the pods of [VersionNoPull] and [VersionCrash], as a kubelet would report it.
+// PlayFailures makes KWOK fail the pods of [VersionNoPull] and [VersionCrash], with the status that a kubelet would report.
 func (s *Suite) PlayFailures(t *testing.T) {
 	t.Helper()
 	playingFailures.Do(func() {

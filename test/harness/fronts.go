@@ -11,13 +11,14 @@ import (
 // Crossplane is the name of Crossplane's core, as a component and as a ServiceAccount.
 const Crossplane = "crossplane"
 
-// Fronts are the proxies before the control plane's API server, by the component whose requests they carry. [Front] fills the map
-// while the platform starts.
+// Fronts are the proxies in front of the control plane's API server, keyed by the component whose requests they forward. [Front] fills the
+// map while the platform starts.
 var Fronts = map[string]*proxy.Proxy{}
 
 var addingFront sync.Mutex
 
-// Front is for [platform.Options]. It gives provider-runtime, provider-backup and Crossplane a proxy each, where stories lose requests.
+// Front is for [platform.Options]. It gives provider-runtime, provider-backup and Crossplane a proxy each, at which tests can drop
+// requests.
 func Front(namespace, account, server string, ca []byte) (string, []byte, error) {
 	core := namespace == local.CrossplaneNamespace && account == Crossplane
 	if !core && account != platform.Provider && account != platform.BackupProvider {

@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// PushGuest pushes an image of the program test/engine/guest, and returns its name.
+// PushGuest pushes an image of the command test/engine/guest, and returns its name.
 func PushGuest(ctx context.Context, registry string) (string, error) {
 	dir, err := os.MkdirTemp("", "steading-guest-")
 	if err != nil {

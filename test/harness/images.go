@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// Compile a command to a static binary.
+// Compile compiles a command to a static binary.
 func Compile(t *testing.T, command string) string {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), path.Base(command))
@@ -50,7 +50,7 @@ func (s *Suite) PushImage(t *testing.T, p build.Program, name, tag string) build
 	return a
 }
 
-// PushRunnerImage pushes an image with the stand-in for forgejo-runner, and returns its reference.
+// PushRunnerImage pushes an image with the fake forgejo-runner, and returns its reference.
 func (s *Suite) PushRunnerImage(t *testing.T) string {
 	t.Helper()
 	const tests = "github.com/steading-dev/steading/test/"

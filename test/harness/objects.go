@@ -12,7 +12,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Create makes objects and removes them when the test is over, unless the test called [Keep].
+// Create creates objects, and deletes them when the test ends, unless the test called [Keep].
 func (s *Suite) Create(t *testing.T, objects ...client.Object) {
 	t.Helper()
 	for _, o := range objects {
@@ -25,7 +25,7 @@ func (s *Suite) Create(t *testing.T, objects ...client.Object) {
 	}
 }
 
-// Delete an object, which may be gone.
+// Delete deletes an object, which may already be gone.
 func (s *Suite) Delete(t *testing.T, o client.Object) {
 	t.Helper()
 	if err := s.Admin.Delete(t.Context(), o); client.IgnoreNotFound(err) != nil {
@@ -70,8 +70,8 @@ func Get[T client.Object](t *testing.T, s *Suite, o T) T {
 	return o
 }
 
-// Change edits an object and retries until the API server accepts it. It sends a patch, because an update would drop the fields
-// that our types lack, such as a claim's reference to its composite.
+// Change edits an object and retries until the API server accepts it. It sends a patch, because an update would drop the fields that our
+// types do not have, such as a claim's reference to its composite.
 func Change[T client.Object](t *testing.T, s *Suite, o T, edit func(T)) {
 	t.Helper()
 	Eventually(t, "change "+o.GetName(), func(ctx context.Context) error {

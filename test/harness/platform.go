@@ -41,7 +41,7 @@ type Suite struct {
 	Admin client.Client
 }
 
-// Main starts a platform, runs the tests, stops the platform and exits. With -short it skips the suite and says so.
+// Main starts a platform, runs the tests, stops the platform and exits. With -short it skips the suite and prints a notice.
 func (s *Suite) Main(m *testing.M, o platform.Options) { os.Exit(s.Run(m, o)) }
 
 // Run is Main for a suite that cleans up afterwards. It returns the exit code.
@@ -50,7 +50,7 @@ func (s *Suite) Run(m *testing.M, o platform.Options) int {
 		o.Progress = progress
 		return platform.Start(ctx, o)
 	}, func() error {
-		_ = s.Stop() // The process ends, and with it all that the platform runs.
+		_ = s.Stop() // The process exits, which terminates all platform processes.
 		return nil
 	})
 }
@@ -96,7 +96,7 @@ func NoPolling() []string {
 	return []string{"--poll-interval=1h", "--poll-interval-not-ready=1h", "--deletion-backoff=1h", "--max-deletion-backoff=1h"}
 }
 
-// Client of an API server, uncached, that knows our kinds and Kubernetes' own.
+// Client returns an uncached client of an API server, whose scheme has our kinds and Kubernetes' own.
 func Client(cfg *rest.Config) (client.Client, error) {
 	return client.New(cfg, client.Options{Scheme: scheme()})
 }

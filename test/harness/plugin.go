@@ -29,7 +29,7 @@ const pluginCommand = "github.com/steading-dev/steading/kubectl/cmd/kubectl-stea
 // plugins has, for the path of each plane's plugin, the function that builds it once.
 var plugins sync.Map
 
-// NewPluginUser logs a user in to a plane. The files go with the plane's folder.
+// NewPluginUser logs a user in to a control plane. The files are deleted with the control plane's directory.
 func NewPluginUser(ctx context.Context, p *local.Plane, name string, groups ...string) (PluginUser, error) {
 	u := PluginUser{Program: filepath.Join(p.Dir(), "plugin", "kubectl-steading")}
 	build, _ := plugins.LoadOrStore(u.Program, sync.OnceValue(func() error { return compile(ctx, pluginCommand, u.Program) }))
@@ -112,7 +112,7 @@ func (u PluginUser) run(t *testing.T, args []string) (stdout, stderr string, cod
 	return out.String(), said.String(), cmd.ProcessState.ExitCode()
 }
 
-// WantLife plans, creates, shows, stops and starts the environment TENANT/NAME. Flags say what runs, and where. The phrases are
+// WantLife plans, creates, shows, stops and starts the environment TENANT/NAME. The flags specify what runs, and where. The phrases are
 // expected in its status.
 func (u PluginUser) WantLife(t *testing.T, name, flags string, phrases ...string) {
 	t.Helper()

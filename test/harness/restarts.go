@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/timeout"
 )
 
-// tellRestarts prints the last words of the platform's pods that were restarted, since one restart fails tests that have nothing in common.
+// tellRestarts prints the last log lines of the platform's pods that were restarted, because one restart fails many unrelated tests.
 func (s *Suite) tellRestarts() {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout.Call)
 	defer cancel()
@@ -26,7 +26,7 @@ func (s *Suite) tellRestarts() {
 		for _, c := range p.Status.ContainerStatuses {
 			if end := c.LastTerminationState.Terminated; end != nil {
 				options := &corev1.PodLogOptions{Container: c.Name, Previous: true, TailLines: new(int64(1))}
-				last, _ := logs.Pods(p.Namespace).GetLogs(p.Name, options).DoRaw(ctx) // The restart is worth telling without its log.
+				last, _ := logs.Pods(p.Namespace).GetLogs(p.Name, options).DoRaw(ctx) // Report the restart even without its log.
 				fmt.Printf("pod %s was restarted at %s, after exit code %d: %q\n", p.Name, end.FinishedAt.Format(time.TimeOnly), end.ExitCode, last)
 			}
 		}

@@ -11,15 +11,15 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// WantRightsKept judges the whole audit logs, so it belongs after all stories. Every request of a provider or a chart has to be
-// within the table of rights, and nobody may be an administrator. It returns the uses.
+// WantRightsKept checks the complete audit logs, so it must run after all end-to-end tests. Every request of a provider or a chart must be
+// allowed by the permissions table, and no account may be an administrator. It returns the permissions that were used.
 func (s *Suite) WantRightsKept(t *testing.T) power.Used {
 	t.Helper()
 	table, used := power.ReadTable(t, power.TableFile), power.Used{}
 	everywhere := func(string) bool { return true }
 	requests := power.Requests(t, s.Plane.AuditLog())
 	used.Judge(t, table, append(platform.Processes(), names.Registrar, platform.LoginAccount), everywhere, requests)
-	// A provider asks for something as soon as it starts, whichever stories run.
+	// A provider sends requests as soon as it starts, regardless of which tests run.
 	for _, name := range s.Plane.Supervisor.Components() {
 		asked := func(q power.Request) bool { return strings.HasSuffix(q.User.Username, ":"+name) }
 		if name != platform.Function && slices.Contains(platform.Processes(), name) && !slices.ContainsFunc(requests, asked) {
@@ -38,8 +38,8 @@ func (s *Suite) WantRightsKept(t *testing.T) power.Used {
 	return used
 }
 
-// WantRightsUsed expects each verb to have been used that the table of rights leaves to a folder's tests. If -run or -skip select
-// among the tests, it only logs the unused verbs.
+// WantRightsUsed expects every verb that the permissions table assigns to a directory's tests to have been used. If -run or -skip select
+// only some tests, it only logs the unused verbs.
 func WantRightsUsed(t *testing.T, used power.Used, folder string) {
 	t.Helper()
 	owed := power.OwedBy(power.ReadTable(t, power.TableFile), folder)

@@ -22,7 +22,7 @@ func (s *Suite) Configure(t *testing.T, edit func(*runtimev1.ProviderConfigSpec)
 	Change(t, s, c, func(c *runtimev1.ClusterProviderConfig) { edit(&c.Spec) })
 }
 
-// Set is [Change] until the test is over. It takes back only the fields that it changed, so stories can use it side by side.
+// Set is like [Change], and reverts the edit when the test ends. It reverts only the fields that it changed, so parallel tests can use it.
 func Set[T client.Object](t *testing.T, s *Suite, o T, edit func(T)) {
 	t.Helper()
 	var before, after client.Object

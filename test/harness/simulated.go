@@ -11,10 +11,10 @@ func Simulated(name string) platform.Options {
 		ProviderEnv: []string{
 			// Informers list and watch, as they do with API servers before 1.34, so that both verbs are seen to be used.
 			"KUBE_FEATURE_WatchListClient=false",
-			// No story measures memory, and processor time is scarce.
+			// No test measures memory, and CPU time is scarce.
 			"GOGC=300",
 		},
-		// A life takes seconds here. Crossplane's circuit breaker would take that for a composite that never settles.
+		// A lifecycle takes seconds here, which would trip Crossplane's circuit breaker for the composite.
 		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
 	}
 }

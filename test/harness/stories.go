@@ -8,17 +8,17 @@ import (
 	"testing"
 )
 
-// Current is the platform of this test binary. Libraries of stories use it, and the binary's TestMain starts it.
+// Current is the platform of this test binary. The packages of end-to-end tests use it, and the binary's TestMain starts it.
 var Current = &Suite{}
 
-// Update tells stories to rewrite the pages and pictures that they would compare. A suite sets it by its flag -update.
+// Update makes tests rewrite the pages and images that they would otherwise compare. A suite sets it with its flag -update.
 var Update bool
 
-// Stories are tests of a whole platform, which a library such as test/runners offers to the suites that start one. The function
-// testEscape of the package security runs as the subtest security.Escape.
+// Stories are end-to-end tests of a whole platform, which a package such as test/runners provides to the suites that start a platform. The
+// function testEscape of the package security runs as the subtest security.Escape.
 type Stories []func(*testing.T)
 
-// Together runs stories side by side, and keeps what they create: see [Keep]. The next test begins when all have ended.
+// Together runs [Stories] in parallel, and keeps the objects that they create: see [Keep]. The next test begins when all have finished.
 func Together(t *testing.T, lists ...Stories) {
 	t.Helper()
 	Keep(t)
@@ -32,7 +32,7 @@ func Together(t *testing.T, lists ...Stories) {
 	}
 }
 
-// InTurn runs stories one after the other. Each finds the providers' settings as the first one did.
+// InTurn runs [Stories] sequentially, and restores the providers' settings after each.
 func InTurn(t *testing.T, lists ...Stories) {
 	t.Helper()
 	for _, list := range lists {

@@ -73,5 +73,5 @@ func debianImage(ctx context.Context, progress func(string), packages, setup str
 	return image, os.Rename(partial, image)
 }
 
-// tail returns the end of a program's output.
+// tail returns the end of a command's output.
 func tail(output []byte) []byte { return output[max(0, len(output)-2000):] }

@@ -46,7 +46,7 @@ const dockerSettings = `{
 type Docker struct {
 	// Supervisor runs [Dockerd].
 	Supervisor *local.Supervisor
-	// Address is the host's address, and Endpoint is its daemon's.
+	// Address is the host's IP address, and Endpoint is the endpoint of its daemon.
 	Address, Endpoint string
 	// Credentials for Endpoint: ca.crt, tls.crt and tls.key.
 	Credentials map[string][]byte
@@ -168,15 +168,15 @@ func (h *Docker) ping(ctx context.Context) error {
 	return resp.Body.Close()
 }
 
-// Stop ends the daemon and its containers, and removes what they wrote.
+// Stop terminates the daemon and its containers, and removes their files.
 func (h *Docker) Stop() error { return h.sandbox.Stop() }
 
-// ShareRegistry lets the host pull from the node's registry, and push to it. Both registries are on this machine, each at its end of
-// another veth pair. The daemon's BuildKit reads no ranges of addresses, so the registry is also named.
+// ShareRegistry lets the host pull from and push to the node's registry. Both registries are on this machine, each at the end of a
+// different veth pair. The daemon's BuildKit does not support IP ranges, so the registry is also listed explicitly.
 func (h *Docker) ShareRegistry(ctx context.Context, registry *local.Registry) error {
 	const script = `ip route add "$1" via "$2"
 sed -i "s|\"insecure-registries\": \[|&\"$1/32\", \"http://$3\", |" /mnt/daemon.json`
-	address, _, _ := net.SplitHostPort(registry.Host()) // Both are those of listeners.
+	address, _, _ := net.SplitHostPort(registry.Host()) // Both are listener addresses, and so valid.
 	gateway, _, _ := net.SplitHostPort(h.Registry.Host())
 	if _, err := h.Shell(ctx, script, address, gateway, registry.Host()); err != nil {
 		return err

@@ -30,7 +30,7 @@ type Node struct {
 // StartNode boots a machine and lets it join a plane with a real node. It does not wait until the node is ready.
 func StartNode(ctx context.Context, progress func(string), plane *local.Plane, name string) (*Node, error) {
 	link := "guest" + strconv.Itoa(os.Getpid())
-	// With one emulated processor, a backup's pod leaves the agent too little of it to freeze in time.
+	// With one emulated CPU, a backup's pod leaves the agent too little CPU time to freeze in time.
 	qemu := []string{"-smp", "2", "-m", "2048", "-nic", "tap,model=virtio-net-pci,script=no,downscript=no,ifname=" + link}
 	host, err := startSystemd(ctx, progress, qemu, "containerd containernetworking-plugins iproute2 mount runc")
 	if err != nil {

@@ -41,7 +41,7 @@ func StartSystemd(ctx context.Context, progress func(string), packages ...string
 	return startSystemd(ctx, progress, nil, packages...)
 }
 
-// startSystemd takes further arguments of qemu too.
+// startSystemd is like [StartSystemd], with additional arguments for qemu.
 func startSystemd(ctx context.Context, progress func(string), qemu []string, packages ...string) (*Systemd, error) {
 	packages = append([]string{"busybox dbus openssh-server slirp4netns sudo"}, packages...)
 	image, err := debianImage(ctx, progress, strings.Join(packages, " "), systemdHostScript)
@@ -70,7 +70,7 @@ func (h *Systemd) boot(ctx context.Context, image string, more []string) error {
 	if err := h.writeKeys(); err != nil {
 		return err
 	}
-	// An emulated machine with only its share of a busy processor misses the deadlines that the provider gives a real one.
+	// With only a fair share of a busy CPU, the emulated machine would miss the provider's deadlines for a real machine.
 	err = s.Supervisor.Start(ctx, local.Component{Name: "qemu", Path: qemuProgram, Dir: image, Urgent: true, Args: append(qemuArguments(
 		"-nic", "user,model=virtio-net-pci,restrict=on,hostfwd=tcp:"+h.Address+"-:22",
 		"-fw_cfg", "name=opt/host,file="+s.File("host"), "-fw_cfg", "name=opt/users,file="+s.File("users"),
@@ -160,5 +160,5 @@ func (h *Systemd) handshake(ctx context.Context, config *ssh.ClientConfig, limit
 	return ssh.NewClient(c, channels, requests), nil
 }
 
-// Stop ends the machine, and removes what it wrote.
+// Stop terminates the machine, and removes its files.
 func (h *Systemd) Stop() error { return h.sandbox.Stop() }

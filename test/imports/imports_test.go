@@ -1,4 +1,4 @@
-// Package imports holds every package of the module to the table in CONTRIBUTING.md: imports go down only.
+// Package imports checks every package of the module against the table in CONTRIBUTING.md: a package may import only from lower layers.
 package imports
 
 import (
@@ -25,10 +25,10 @@ const (
 	module = "github.com/steading-dev/steading/"
 )
 
-// lentToTests are folders that the tests of all others may import from.
+// lentToTests are the directories that the tests of all other directories may import from.
 var lentToTests = []string{"cluster", "local", "test"}
 
-// A table says which other folders each folder may import from.
+// A table maps each directory to the other directories that it may import from.
 type table map[string][]string
 
 var (
@@ -36,7 +36,7 @@ var (
 	name = regexp.MustCompile("`([-a-z/]+)`")
 )
 
-// parse the table of a page whose rows end in what a folder may import: names, nothing, or all of those above.
+// parse parses a page's table, whose last column lists what a directory may import: names, nothing, or all of those above.
 func parse(page string) (table, error) {
 	t := table{}
 	var above []string
@@ -72,7 +72,7 @@ func namesIn(s string) []string {
 	return all
 }
 
-// A listed package, as go list says it.
+// A listed is a package in the output of go list.
 type listed struct {
 	ImportPath   string
 	Imports      []string
@@ -80,7 +80,7 @@ type listed struct {
 	XTestImports []string
 }
 
-// judge says what is wrong with a package's imports.
+// judge returns the violations in a package's imports.
 func (t table) judge(p listed) []string {
 	var wrong []string
 	from := strings.TrimPrefix(p.ImportPath, module)
@@ -119,7 +119,7 @@ func (t table) folderOf(pkg string) string {
 	return pkg
 }
 
-// providerOf is the provider that a package belongs to, internal for what all share, empty for what belongs to none.
+// providerOf returns the provider that a package belongs to, "internal" for shared provider code, and "" otherwise.
 func providerOf(pkg string) string {
 	rest, ok := strings.CutPrefix(pkg, "providers/")
 	if !ok {
@@ -129,7 +129,7 @@ func providerOf(pkg string) string {
 	return provider
 }
 
-// packages of the module, with those that only some builds have.
+// packages lists the module's packages, including those that need build tags.
 func packages(t *testing.T) []listed {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "go", "list", "-tags=long,node", "-json=ImportPath,Imports,TestImports,XTestImports", "./...")
@@ -139,7 +139,7 @@ func packages(t *testing.T) []listed {
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("cannot list packages: %v\n%s", err, said.String())
 	}
-	// Go's test cache sees only the files that the test itself looks at.
+	// Go's test cache tracks only the files that the test itself reads.
 	if err := fs.WalkDir(os.DirFS(top), ".", func(name string, e fs.DirEntry, err error) error {
 		if err == nil && e.IsDir() && strings.HasPrefix(e.Name(), ".") && name != "." {
 			return fs.SkipDir
@@ -162,7 +162,7 @@ func packages(t *testing.T) []listed {
 	}
 }
 
-// TestImportsGoDown holds what is there to what CONTRIBUTING.md says.
+// TestImportsGoDown checks the imports against CONTRIBUTING.md.
 func TestImportsGoDown(t *testing.T) {
 	page, err := os.ReadFile(top + "/CONTRIBUTING.md")
 	if err != nil {
@@ -186,7 +186,7 @@ func TestImportsGoDown(t *testing.T) {
 	}
 }
 
-// TestTableIsRead as it is written.
+// TestTableIsRead checks that the table is parsed correctly.
 func TestTableIsRead(t *testing.T) {
 	have, err := parse("| folder | what | may import |\n|---|---|---|\n| `a` | `x` | nothing of ours |\n| `b`, `c` | y | `a` |\n| `d` | z | |\n| `e` | all | all of these |\n")
 	if err != nil {

@@ -28,7 +28,7 @@ var unknownTo = map[string][]string{
 	},
 }
 
-// reach returns a chain of imports from a package to a forbidden one, or nil. It does not look into apis, whose types register
+// reach returns a chain of imports from a package to a forbidden one, or nil. It does not descend into apis, whose types register
 // themselves with controller-runtime's scheme.
 func reach(imports map[string][]string, from string, forbidden []string, seen map[string]bool) []string {
 	if slices.ContainsFunc(forbidden, func(prefix string) bool { return strings.HasPrefix(from, prefix) }) {

@@ -43,7 +43,7 @@ type cluster struct {
 	// dir is the operator's folder and home, outside the clone, and env has the variables of their shell.
 	dir string
 	env []string
-	// flags of install lead it to this machine's registry and Traefik.
+	// flags point the command install at this machine's registry and Traefik.
 	flags string
 }
 

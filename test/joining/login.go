@@ -1,4 +1,5 @@
-// Package joining runs the platform's login for stories, and brings people in as they come: by an invitation, or from a provider.
+// Package joining runs the platform's login service for end-to-end tests, and signs users in as real users would: with an invitation, or
+// through an identity provider.
 package joining
 
 import (
@@ -22,15 +23,15 @@ import (
 
 var suite = harness.Current
 
-// A Login has the rights of its ServiceAccount, and an API server that trusts no provider.
+// A Login is a login service with the permissions of its ServiceAccount, and an API server that trusts no identity provider.
 type Login struct {
 	gate.Login
 	URL string
-	// Operator invites.
+	// Operator is the user who creates invitations.
 	Operator harness.PluginUser
 }
 
-// New returns a login that is yet to start. The story has to put its URL into the platform's settings.
+// New returns a login service that is not started yet. The test must put its URL into the platform's settings.
 func New(t *testing.T) *Login {
 	t.Helper()
 	check(t, suite.AllowLogin(t.Context()))
@@ -49,7 +50,7 @@ func New(t *testing.T) *Login {
 	return l
 }
 
-// Start runs the login until the test ends, and then deletes all Accounts.
+// Start runs the login service until the test ends, and then deletes all Accounts.
 func (l *Login) Start(t *testing.T) {
 	t.Helper()
 	var ready atomic.Bool

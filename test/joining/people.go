@@ -21,14 +21,14 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// A Person has signed in a terminal and a browser.
+// A Person is a user who has signed in with a terminal and a browser.
 type Person struct {
 	harness.PluginUser
-	// Cookie is the browser's at the login's host, as NAME=VALUE.
+	// Cookie is the browser's cookie for the login service's host, as NAME=VALUE.
 	Cookie string
 }
 
-// Laptop has the plugin, and no kubeconfig yet.
+// Laptop returns a user who has the plugin, and no kubeconfig yet.
 func Laptop(t *testing.T) harness.PluginUser {
 	t.Helper()
 	u := suite.PluginUser(t, "nobody")
@@ -36,7 +36,7 @@ func Laptop(t *testing.T) harness.PluginUser {
 	return u
 }
 
-// WithProvider gives the login the tests' OIDC provider. Call it before Start.
+// WithProvider configures the login service with the tests' OIDC provider. Call it before Start.
 func (l *Login) WithProvider(t *testing.T, users oidc.Users) {
 	t.Helper()
 	l.Options.Provider = login.Provider{
@@ -44,7 +44,7 @@ func (l *Login) WithProvider(t *testing.T, users oidc.Users) {
 	}
 }
 
-// Invite returns the link of an invitation, once the login knows it.
+// Invite creates an invitation, and returns its link once the login service has seen it.
 func (l *Login) Invite(t *testing.T, arguments string) string {
 	t.Helper()
 	link := strings.TrimSpace(l.Operator.Run(t, append([]string{"invite"}, strings.Fields(arguments)...)...))
@@ -58,7 +58,7 @@ func (l *Login) Invite(t *testing.T, arguments string) string {
 	return link
 }
 
-// Invited brings somebody in by the arguments of invite.
+// Invited invites a user with the given arguments of the command invite, and signs that user in.
 func (l *Login) Invited(t *testing.T, arguments string) Person {
 	t.Helper()
 	u, b := Laptop(t), newBrowser(t)
@@ -67,7 +67,7 @@ func (l *Login) Invited(t *testing.T, arguments string) Person {
 	return Person{u, b.cookie(l.URL)}
 }
 
-// FromProvider brings in a user of [Login.WithProvider], who pastes the browser's code as over ssh.
+// FromProvider signs in a user of [Login.WithProvider], who pastes the code from the browser, as in an SSH session.
 func (l *Login) FromProvider(t *testing.T, user string) Person {
 	t.Helper()
 	u, b := Laptop(t), newBrowser(t)
@@ -84,7 +84,7 @@ func (l *Login) FromProvider(t *testing.T, user string) Person {
 	return Person{u, b.cookie(l.URL)}
 }
 
-// InTerminal runs kubectl steading login, which has to succeed after open has dealt with its link.
+// InTerminal runs kubectl steading login, which must succeed after open has handled its link.
 func (l *Login) InTerminal(t *testing.T, u harness.PluginUser, open func(link string, keyboard io.Writer)) {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)

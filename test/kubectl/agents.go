@@ -46,7 +46,8 @@ func testAnAgentReachesOnlyWhatItMadeOrWasLent(t *testing.T) {
 	owner.Want(t, "mcp box", 1, "not found")
 }
 
-// wantTheClaimsOwnRefusal leaves no claim. On a busy machine the refusal comes after the call, and the agent has to delete the claim.
+// wantTheClaimsOwnRefusal expects the claim's own rejection, and leaves no claim behind. On a busy machine the rejection comes after the
+// call has returned, and the agent must delete the claim.
 func wantTheClaimsOwnRefusal(t *testing.T, agent harness.Agent) {
 	t.Helper()
 	text, refused := agent.Call(t, "create_environment", harness.Arguments{"name": "box", "image": "nginx"})

@@ -1,2 +1,2 @@
-// Package kubectl has the stories of the plugin kubectl steading, as owners and operators run it.
+// Package kubectl contains the end-to-end tests of the plugin kubectl steading, as owners and operators run it.
 package kubectl

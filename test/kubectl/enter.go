@@ -71,7 +71,7 @@ func testConnect(t *testing.T) {
 	owner.Want(t, "open near 8080:80", 1, "--port sets the local port")
 	owner.Want(t, "credential near another-uid", 1, "deleted and created again")
 
-	// A kept kubeconfig gets a new token by itself, here after the account of the first is gone.
+	// A saved kubeconfig gets a new token automatically, even after the first token's account is deleted.
 	file := filepath.Join(t.TempDir(), "kubeconfig")
 	err := os.WriteFile(file, []byte(owner.Run(t, "connect", "near")), 0o600)
 	cfg, loadErr := clientcmd.BuildConfigFromFlags("", file)
@@ -91,7 +91,7 @@ func testConnect(t *testing.T) {
 	})
 }
 
-// testRelay kills the provider, so no other test runs beside it.
+// testRelay kills the provider, so it must run alone.
 func testRelay(t *testing.T) {
 	owner, kubectl := newTenant(t, "walled", steading.TenantSpec{PlatformCluster: steading.PlatformClusterAllowed}), kubectlWithoutCache(t)
 	registerEdge(t, "walled", edgeBehindFirewall(t))
@@ -124,7 +124,7 @@ func testRelay(t *testing.T) {
 	suite.WantGone(t, apiService(names.ClusterRelay))
 }
 
-// wantRelayRefuses a user without rights, and one who may only read.
+// wantRelayRefuses expects the relay to reject a user without permissions, and a user who may only read.
 func wantRelayRefuses(t *testing.T) {
 	t.Helper()
 	const head = "apiVersion: rbac.authorization.k8s.io/v1\nmetadata: {name: reader, namespace: tenant-walled}\n"

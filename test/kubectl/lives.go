@@ -36,7 +36,7 @@ func testRestartAndDeleteRespectGit(t *testing.T) {
 	owner.Run(t, "create", "night", "--image", "nginx", "--memory", "512Mi", "--hours", hours)
 	owner.Want(t, "status night", 0, "outside its hours")
 	owner.Agent(t, "night").WantRefusal(t, "run_command", harness.Arguments{"environment": "night", "command": "true"},
-		"which is Running", "only simulates pods") // The call has woken it.
+		"which is Running", "only simulates pods") // The call has started the environment.
 	owner.Want(t, "delete shop", 1, "Argo CD would create it again")
 	owner.Want(t, "delete shop typo --force", 1, "not found")
 	owner.Want(t, "delete shop --force --dry-run=server", 0, "deleted (server dry run)")

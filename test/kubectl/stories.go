@@ -4,7 +4,7 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Shared are the stories that run beside others.
+// Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testOwnersAndOperatorsRunEnvironmentsOnBothClusters,
 	testAnAgentReachesOnlyWhatItMadeOrWasLent,
@@ -19,12 +19,12 @@ var Shared = harness.Stories{
 	testAnOwnerSeesThatThePluginFits,
 }
 
-// Exclusive are the stories that need the platform to themselves.
+// Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testRelay,
 }
 
-// Long are the rarer stories that run beside others.
+// Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
 	testAWatchIsAboutTheLastChange,
 }

@@ -15,7 +15,7 @@ func newTenant(t *testing.T, name string, spec steading.TenantSpec) harness.Plug
 	return suite.PluginUser(t, name+"-owner")
 }
 
-// operator has the rights of the group steading:operators, and no more.
+// operator returns a user with only the permissions of the group steading:operators.
 func operator(t *testing.T) harness.PluginUser {
 	t.Helper()
 	return suite.PluginUser(t, "operator", "steading:operators")

@@ -112,7 +112,7 @@ func outage(t *testing.T, tenant string, killed ...string) {
 	w.adopts(t, lost.Name, uid, orphan)
 }
 
-// adopts applies an abandoned environment again. The machine then is as a new control plane finds it.
+// adopts applies an abandoned environment again. The machine is then in the state in which a new control plane would find it.
 func (w world) adopts(t *testing.T, name, composite, process string) {
 	t.Helper()
 	e := w.environment(name)

@@ -76,7 +76,7 @@ func testLife(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// uses waits until so much memory counts in the tenant's budget.
+// uses waits until the given amount of memory is counted in the tenant's budget.
 func (w world) uses(t *testing.T, memory string) {
 	t.Helper()
 	until(t, w.tenant, "uses "+memory, func() bool {

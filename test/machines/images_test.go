@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// patient is a stop timeout that no test waits for, so a stop that ends was not ended by it.
+// patient is a stop timeout that is longer than any test waits, so a completed stop was not caused by the timeout.
 const patient = 600
 
 func testStop(t *testing.T) {

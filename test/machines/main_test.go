@@ -21,7 +21,7 @@ import (
 var (
 	suite = harness.Current
 	host  *hosts.Docker
-	// daemon is the host's docker, as somebody on that machine uses it.
+	// daemon is a direct client of the host's docker daemon, like that of a local user.
 	daemon *moby.Client
 )
 
@@ -51,7 +51,7 @@ func run(ctx context.Context, m *testing.M) (_ int, err error) {
 		Name: "machines",
 		// A provider that was killed need not wait for its lease.
 		ProviderArgs: append(harness.NoPolling(), "--no-leader-elect"),
-		// No story measures memory, and processor time is scarce.
+		// No test measures memory, and CPU time is scarce.
 		ProviderEnv: []string{"GOGC=300"},
 		Providers:   []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
 		// The tests change claims faster than Crossplane's circuit breaker allows.

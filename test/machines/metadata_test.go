@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// serveMetadata runs a stand-in for a metadata service, at a link-local address that exists only in the host's namespace. The
-// image is a guest's that the host has. The test has to dial the address from a workload, and the firewall has to drop that.
+// serveMetadata runs a fake metadata service at a link-local IP address that exists only in the host's namespace. The image must be a guest
+// image that the host has. The test must dial the address from a workload, and the firewall must drop that connection.
 func serveMetadata(t *testing.T, image string) (address string) {
 	t.Helper()
 	const standIn = "169.254.77.7"
@@ -25,7 +25,7 @@ func serveMetadata(t *testing.T, image string) (address string) {
 		Config: &container.Config{Image: image}, HostConfig: &container.HostConfig{NetworkMode: "host"},
 	})
 	must(t, err)
-	// The stand-in is also an address of the host, so only this counter shows which rule closes it.
+	// The fake's IP address also belongs to the host, so only this counter shows which rule blocks it.
 	dropped := func() string {
 		rule, err := host.Shell(ctx, "iptables-save -c -t mangle | grep 169.254.0.0/16")
 		must(t, err)

@@ -77,7 +77,7 @@ func newPool(t *testing.T) *pool {
 	return p
 }
 
-// serve Forgejo beside the host's registry, where containers reach it, and configure provider-forgejo for it.
+// serve serves Forgejo next to the host's registry, where containers can reach it, and configures provider-forgejo for it.
 func (p *pool) serve(t *testing.T) {
 	t.Helper()
 	p.forgejo = forgejo.New(forgejo.Options{})
@@ -106,7 +106,7 @@ func (p *pool) queue(t *testing.T, payload string) int64 {
 	return id
 }
 
-// wait until the claim's status is as wanted.
+// wait waits until the claim's status satisfies is.
 func (p *pool) wait(t *testing.T, what string, is func(steading.RunnerPoolStatus) bool) {
 	t.Helper()
 	harness.Eventually(t, "the pool "+what, func(ctx context.Context) error {
@@ -122,7 +122,7 @@ func (p *pool) says(t *testing.T, message string) {
 	p.wait(t, "says "+message, func(s steading.RunnerPoolStatus) bool { return strings.Contains(s.Message, message) })
 }
 
-// ended waits until no runner is live and the last one has this verdict, and returns its Workload.
+// ended waits until no runner is live and the last one has ended with this reason, and returns its Workload.
 func (p *pool) ended(t *testing.T, reason forgejov1.RunnerReason) *enginev1.Workload {
 	t.Helper()
 	p.wait(t, "has a runner that is "+string(reason), func(s steading.RunnerPoolStatus) bool {

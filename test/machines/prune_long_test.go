@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testPruned plays the machine's owner, who tidies up while an environment is stopped.
+// testPruned simulates the machine's owner pruning docker while an environment is stopped.
 func testPruned(t *testing.T) {
 	e := newWorld(t, "pruned", steading.TenantSpec{}).shell("shell")
 	r := e.Spec.Runtime
@@ -30,7 +30,7 @@ func testPruned(t *testing.T) {
 		t.Helper()
 		equal(t, "the address after "+after, e.Status.Address, address)
 		equal(t, "the home after "+after, inside(t, e, "wget -qO- http://$(hostname -i):8080/"), "my work")
-		post(t, e, "/", "", "Not Implemented") // BusyBox answers a POST so, at the published port.
+		post(t, e, "/", "", "Not Implemented") // BusyBox's response to a POST at the published port.
 	}
 
 	turn(t, e, steading.PowerStopped)
@@ -48,7 +48,7 @@ func testPruned(t *testing.T) {
 	serves("a pruned container")
 
 	turn(t, e, steading.PowerStopped)
-	// The provider makes a stopped container again at once, and that protects the volume. So it may take several tries.
+	// The provider recreates a stopped container immediately, which protects the volume, so this may take several attempts.
 	harness.Eventually(t, "the home is pruned", func(ctx context.Context) error {
 		home, err := daemon.VolumeList(ctx, moby.VolumeListOptions{Filters: its})
 		if err != nil || len(home.Items) != 1 {

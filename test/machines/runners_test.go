@@ -112,7 +112,7 @@ func runnerIsRefusedItsHost(t *testing.T, runner *enginev1.Workload) {
 	}
 }
 
-// stopsASpare, which would otherwise ask for a job for ever.
+// stopsASpare checks that a spare runner is stopped. It would otherwise poll for a job forever.
 func (p *pool) stopsASpare(t *testing.T) {
 	t.Helper()
 	harness.Change(t, suite, p.claim, func(c *steading.RunnerPool) { c.Spec.MinRunners = 1 })

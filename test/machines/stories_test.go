@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestStories begins with those that stop something, because the others leave their containers running.
+// TestStories begins with the tests that stop something, because the others leave their containers running.
 func TestStories(t *testing.T) {
 	allowImages(t)
 	harness.InTurn(t, engine.Exclusive, harness.Stories{testOutage})

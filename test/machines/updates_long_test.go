@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestUpdatesOnAMachine: a new image under the same tag is taken, and one that fails its check goes back.
+// TestUpdatesOnAMachine checks that a new image under the same tag is deployed, and that one which fails its check is rolled back.
 func TestUpdatesOnAMachine(t *testing.T) {
 	pushShells(t)
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {

@@ -86,7 +86,7 @@ func says(t *testing.T, e *steading.Environment, phase steading.EnvironmentPhase
 	t.Log(phase, e.Status.Message)
 }
 
-// until reads an object again and again until something holds.
+// until rereads an object until holds returns true.
 func until(t *testing.T, o client.Object, what string, holds func() bool) {
 	t.Helper()
 	harness.Eventually(t, o.GetName()+": "+what, func(ctx context.Context) error {
@@ -138,7 +138,7 @@ func equal[T comparable](t *testing.T, what string, got, want T) {
 	}
 }
 
-// post sends a body to the environment's address, and returns the answer once it has the words.
+// post sends a body to the environment's URL, and returns the response once it contains the words.
 func post(t *testing.T, e *steading.Environment, path, body, words string) (answer []byte) {
 	t.Helper()
 	if at, _, _ := net.SplitHostPort(e.Status.Address); at != host.Address {
@@ -160,7 +160,7 @@ func post(t *testing.T, e *steading.Environment, path, body, words string) (answ
 	return answer
 }
 
-// ask asks the guest program.
+// ask sends a request to the guest.
 func ask(t *testing.T, e *steading.Environment, path string) (answer string) {
 	t.Helper()
 	must(t, json.Unmarshal(post(t, e, path, "", ""), &answer))

@@ -9,16 +9,16 @@ import (
 	"time"
 )
 
-// A Verdict on a mutant.
+// A Verdict is the outcome of testing a mutant.
 type Verdict string
 
 // Verdicts.
 const (
 	// Killed: all its tests failed.
 	Killed Verdict = "killed"
-	// Alive: one of its tests passed all the same.
+	// Alive means that one of the mutant's tests passed.
 	Alive Verdict = "ALIVE"
-	// Stillborn: it could not be tried, for Result.Why.
+	// Stillborn means that the mutant could not be tested. Result.Why gives the reason.
 	Stillborn Verdict = "STILLBORN"
 )
 
@@ -26,20 +26,20 @@ const (
 type Result struct {
 	Mutant
 	Verdict Verdict
-	// Why it is not killed: the end of a test's output, or why it could not be tried.
+	// Why explains a mutant that was not killed: the end of a test's output, or why it could not be tested.
 	Why string
 	// Took is how long its tests ran.
 	Took time.Duration
 }
 
-// Times that tests may take. Those of a mutant that take longer hang, which is noticed as well as a failure; those that start a
-// control plane, and wait for what does not come, take minutes before they fail by themselves.
+// Test timeouts. A mutant's test that takes longer is hanging, which counts as a failure. Tests that start a control plane and wait for
+// something that never happens take minutes to fail by themselves.
 const (
 	soundTimeout  = 20 * time.Minute
 	mutantTimeout = 10 * time.Minute
 )
 
-// Sound reports the tests of the mutants that fail in the tree as it is: those can kill nothing.
+// Sound returns an error if any of the mutants' tests fails on the unmodified tree, because such a test cannot kill a mutant.
 func (t Tree) Sound(ctx context.Context, mutants []Mutant) error {
 	var killers []Test
 	for _, m := range mutants {
@@ -60,7 +60,7 @@ func (t Tree) Sound(ctx context.Context, mutants []Mutant) error {
 	return nil
 }
 
-// Hunt a mutant: break the tree, run its tests, mend the tree.
+// Hunt tests a mutant: it applies the patch, runs the mutant's tests, and reverts the patch.
 func (t Tree) Hunt(ctx context.Context, m Mutant) Result {
 	if err := t.Apply(ctx, m); err != nil {
 		return Result{Mutant: m, Verdict: Stillborn, Why: err.Error()}
@@ -82,7 +82,8 @@ func (t Tree) Hunt(ctx context.Context, m Mutant) Result {
 	return r
 }
 
-// judge what tests of one package said of a mutant. One that ran out of time failed, as those did that it kept from running.
+// judge evaluates the output of one package's tests for a mutant. A test that timed out counts as failed, and so do the tests that it
+// prevented from running.
 func judge(out string, err error, names []string) (verdict Verdict, why string) {
 	for _, name := range names {
 		switch {

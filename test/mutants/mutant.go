@@ -1,10 +1,10 @@
-// Package mutants breaks the code on purpose, one checked-in patch at a time, and expects every test that a patch names to
-// notice. A mutant that lives shows that a promise is not tested; a patch that no longer applies has to be made anew.
+// Package mutants breaks the code on purpose, with one checked-in patch at a time, and expects every test that a patch names to fail. A
+// surviving mutant shows that a guarantee is not tested. A patch that no longer applies must be regenerated.
 //
-// A patch belongs here only if it breaks a rule that holds across processes, such as "Crossplane deletes what the function leaves
-// out". Mutants of pure code are generated: `make gremlins`.
+// A patch belongs here only if it breaks a rule that spans processes, such as "Crossplane deletes what the function leaves out". Mutants of
+// pure code are generated: `make gremlins`.
 //
-// Run them with `make mutants`; with MUTANTS=<regexp>, some of them.
+// Run all mutants with `make mutants`, or select some with MUTANTS=<regexp>.
 package mutants
 
 import (
@@ -53,7 +53,7 @@ func testsOf(tests []Test) (packages []string, names map[string][]string) {
 	return packages, names
 }
 
-// Read the mutants in a folder.
+// Read reads the mutants in a directory.
 func Read(dir string) ([]Mutant, error) {
 	paths, err := filepath.Glob(filepath.Join(dir, "*.patch"))
 	if err != nil {

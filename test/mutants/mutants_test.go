@@ -36,7 +36,7 @@ func TestReadRefuses(t *testing.T) {
 	}
 }
 
-// TestHunt hunts in a small module: what lives is found to live, what dies to die, and what does not build to be neither.
+// TestHunt uses a small module to check that surviving, killed and non-compiling mutants are each classified correctly.
 func TestHunt(t *testing.T) {
 	dir, patches := t.TempDir(), t.TempDir()
 	write := func(path, content string) {

@@ -16,7 +16,7 @@ type Tree struct {
 	Dir string
 }
 
-// Copy the files that git tracks in the tree at source, as they are there now, into a new folder.
+// Copy copies the current content of the files that git tracks in source into a new directory.
 func Copy(ctx context.Context, source, dir string) (Tree, error) {
 	list := exec.CommandContext(ctx, "git", "ls-files", "-z")
 	list.Dir = source
@@ -35,7 +35,7 @@ func Copy(ctx context.Context, source, dir string) (Tree, error) {
 func copyFile(from, to string) error {
 	info, err := os.Stat(from)
 	if os.IsNotExist(err) {
-		return nil // Deleted, and git was not told yet.
+		return nil // Deleted, but the deletion is not staged.
 	}
 	if err != nil {
 		return err
@@ -56,7 +56,7 @@ func (t Tree) Apply(ctx context.Context, m Mutant) error { return t.git(ctx, m, 
 // Revert a patch that was applied.
 func (t Tree) Revert(ctx context.Context, m Mutant) error { return t.git(ctx, m, "apply", "--reverse") }
 
-// git is told that there is no repository around, so that paths are the patch's own.
+// git runs git as if there were no enclosing repository, so that the patch's paths are used unchanged.
 func (t Tree) git(ctx context.Context, m Mutant, args ...string) error {
 	cmd := exec.CommandContext(ctx, "git", append(args, "-C1", m.Path)...) //nolint:gosec // Our own patches.
 	cmd.Dir = t.Dir

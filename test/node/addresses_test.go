@@ -20,14 +20,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// notingServer answers /cgi-bin/note with the visitor's name, and notes each query in the home.
+// notingServer responds to /cgi-bin/note with the visitor's name, and appends each query to a file in the home.
 const notingServer = `cd && mkdir -p cgi-bin && echo page >index.html
 printf '%s\n' '#!/bin/sh' "echo \$QUERY_STRING >>$PWD/notes" 'printf "Content-Type: text/plain\r\n\r\n%s" "$HTTP_X_FORWARDED_USER"' >cgi-bin/note
 chmod +x cgi-bin/note
 trap exit TERM
 httpd -f -p 8080 & wait`
 
-// An address is an environment that people reach through an ingress controller.
+// An address is an environment that users reach through an ingress controller.
 type address struct {
 	harness.Visitor
 	tenant *steading.Tenant
@@ -52,7 +52,7 @@ func behindTheLogin(e *steading.Environment) {
 	e.Spec.Expose.Access, e.Spec.Expose.Wake = steading.AccessOwners, new(true)
 }
 
-// testLoginAndWaking at an address of make up.
+// testLoginAndWaking tests sign-in and starting on request, at a URL of make up.
 func testLoginAndWaking(t *testing.T) {
 	a := newAddress(t, behindTheLogin)
 	a.awaitGate(t)

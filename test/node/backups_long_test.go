@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestRecovery takes an isolated environment with a full quota, its home and its PostgreSQL into a bundle, opens that with the
-// stock tools, and gets the data back: into a new environment, and in place.
+// TestRecovery backs up an isolated environment with a full quota, its home and its PostgreSQL. It opens the bundle with standard tools,
+// and restores the data both into a new environment and in place.
 func TestRecovery(t *testing.T) {
 	beginLong(t)
 	databases.Install(t, map[string]string{"/usr/bin/age": "age"})
@@ -109,7 +109,7 @@ func TestRecovery(t *testing.T) {
 	d.Run(t, backups.NewRestore("ruins", "first", e), backupv1.Complete, "restored into empty volumes")
 	wantData("notes mine\nGrüße\n")
 
-	// An owner mends the database, and gets a file back, with one command each.
+	// An owner repairs the database and restores a file, with one command each.
 	me := backups.NewOwner(t, &suite, "saved")
 	me.Want("backup dev --name good", 0)
 	d.AwaitResumed(t, e)
@@ -132,7 +132,7 @@ func wantStockToolsToOpen(t *testing.T, d backups.Destination, id string) {
 	}
 }
 
-// anAgentWorksInACopy of an environment whose home has the file notes.
+// anAgentWorksInACopy lets a coding agent work in a copy of an environment whose home contains the file notes.
 func anAgentWorksInACopy(t *testing.T, source string) {
 	agent := suite.PluginUser(t, "olga", "steading:operators").Agent(t, source)
 	agent.Want(t, "clone_environment", in(source, harness.Arguments{"name": "copy"}), `"yours":true`)

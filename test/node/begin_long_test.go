@@ -6,14 +6,14 @@ import (
 	"testing"
 )
 
-// beginLong makes room on the node for a long test, and has its requests judged when it has ended.
+// beginLong frees capacity on the node for a long test, and checks the test's requests against the permissions table when it ends.
 func beginLong(t *testing.T) {
 	t.Helper()
 	stop(t, exampleWeb())
 	t.Cleanup(func() { wantPowerWithinTheTable(t) })
 }
 
-// sideBySide deletes what each story has made when it ends, since the node has no room for all at once.
+// sideBySide runs tests in parallel, and deletes each test's objects when it ends, because the node cannot hold all of them at once.
 func sideBySide(t *testing.T, stories map[string]func(*testing.T)) {
 	t.Helper()
 	for name, story := range stories {

@@ -59,7 +59,7 @@ const search = `(cat /proc/[0-9]*/environ; for root in "" /proc/[0-9]*/root; do 
 	`find $root/cache $root/.steading $root/home $root/run $root/dev/shm $root/etc $root/var -type f -size -100k -exec cat {} +; done) ` +
 	`2>/dev/null | tr '\0' '\n' | grep -o 'marker-of-[a-z]*' | sort -u | sed s/marker-of-/found:/; echo $((1+1)) ends`
 
-// A developer is a member who has a checkout, and no program but the plugin.
+// A developer is a member who has a checkout, and no tool other than the plugin.
 type developer struct {
 	harness.PluginUser
 
@@ -110,7 +110,7 @@ func (d developer) step(lines string, code int, phrases ...string) string {
 	return d.up("-f step.yaml --build --dry-run=server", code, phrases...)
 }
 
-// interrupt disturbs a step that would not end.
+// interrupt disturbs a build step that would never finish.
 func (d developer) interrupt(disturb func(*exec.Cmd), code int, phrases ...string) {
 	d.t.Helper()
 	d.write(map[string]string{"step/Dockerfile": "FROM IMAGE\nRUN echo under $((1+1)) way; sleep 7777"})
@@ -181,7 +181,7 @@ func TestBuildsInTheCluster(t *testing.T) {
 	ada.step(searching, 1, "found:ada") // The search would find a cache that was shared.
 	harness.Change(t, &suite, tenant, func(tenant *steading.Tenant) { tenant.Spec.Builds.StopAfterIdle = "20s" })
 	found := bob.step(searching, 1, "The build waits for room", "2 ends")
-	// A step that breaks out of BuildKit's sandbox has what its person has.
+	// A step that escapes BuildKit's sandbox has the same access as its user.
 	found += bob.Run(t, "exec", "builds/"+bob.builder().Name, "--", "sh", "-c", search)
 	if !strings.Contains(found, "found:pulls") || strings.Contains(found, "found:pushes") || strings.Contains(found, "found:ada") {
 		t.Errorf("want only the credential that pulls, got:\n%s", found)

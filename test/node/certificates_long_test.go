@@ -104,7 +104,7 @@ func (c *company) awaitAddress(t *testing.T, e *steading.Environment, host, cert
 	return served
 }
 
-// certificateAt visits a URL as a stranger who knows only the name server and Pebble's root.
+// certificateAt visits a URL as an anonymous client that uses only the name server and Pebble's root certificate.
 func (c *company) certificateAt(ctx context.Context, url string) (*x509.Certificate, error) {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
 	if err != nil {
@@ -128,7 +128,7 @@ func (c *company) certificateAt(ctx context.Context, url string) (*x509.Certific
 	return response.TLS.PeerCertificates[0], nil
 }
 
-// signIn follows a link in a browser without cookies, through the login to the app.
+// signIn follows a link in a browser without cookies, through the login service to the app.
 func (c *company) signIn(t *testing.T, e *steading.Environment) {
 	t.Helper()
 	link := e.Status.URL + "/cgi-bin/note?browser"
@@ -156,7 +156,7 @@ func (c *company) wantNothingLeft(t *testing.T, e *steading.Environment) {
 	})
 }
 
-// edgeObjects names what an environment has for its address, in any namespace.
+// edgeObjects lists the objects that expose an environment, in any namespace.
 func edgeObjects(t *testing.T, e *steading.Environment) string {
 	t.Helper()
 	const kinds = "certificates,certificaterequests,orders,challenges,dnsendpoints,edgeremainders,ingresses,secrets"

@@ -128,7 +128,7 @@ func joinSecondNode(t *testing.T) {
 	t.Cleanup(func() { typed(t, "kubectl uncordon "+local.NodeName) })
 }
 
-// volumeOnSecondNode is of the default class. The scheduler binds it before it asks the first node's provisioner.
+// volumeOnSecondNode returns a volume of the default class. The scheduler binds it before it calls the first node's provisioner.
 func volumeOnSecondNode(name string) *corev1.PersistentVolume {
 	there := corev1.NodeSelectorRequirement{Key: corev1.LabelHostname, Operator: corev1.NodeSelectorOpIn, Values: []string{secondNode}}
 	return &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PersistentVolumeSpec{

@@ -39,7 +39,7 @@ const (
 	traefikLogin       = `http: {routers: {login: {rule: 'Host("login.%s")', service: login}}, services: {login: {loadBalancer: {servers: [{url: "http://%s"}]}}}}`
 )
 
-// A company has all that docs/operate/addresses.md asks of an operator, and an OIDC provider that knows jane.
+// A company has everything that docs/operate/addresses.md requires of an operator, and an OIDC provider with the user jane.
 type company struct {
 	dns    *acme.NameServer
 	pebble *acme.Pebble
@@ -72,7 +72,7 @@ func newCompany(t *testing.T) *company {
 	return c
 }
 
-// url returns that of a name in the zone.
+// url returns the URL of a name in the zone.
 func (c *company) url(name string) string {
 	return fmt.Sprintf("https://%s.%s:%d", name, browser.Zone, c.port)
 }
@@ -92,7 +92,7 @@ func (c *company) startControllers(t *testing.T) {
 	}
 }
 
-// startLogin runs the login on this machine, where it reaches the OIDC provider at the same URL as the browser does.
+// startLogin runs the login service locally, where it reaches the OIDC provider at the same URL as the browser does.
 func (c *company) startLogin(t *testing.T) {
 	t.Helper()
 	issuer := oidc.Start(t, c.url("login")+"/callback", oidc.Users{"jane": {"team"}})
@@ -108,7 +108,7 @@ func (c *company) startLogin(t *testing.T) {
 	must(t, os.WriteFile(filepath.Join(c.traefikFiles, "login.yaml"), fmt.Appendf(nil, traefikLogin, browser.Zone, l.Addr()), 0o600))
 }
 
-// serveZoneCertificate makes it Traefik's default, once it is issued.
+// serveZoneCertificate makes the zone's certificate Traefik's default, once it is issued.
 func (c *company) serveZoneCertificate(t *testing.T) {
 	t.Helper()
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "zone"}}

@@ -75,7 +75,7 @@ func aProxyFollowsItsApp(t *testing.T) {
 	p.says("proxy", ask, "two")
 	p.Want(t, "restart shop app", 0, "proxy restarts too")
 	p.says("proxy", ask, "two")
-	p.Want(t, "restart shop", 0) // A stop is no end of theirs.
+	p.Want(t, "restart shop", 0) // A stop does not count as the services exiting.
 	p.says("proxy", ask, "two")
 	app := []client.DeleteAllOfOption{client.InNamespace(names.EnvironmentNamespace("daynames", "shop")), client.MatchingLabels{names.LabelService: "app"}}
 	p.says("proxy", "touch /old", "")

@@ -86,8 +86,8 @@ func converse(t *testing.T, attach *exec.Cmd) io.Writer {
 	return keyboard
 }
 
-// testTasks: a service that ends stays finished, takes a one-off command, and runs again at its restart. The service beside it is attached to,
-// entered as another user, stopped and started.
+// testTasks checks that a service that exits stays finished, accepts a one-off command, and runs again when restarted. With a second
+// service it tests attach, exec as another user, stop and start.
 func testTasks(t *testing.T) {
 	p := newComposeUser(t, "tasks")
 	p.up(`  flyway: {<<: *idle, command: [sh, -c, 'echo row | tee -a /data/rows'], volumes: ["data:/data"]}`+prompt, 0)

@@ -23,8 +23,8 @@ import (
 	"github.com/steading-dev/steading/local"
 )
 
-// pushDebian pushes an image like the public ones, of this machine's shell, perl and git. It knows nothing of Steading, has a user
-// of its own, and starts a shell, which exits at once without a terminal.
+// pushDebian pushes an image that resembles public images, built from this machine's shell, perl and git. It contains nothing specific to
+// Steading, has its own user, and starts a shell, which exits immediately without a terminal.
 func pushDebian(t *testing.T) string {
 	t.Helper()
 	check := func(err error) {

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testWorkInTheDefaultRuntime with a shell and a repository, in the least size.
+// testWorkInTheDefaultRuntime uses a shell and a repository in the default runtime, at the minimum size.
 func testWorkInTheDefaultRuntime(t *testing.T) {
 	suite.NewTenant(t, "plain", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "paula"}}})
 	host := githost.Start(t, suite.Plane.Address())

@@ -97,8 +97,8 @@ jobs:
 	deletePool(t, p.pool)
 }
 
-// pushDocker pushes an image of Debian's docker daemon and client. It has the name of the default image, and until the test ends the
-// node asks the platform's registry in place of Docker Hub.
+// pushDocker pushes an image of Debian's docker daemon and client. It has the name of the default image, and until the test ends the node
+// pulls from the platform's registry instead of Docker Hub.
 func pushDocker(t *testing.T) string {
 	t.Helper()
 	programs := []local.Program{

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// imagesAsUnderDocker live at the same time in the tenant like.
+// imagesAsUnderDocker runs its environments concurrently in the tenant "like".
 func imagesAsUnderDocker(t *testing.T) {
 	suite.NewTenant(t, "like", steading.TenantSpec{})
 	for name, test := range map[string]func(*testing.T, *steading.Environment){

@@ -26,7 +26,7 @@ func guest(t *testing.T) *steading.Runtime {
 	return &steading.Runtime{Image: image, Ports: []steading.Port{{Name: "web", Port: 8080}}}
 }
 
-// testOwnersGetIn by exec, logs, open, ssh and cp, and so do operators.
+// testOwnersGetIn checks that owners and operators can use exec, logs, open, ssh and cp.
 func testOwnersGetIn(t *testing.T) {
 	tenant := suite.NewTenant(t, "enter", steading.TenantSpec{
 		Owners: []steading.Subject{{Kind: "User", Name: "erin"}, {Kind: "User", Name: "leo"}}, Members: []steading.Subject{{Kind: "User", Name: "mia"}},
@@ -41,7 +41,7 @@ func testOwnersGetIn(t *testing.T) {
 	t.Run("whoever leaves is cut off", func(t *testing.T) { leave(t, tenant, e) })
 }
 
-// leave removes an owner who is connected. The environment names nobody then, so the plugin checks nothing by itself.
+// leave removes an owner who is connected. The environment names no user, so the plugin performs no access check of its own.
 func leave(t *testing.T, tenant *steading.Tenant, e *steading.Environment) {
 	leo, mia := suite.PluginUser(t, "leo"), suite.PluginUser(t, "mia")
 	ctx, cancel := context.WithTimeout(t.Context(), harness.Within)

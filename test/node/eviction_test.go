@@ -48,7 +48,7 @@ func (a *address) outlivesAnEviction(t *testing.T) {
 				t.Errorf("request %d: %+v, %v", n, got, err)
 				return
 			}
-			time.Sleep(25 * time.Millisecond) // It paces the requests, and waits for nothing.
+			time.Sleep(25 * time.Millisecond) // This paces the requests, and does not wait for a condition.
 		}
 	})
 	must(t, suite.Admin.SubResource("eviction").Create(t.Context(), &pods.Items[0], &policyv1.Eviction{}))

@@ -23,14 +23,14 @@ const (
 	versionCrash   = "0.0.1-crash"
 )
 
-// deployed is what an environment's condition Deployed says, which its message says too.
+// deployed is the expected content of an environment's condition Deployed, which its message must also contain.
 type deployed struct {
 	phase  steading.EnvironmentPhase
 	reason string
 	parts  []string
 }
 
-// waitDeployed waits until the claim says that. No poll brings it there: they are an hour apart.
+// waitDeployed waits until the claim reports want. Polls are an hour apart, so the update must come from a watch.
 func waitDeployed(t *testing.T, e *steading.Environment, want deployed) {
 	t.Helper()
 	suite.WaitFor(t, e, want.reason, func(e *steading.Environment) bool {
@@ -45,8 +45,8 @@ func waitDeployed(t *testing.T, e *steading.Environment, want deployed) {
 	t.Logf("the claim says: %s", e.Status.Message)
 }
 
-// testFailuresAndRollback: a missing version and one that crashes are told on the claim in the words of the container runtime and the
-// container. Once a version has run, a crash is rolled back. The volume stays until the environment goes.
+// testFailuresAndRollback checks that the claim reports a missing version and a crashing version with the messages of the container runtime
+// and the container. Once a version has run, a crash is rolled back. The volume stays until the environment is deleted.
 func testFailuresAndRollback(t *testing.T) {
 	suite.NewTenant(t, "fails", steading.TenantSpec{})
 	pushProgram(t, "crash", "devops", versionCrash)
@@ -88,7 +88,7 @@ func testFailuresAndRollback(t *testing.T) {
 	})
 }
 
-// volumeOf a claim is its folder, as the machine sees it.
+// volumeOf returns the directory of a volume claim on this machine.
 func volumeOf(t *testing.T, namespace, claim string) string {
 	t.Helper()
 	c := harness.Get(t, &suite, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: claim}})

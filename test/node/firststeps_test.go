@@ -56,7 +56,7 @@ func testFirstSteps(t *testing.T) {
 		typed(t, "echo 'wget -qO- 127.0.0.1:8080' | kubectl steading exec -i hello -- sh", "Hello from Steading")
 	})
 	t.Run("a second person", func(t *testing.T) {
-		// Other stories use the kubeconfig meanwhile, so Ada's context goes into a copy.
+		// Other tests use the kubeconfig concurrently, so Ada's context is written to a copy.
 		typed(t, `export XDG_CONFIG_HOME=`+t.TempDir()+`
 cp "$KUBECONFIG" $XDG_CONFIG_HOME/config
 export KUBECONFIG=$XDG_CONFIG_HOME/config
@@ -78,7 +78,8 @@ kubectl steading whoami`, "Signed in as login:ada", "member", "42 by ssh", "oper
 		typed(t, "! platform load doc.go", "docker save")
 	})
 	t.Run("a way out", func(t *testing.T) {
-		// An address for documentation, which the node reaches only by its default route. It ends with the platform's link.
+		// An IP address reserved for documentation, which the node reaches only by its default route. It is removed with the platform's
+		// network link.
 		const address = "198.51.100.77"
 		typed(t, `ip address add `+address+`/32 dev steading$(echo $STEADING_REGISTRY | cut -d. -f2)`)
 		l, err := net.Listen("tcp", address+":0")
@@ -107,7 +108,7 @@ func save(t *testing.T, from, as, file string) {
 	must(t, err)
 	image, err := remote.Image(source)
 	must(t, err)
-	// A node reports one digest for an image that it knows by several.
+	// A node reports only one digest for an image that has several.
 	image, err = mutate.Config(image, v1.Config{Cmd: []string{"sh"}, Env: []string{"PATH=/bin"}, Labels: map[string]string{"saved": as}})
 	must(t, err)
 	must(t, tarball.WriteToFile(file, tag, image))

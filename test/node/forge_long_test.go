@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestForgeRunsWorkflows with the real Gitea and its runner. Each story has a tenant, a label and a repository of its own.
+// TestForgeRunsWorkflows uses the real Gitea and its runner. Each subtest has its own tenant, label and repository.
 func TestForgeRunsWorkflows(t *testing.T) {
 	beginLong(t)
 	typed(t, "platform forge")
@@ -131,7 +131,7 @@ func (p *project) pod(protected bool) *corev1.Pod {
 	return &pods.Items[n]
 }
 
-// forgeCache speaks the protocol of actions/cache by curl. The second job also looks at what else its pod has.
+// forgeCache speaks the protocol of actions/cache with curl. The second job also inspects the rest of its pod.
 func forgeCache(t *testing.T) {
 	p := newProject(t, "cached", func(s *steading.RunnerPoolSpec) {
 		s.Pod.Cache = &steading.RunnerCache{Size: resource.MustParse("100Mi")}
@@ -175,7 +175,7 @@ jobs:
 	suite.WantGone(t, &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: "cached-jobs", Name: "cache-cached-ci"}})
 }
 
-// forgeCutShort has a spare take a job that is cancelled, and then deletes a pod with time to spare.
+// forgeCutShort lets a spare runner take a job that is then canceled. It then deletes a busy pod with a grace period.
 func forgeCutShort(t *testing.T) {
 	p := newProject(t, "cut", func(s *steading.RunnerPoolSpec) { s.MinRunners, s.MaxRunners = 1, 1 })
 	const endless = "on: push\njobs:\n  endless: {runs-on: cut, steps: [{run: sleep 3000}]}\n"
@@ -189,7 +189,7 @@ func forgeCutShort(t *testing.T) {
 	p.want("cancelled", "in_progress", "waiting")
 	suite.WantGone(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: spare.Namespace, Name: names.RunnerCredentials(spare.Labels[names.LabelRunner])}})
 	p.must(suite.Admin.Delete(t.Context(), p.pod(true), client.GracePeriodSeconds(15)))
-	p.want("cancelled", "failure", "waiting") // Gitea does not go on to the jobs that need a zombie.
+	p.want("cancelled", "failure", "waiting") // Gitea does not start jobs that depend on a zombie job.
 	waitForEnds(t, p.pool, forgejov1.RunnerEvicted, 1)
 
 	// The next spare is retired, and its registration goes with it.

@@ -20,14 +20,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestEveryJobRunsOnceThroughKills of the provider and the master, in the middle of a burst.
+// TestEveryJobRunsOnceThroughKills kills the provider and the control plane in the middle of a burst.
 func TestEveryJobRunsOnceThroughKills(t *testing.T) {
 	beginLong(t)
 	w := newRunners(t, "burst", burst{jobs: 150, max: 25})
 	w.wantEachJobRunOnce(func() { w.killMeanwhile(12) })
 }
 
-// killMeanwhile kills the provider's pods and the master in turns, each after as many more jobs have run as the seed says.
+// killMeanwhile alternately kills the provider's pods and the control plane, each after a number of further jobs that the seed determines.
 func (w *runners) killMeanwhile(kills int) {
 	seed := uint64(time.Now().UTC().YearDay())
 	if s, err := strconv.ParseUint(os.Getenv("RUNNER_SEED"), 10, 64); err == nil {
@@ -57,8 +57,9 @@ func (w *runners) killMeanwhile(kills int) {
 	}
 }
 
-// killMaster kills the controller manager too, as when its machine goes down. Left alone it would retry each ReplicaSet and Job that
-// it could not write a while longer each time, for up to 1,000 seconds, and kills this close to each other would measure that wait.
+// killMaster kills the API server and also the controller manager, as when their machine goes down. A surviving controller manager would
+// back off for each ReplicaSet and Job that it could not write, for up to 1,000 seconds, and kills in such quick succession would measure
+// only that wait.
 func (w *runners) killMaster() {
 	master := []string{"kube-apiserver", "kube-controller-manager"}
 	for _, name := range master {
@@ -69,7 +70,7 @@ func (w *runners) killMaster() {
 	}
 }
 
-// killProvider deletes its pods without grace, the leading one and the other.
+// killProvider deletes the provider's leader and standby pods without a grace period.
 func (w *runners) killProvider() {
 	harness.Eventually(w.T, "provider-forgejo's pods are killed", func(ctx context.Context) error {
 		return suite.Admin.DeleteAllOf(ctx, &corev1.Pod{}, client.InNamespace(local.CrossplaneNamespace),

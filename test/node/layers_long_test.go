@@ -50,7 +50,8 @@ func busyboxWith(t *testing.T, layer v1.Layer, variables ...string) v1.Image {
 	return image
 }
 
-// layerOf has files and folders of this machine with their times, by which Python trusts its caches, and the libraries that they need.
+// layerOf returns a layer with local files and directories and the libraries that they need. It preserves modification times, which Python
+// uses to validate its caches.
 func layerOf(t *testing.T, paths ...string) v1.Layer {
 	t.Helper()
 	var files, programs []string

@@ -20,7 +20,7 @@ var suite harness.Suite
 // registryCA signs registries that provider-runtime trusts. Optional.
 var registryCA []byte
 
-// TestMain runs the suite where a node can run. Elsewhere it says why not, which in CI is a failure.
+// TestMain runs the suite where a node can run. Elsewhere it prints the reason, and fails in CI.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && strings.HasPrefix(os.Args[1], "--state-dir=") {
 		cli.Main() // The test binary is steading-local too, which saves linking that.
@@ -43,6 +43,6 @@ func adjust(o *platform.Options) {
 	o.ProviderArgs, o.RegistryCA = harness.NoPolling(), registryCA
 	// Only a rollout that fails is rolled back, so a slow one on a busy machine is safe.
 	o.ProviderEnv = []string{"ROLLBACK_AFTER=20s"}
-	// A life takes seconds here. Crossplane's circuit breaker would take that for a composite that never settles.
+	// A lifecycle takes seconds here, which would trip Crossplane's circuit breaker for the composite.
 	o.CrossplaneArgs = []string{"--circuit-breaker-burst=10000"}
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// told is what a runtime tells of itself by MCP.
+// told is the information that a runtime reports about itself over MCP.
 type told struct {
 	Tenant      string `json:"tenant"`
 	Environment string `json:"environment"`
@@ -24,7 +24,7 @@ type told struct {
 	Version     string `json:"version"`
 }
 
-// wantTold waits until the runtime answers through its Service, from the machine, as that environment at that version.
+// wantTold waits until the runtime responds through its Service, from this machine, with the given environment and version.
 func wantTold(t *testing.T, tenant, environment, version string) {
 	t.Helper()
 	want := told{Tenant: tenant, Environment: environment, Namespace: names.EnvironmentNamespace(tenant, environment), Version: version}
@@ -40,7 +40,7 @@ func wantTold(t *testing.T, tenant, environment, version string) {
 	})
 }
 
-// ask a runtime who it is.
+// ask queries a runtime's identity.
 func ask(ctx context.Context, tenant, namespace string) (told, error) {
 	s := &corev1.Service{}
 	if err := suite.Admin.Get(ctx, client.ObjectKey{Namespace: namespace, Name: tenant + "-mcp"}, s); err != nil {

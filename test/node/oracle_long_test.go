@@ -40,7 +40,7 @@ type composeTool struct {
 	up, run, back, down, remove string
 	// dash stands between a service and its command. Generate is run for a generator, and backAll fetches its scripts too.
 	dash, generate, backAll string
-	// build is an up that builds what has changed, and returns.
+	// build is an up that rebuilds the changed images, and then returns.
 	build string
 }
 
@@ -208,7 +208,7 @@ func (d workingDay) command(line string) *exec.Cmd {
 	return cmd
 }
 
-// begin returns the Ctrl-C for up.
+// begin starts up, and returns a function that sends it Ctrl-C.
 func (d workingDay) begin() (end func()) {
 	cmd := d.command(d.up)
 	cmd.Stdout = d.t.Output()

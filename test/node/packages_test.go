@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testPackages: what the suite has applied is the chart and one Configuration. The packages that it
-// depends on are healthy, and run as cluster/install says.
+// testPackages checks that the suite has applied only the chart and one Configuration, and that the packages on which it depends are
+// healthy and run as cluster/install specifies.
 func testPackages(t *testing.T) {
 	c := suite.Plane.Client()
 	packages := map[string]xppkgv1.Package{
@@ -52,7 +52,7 @@ func testPackages(t *testing.T) {
 	}
 }
 
-// deploymentOf a process, once there is one only: of a package's former revisions they go.
+// deploymentOf returns a process's Deployment, once those of the package's earlier revisions are gone.
 func deploymentOf(t *testing.T, process string) appsv1.Deployment {
 	t.Helper()
 	var found []appsv1.Deployment

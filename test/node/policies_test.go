@@ -21,14 +21,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// linkLocal stands for where clouds give their nodes' credentials away. No cloud uses it.
+// linkLocal simulates the IP address at which clouds serve their nodes' credentials. No cloud uses it.
 const linkLocal = "169.254.77.77"
 
-// testNetworkPolicies: pods reach what the policies of the example web leave open, and nothing else. They try from its own namespace,
-// from another tenant's, and from namespaces without policies. The node enforces them by kube-network-policies.
+// testNetworkPolicies checks that pods reach only what the policies of the example web allow. The pods connect from its own namespace, from
+// another tenant's, and from namespaces without policies. The node enforces the policies with kube-network-policies.
 func testNetworkPolicies(t *testing.T) {
 	web := exampleWeb()
-	defer stop(t, web) // Other stories need its room.
+	defer stop(t, web) // Other tests need its capacity.
 	suite.NewTenant(t, "net", steading.TenantSpec{})
 	other := harness.Environment("net", "other")
 	other.Spec.State = steading.StateStopped
@@ -41,7 +41,7 @@ func testNetworkPolicies(t *testing.T) {
 	mcp := "globex-mcp.globex-web.svc.cluster.local:80"
 	metrics := net.JoinHostPort(runtimePod(t, "globex-web").Status.PodIP, "9100")
 	cloud := serveLinkLocal(t)
-	// What is on no wire would be refused as well. From plain it is not.
+	// An unreachable target would also appear blocked, so check that each is reachable from the namespace plain.
 	cases := []struct {
 		namespace     string
 		done, refused []string
@@ -73,7 +73,7 @@ func prefixed(prefix string, addresses []string) []string {
 	return args
 }
 
-// pod that runs an image once, held to what Pod Security calls restricted.
+// pod returns a pod that runs an image once, and complies with the Pod Security level restricted.
 func pod(namespace, name, image string) *corev1.Pod {
 	limits := corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m"), corev1.ResourceMemory: resource.MustParse("32Mi")}
 	return &corev1.Pod{
@@ -92,7 +92,8 @@ func pod(namespace, name, image string) *corev1.Pod {
 	}
 }
 
-// probe runs a pod that tries all that, and expects it to come out so. It returns what it said.
+// probe runs a pod that makes the given attempts, and expects those in done to succeed and those in refused to fail. It returns the pod's
+// report.
 func probe(t *testing.T, p *corev1.Pod, done, refused []string) string {
 	t.Helper()
 	p.Spec.Containers[0].Args = append(append([]string{}, done...), refused...)
@@ -124,8 +125,8 @@ func probe(t *testing.T, p *corev1.Pod, done, refused []string) string {
 	return said
 }
 
-// serveLinkLocal listens at a link-local address on the machine's end of the wire to the node, which has a route to it until the
-// test is over.
+// serveLinkLocal listens at a link-local IP address on this machine's end of the link to the node. The node has a route to it until the
+// test ends.
 func serveLinkLocal(t *testing.T) string {
 	t.Helper()
 	onLink := func(verb string) error {

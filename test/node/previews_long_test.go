@@ -162,7 +162,7 @@ func (p *pullRequest) want(n int, conclusion string, phrases ...string) string {
 		return nil
 	})
 	for _, j := range jobs[p.logged:] {
-		log, _ := p.PullRequest.Log(p.Context(), j) // One that was canceled may have none.
+		log, _ := p.PullRequest.Log(p.Context(), j) // A canceled job may have no log.
 		p.Logf("%+v:\n%s", j, log)
 	}
 	p.logged = len(jobs)

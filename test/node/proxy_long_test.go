@@ -81,7 +81,8 @@ func startTinyproxy(t *testing.T) netip.AddrPort {
 	return netip.MustParseAddrPort(address)
 }
 
-// newProxiedEnvironment has no variable for the proxy, and no CA. It has a clone, the four programs, and the service api.
+// newProxiedEnvironment returns an environment with no proxy variable and no CA. It has a clone, the four client tools, and the service
+// api.
 func newProxiedEnvironment(t *testing.T, repository string, proxy netip.AddrPort) *steading.Environment {
 	t.Helper()
 	databases.Install(t, map[string]string{"/usr/bin/git": "git", "/usr/bin/curl": "curl", "/usr/bin/python3": "python3"})

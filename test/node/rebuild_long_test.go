@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/hosts"
 )
 
-// rebuiltStack has a server that takes a while to start, which only the HEALTHCHECK of its Dockerfile says.
+// rebuiltStack has a server that is slow to start, which only the HEALTHCHECK in its Dockerfile reveals.
 const rebuiltStack = `name: rebuilt
 services:
   server:

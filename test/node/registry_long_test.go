@@ -30,8 +30,8 @@ func init() {
 	registryCA = privateCA.PEM()
 }
 
-// TestARegistryWithAPrivateCA: provider-runtime takes charts from a registry whose certificate was signed by the CA that the
-// install chart was told of, and from none whose was signed by another.
+// TestARegistryWithAPrivateCA checks that provider-runtime pulls charts from a registry whose certificate is signed by the CA configured in
+// the install chart, and not from a registry with another CA.
 func TestARegistryWithAPrivateCA(t *testing.T) {
 	beginLong(t)
 	stranger, err := authority.New("stranger")
@@ -59,7 +59,7 @@ func TestARegistryWithAPrivateCA(t *testing.T) {
 	})
 }
 
-// serveRegistry of the node over TLS, with a certificate by this authority. It returns its host.
+// serveRegistry serves the node's registry over TLS, with a certificate from the given authority. It returns its host.
 func serveRegistry(t *testing.T, by *authority.Authority) string {
 	t.Helper()
 	certificate, err := by.Server(suite.Plane.Address())

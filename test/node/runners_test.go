@@ -37,8 +37,8 @@ func testJobsRunOnce(t *testing.T) {
 	newRunners(t, "ci", burst{jobs: 5, max: 2}).wantEachJobRunOnce(func() {})
 }
 
-// wantEachJobRunOnce queues the burst at once, and calls meanwhile when the pool is full. At no time are there more registrations or
-// children than the pool may have, but once as many. In the end nothing is left that history does not explain.
+// wantEachJobRunOnce queues the whole burst, and calls meanwhile when the pool is full. The registrations and children must reach the
+// pool's maximum, and never exceed it. In the end, only the pool's history may remain.
 func (w *runners) wantEachJobRunOnce(meanwhile func()) {
 	t := w.T
 	pool := w.pool("linux", func(s *steading.RunnerPoolSpec) {
@@ -77,7 +77,7 @@ func (w *runners) wantEachJobRunOnce(meanwhile func()) {
 	w.wait("nothing is left", w.nothing)
 }
 
-// runners are a tenant's, with a Forgejo of its own beside the node.
+// runners is a tenant's runner setup, with its own Forgejo next to the node.
 type runners struct {
 	*testing.T
 	burst  burst
@@ -146,7 +146,7 @@ func (w *runners) queue(name, payload string) {
 	w.must(err)
 }
 
-// wait longer than other tests do.
+// wait waits for a condition, with a longer timeout than other tests.
 func (w *runners) wait(what string, check func(context.Context) error) {
 	w.Helper()
 	ctx, cancel := context.WithTimeout(w.Context(), w.burst.timeout())
@@ -164,7 +164,7 @@ func (w *runners) wait(what string, check func(context.Context) error) {
 	}
 }
 
-// progress in a line, for a failure.
+// progress returns a one-line summary, for a failure message.
 func (w *runners) progress() string {
 	by := map[string]int{}
 	for _, j := range w.server.Jobs() {
@@ -173,8 +173,9 @@ func (w *runners) progress() string {
 	return fmt.Sprint(by)
 }
 
-// watchChildren until the test ends, and return what tells the most that ran at once, as they were then. Their pods are counted, for
-// a pod says that it is over before another one can be made for it. Its Job says so when the Job controller gets to it.
+// watchChildren watches the children until the test ends, and returns a function that reports those that were running at the peak. It
+// counts pods, because a pod reports its termination before its replacement can be created. A Job reports it only when the Job controller
+// catches up.
 func (w *runners) watchChildren() func() []string {
 	var (
 		mu   sync.Mutex
@@ -204,7 +205,7 @@ func (w *runners) watchChildren() func() []string {
 				continue
 			}
 			mu.Lock()
-			clear(running) // The watch begins with all there are.
+			clear(running) // The watch begins with all existing pods.
 			mu.Unlock()
 			for e := range in.ResultChan() {
 				if p, ok := e.Object.(*corev1.Pod); ok {
@@ -236,7 +237,7 @@ func (w *runners) fill(pool *steading.RunnerPool, peak func() []string) {
 	})
 }
 
-// onlyHistory is an error while there is more than history explains: records that are judged, with their Jobs.
+// onlyHistory returns an error while anything remains other than the history: finished records and their Jobs.
 func (w *runners) onlyHistory(ctx context.Context, pool *steading.RunnerPool) error {
 	records := &forgejov1.RunnerInstanceList{}
 	if err := suite.Admin.List(ctx, records, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelTenant: w.tenant}); err != nil {
@@ -264,10 +265,10 @@ func (w *runners) onlyHistory(ctx context.Context, pool *steading.RunnerPool) er
 	return w.inNamespace(ctx, known)
 }
 
-// nothing is an error while anything is left at all.
+// nothing returns an error while anything remains.
 func (w *runners) nothing(ctx context.Context) error { return w.inNamespace(ctx, nil) }
 
-// inNamespace is an error while there are credentials, or Jobs or pods but those of known runners.
+// inNamespace returns an error while there are credentials, or Jobs or pods other than those of the known runners.
 func (w *runners) inNamespace(ctx context.Context, known map[string]bool) error {
 	secrets, jobs, pods := &corev1.SecretList{}, &batchv1.JobList{}, &corev1.PodList{}
 	for _, l := range []client.ObjectList{secrets, jobs, pods} {

@@ -27,8 +27,8 @@ func TestServices(t *testing.T) { //nolint:tparallel // Other tests change the s
 	})
 }
 
-// servicesAreBackedUp while they run, cloned without a second migration, and restored in place: one of them, and all. Only the service
-// whose command is its first process restarts for the backup.
+// servicesAreBackedUp checks that running services are backed up, cloned without a second migration, and restored in place, both
+// individually and together. Only the service whose command is PID 1 restarts for the backup.
 func servicesAreBackedUp(t *testing.T) {
 	d := backups.Started(t, &suite)
 	s := newShop(t, "stacksaved", func(spec *steading.EnvironmentSpec) {
@@ -86,7 +86,8 @@ func servicesAreBackedUp(t *testing.T) {
 	}
 }
 
-// servicesRollBack when a migration fails, or a service runs out of memory. Idleness then stops them.
+// servicesRollBack checks that services are rolled back when a migration fails or a service runs out of memory, and are then stopped when
+// idle.
 func servicesRollBack(t *testing.T) {
 	s := newShop(t, "stackback")
 	s.await(steading.PowerRunning)
@@ -108,7 +109,7 @@ func servicesRollBack(t *testing.T) {
 	suite.WaitFor(t, s.e, "idle", stoppedAsIdle)
 }
 
-// servicesKeepHours stop outside their hours, and come back in order with their data when these begin.
+// servicesKeepHours checks that services stop outside their hours, and restart in order with their data when the hours begin.
 func servicesKeepHours(t *testing.T) {
 	s := newShop(t, "stackhours")
 	s.wantInOrder()
@@ -127,7 +128,7 @@ func servicesKeepHours(t *testing.T) {
 	s.wantInOrder()
 }
 
-// servicesBesideARuntime share a volume with it, and answer on its localhost.
+// servicesBesideARuntime checks that services share a volume with the runtime, and are reachable on its localhost.
 func servicesBesideARuntime(t *testing.T) {
 	suite.NewTenant(t, "stackdev", steading.TenantSpec{})
 	e, image := harness.Environment("stackdev", "dev"), pushDebian(t)
@@ -149,7 +150,7 @@ socket(S, 2, 1, 0); connect(S, pack("SnC4x8", 2, 3000, 127, 0, 0, 1)) or die $!;
 	}
 }
 
-// servicesTakeAnAgent that runs commands, writes files and reaches ports, each in the service that it names.
+// servicesTakeAnAgent checks that a coding agent can run commands, write files and reach ports, each in the service that it names.
 func servicesTakeAnAgent(t *testing.T) {
 	suite.NewTenant(t, "stacklent", steading.TenantSpec{Owners: []steading.Subject{{Kind: "User", Name: "lender"}}})
 	e, image := harness.Environment("stacklent", "shop"), pushDebian(t)
@@ -171,7 +172,7 @@ func servicesTakeAnAgent(t *testing.T) {
 	agent.Want(t, "get_address", in("shop", harness.Arguments{"service": "db", "port": 3000}), `"listening":false`)
 }
 
-// servicesServeTheClone without a runtime, and follow its ref.
+// servicesServeTheClone checks that services serve the repository's clone without a runtime, and follow its ref.
 func servicesServeTheClone(t *testing.T) {
 	suite.NewTenant(t, "stacksource", steading.TenantSpec{})
 	host := githost.Start(t, suite.Plane.Address())

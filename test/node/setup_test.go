@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testSetUp: the image's own command follows the steps, in their container. The home outlasts a stop, after which the pod needs no
-// init container unless a volume has been emptied.
+// testSetUp checks that the image's own command runs after the setup steps, in the same container. The home survives a stop, after which
+// the pod needs no init container unless a volume has been emptied.
 func testSetUp(t *testing.T) {
 	suite.NewTenant(t, "setup", steading.TenantSpec{})
 	// A stop that waited for the image's shell to be killed would outlast the test's timeout.

@@ -82,7 +82,7 @@ func newShop(t *testing.T, tenant string, edits ...func(*steading.EnvironmentSpe
 	return shop{t, e}
 }
 
-// await fails at once if a service does.
+// await waits for a power state, and fails immediately if a service fails.
 func (s shop) await(power steading.Power) {
 	s.t.Helper()
 	suite.WaitFor(s.t, s.e, string(power), func(e *steading.Environment) bool {
@@ -109,7 +109,7 @@ func (s shop) must(service string, command ...string) string {
 	return out
 }
 
-// wantPage asks the web server by its name.
+// wantPage requests the page from the web server, by its service name.
 func (s shop) wantPage(content string) {
 	s.t.Helper()
 	const get = `socket(S, 2, 1, 0); connect(S, pack("Sna4x8", 2, 3000, scalar gethostbyname("web"))) or die $!; syswrite(S, "GET / HTTP/1.0\r\n\r\n"); print +(<S>)[-1]`
@@ -143,7 +143,7 @@ func (s shop) wantInOrder() {
 	}
 }
 
-// servicesStartInOrder, also after a stop, which keeps their data and runs no migration again.
+// servicesStartInOrder checks that services start in order, also after a stop, which keeps their data and does not rerun the migration.
 func servicesStartInOrder(t *testing.T) {
 	s := newShop(t, "stack")
 	s.wantInOrder()

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestAStalledAPIServer freezes it for a minute. A restart would take as long as the machine likes.
+// TestAStalledAPIServer freezes the API server for a minute. The duration of a restart would be unpredictable.
 func TestAStalledAPIServer(t *testing.T) {
 	beginLong(t)
 	a := newAddress(t, behindTheLogin)

@@ -10,8 +10,9 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// TestStories live side by side, the longest first. On two cores the platform and its examples leave about 700m of CPU to request,
-// and an environment requests a quarter of its size, at most 250m. So a story removes a large environment, and keeps only a small one.
+// TestStories runs the end-to-end tests in parallel, the longest first. On two cores, the platform and its examples leave about 700m of CPU
+// for requests, and an environment requests a quarter of its size, at most 250m. A test must therefore delete a large environment, and keep
+// only a small one.
 func TestStories(t *testing.T) {
 	harness.Together(t, harness.Stories{
 		testTutorial, testFirstSteps, testNetworkPolicies, testFailuresAndRollback, testLoginAndWaking, testCodingAgent, testOwnersGetIn,
@@ -19,7 +20,7 @@ func TestStories(t *testing.T) {
 	})
 }
 
-// TestPowerUsedIsWithinTheTable judges the stories, so it follows them.
+// TestPowerUsedIsWithinTheTable checks the requests of the end-to-end tests, so it runs after them.
 func TestPowerUsedIsWithinTheTable(t *testing.T) { wantPowerWithinTheTable(t) }
 
 // wantPowerWithinTheTable expects that cluster/install alone allows all that our accounts have done. As packages they get more from
@@ -34,7 +35,8 @@ func wantPowerWithinTheTable(t *testing.T) {
 	}
 }
 
-// TestNobodyIsAdministrator with Crossplane, its RBAC manager and all else installed by charts and packages.
+// TestNobodyIsAdministrator checks that no account is an administrator when Crossplane, its RBAC manager and everything else are installed
+// from charts and packages.
 func TestNobodyIsAdministrator(t *testing.T) {
 	power.WantNoAdministrator(t, suite.Admin)
 	power.WantNoAdministratorUsed(t, power.Requests(t, suite.Plane.AuditLog()))

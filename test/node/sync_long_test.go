@@ -129,7 +129,7 @@ func TestSync(t *testing.T) {
 	p.run("down copy --volumes --yes")
 }
 
-// watch edits, breaks and mends the project while up --watch runs.
+// watch edits, breaks and fixes the project while up --watch runs.
 func (p syncedProject) watch() {
 	t, w := p.t, p.startWatch("")
 	w.prints("web | serving")

@@ -59,7 +59,7 @@ func TestAddresses(t *testing.T) {
 	harness.WantNothingOwned(t, suite.Plane.Config(), uid)
 }
 
-// withAPI adds a second server at /api, which answers with the address in its variable.
+// withAPI adds a second server at /api, which responds with the URL in its variable.
 func withAPI(e *steading.Environment) {
 	r := e.Spec.Runtime
 	r.Command[2] = "mkdir -p ~/second/api && echo $STEADING_URL >~/second/api/url && httpd -p 8081 -h ~/second\n" + r.Command[2]

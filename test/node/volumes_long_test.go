@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// TestIncidents deletes a stack's volumes, its namespace and its claim. Each time the data comes back, or its loss is named.
+// TestIncidents deletes a stack's volumes, its namespace and its claim. Each time, the data must be recovered or its loss reported.
 func TestIncidents(t *testing.T) {
 	beginLong(t)
 	const tenant = "mishap"

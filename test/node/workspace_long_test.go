@@ -30,7 +30,7 @@ func TestWorkspaces(t *testing.T) { //nolint:tparallel // Other tests change the
 	})
 }
 
-// ordinaryImages live at the same time in the tenant own.
+// ordinaryImages runs its environments concurrently in the tenant "own".
 func ordinaryImages(t *testing.T) {
 	suite.NewTenant(t, "own", steading.TenantSpec{})
 	for name, test := range map[string]func(*testing.T, *steading.Environment){
@@ -44,7 +44,8 @@ func ordinaryImages(t *testing.T) {
 	}
 }
 
-// changesSpareTheWork: new variables wait until nobody works, and another ref leaves a clone with changes alone.
+// changesSpareTheWork checks that new variables are applied only when the environment is not in use, and that changing the ref does not
+// touch a clone with local changes.
 func changesSpareTheWork(t *testing.T, e *steading.Environment) {
 	s := newSite(t, e, githost.Token)
 	suite.WaitFor(t, e, "ready", harness.Ready)

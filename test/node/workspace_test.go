@@ -47,7 +47,7 @@ func testCodeAndSecret(t *testing.T) {
 	wantPage(t, e, "hello 1000 two")
 }
 
-// A site is what a web server's environment is made of.
+// A site holds the inputs of a web server's environment.
 type site struct {
 	// dir is the repository, and first its first commit.
 	dir, first     string
@@ -64,7 +64,7 @@ func newSite(t *testing.T, e *steading.Environment, password string) site {
 		git:       &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: e.Namespace, Name: "git"}, StringData: map[string]string{"password": password, "ca.crt": host.CA}},
 	}
 	r := e.Spec.Runtime
-	// The pod then shares its processes, and the clone has to report although it is not the first.
+	// The pod then shares its process namespace, and the clone must report although it is not PID 1.
 	r.Command, r.Args, r.Init = nil, r.Command, new(true)
 	r.WorkingDir, r.EnvFrom = "/srv/shop", []steading.VariablesFrom{{Kind: "Secret", Name: "shop"}}
 	r.Home = &steading.HomeVolume{Path: "/srv", Size: new(resource.MustParse("3Gi"))}
@@ -73,7 +73,7 @@ func newSite(t *testing.T, e *steading.Environment, password string) site {
 	return s
 }
 
-// wantPage asks port 80 of the Service, where the environment's route leads.
+// wantPage requests the page from port 80 of the Service, which the environment's route points to.
 func wantPage(t *testing.T, e *steading.Environment, want string) {
 	t.Helper()
 	s := harness.Get(t, &suite, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: e.Status.Namespace, Name: "own-web"}})

@@ -42,13 +42,14 @@ const (
 	developers = "login:" + gitea.Organization + ":developers"
 )
 
-// A company has Gitea as its provider, and an API server that knows nothing of it. Ada is in the team that the tenant wonka names.
+// A company has Gitea as its identity provider, and an API server that is not configured for it. Ada is in the team that the tenant wonka
+// names.
 type company struct {
 	*gated
 	login *joining.Login
 	gitea *gitea.Server
 	ada   harness.PluginUser
-	// address is that of her environment.
+	// address is the URL of Ada's environment.
 	address string
 }
 
@@ -95,7 +96,7 @@ func newCompany(t *testing.T) *company {
 	t.Cleanup(func() {
 		check(t, suite.Admin.DeleteAllOf(context.WithoutCancel(t.Context()), &steading.Environment{}, client.InNamespace("tenant-wonka")))
 	})
-	c.login.Options.Session = 5 * time.Minute // Below a token's life, so that each renewal asks Gitea.
+	c.login.Options.Session = 5 * time.Minute // Shorter than a token's lifetime, so that each renewal queries Gitea.
 	c.login.Start(t)
 	c.Allow(t, c.login.URL)
 	c.Allow(t, c.gitea.URL)
@@ -222,7 +223,7 @@ func (c *company) disabled(t *testing.T) {
 	c.ada.Want(t, "whoami", 0, ada)
 }
 
-// left ends her access while her token and her browser's session are still valid.
+// left revokes Ada's access while her token and her browser session are still valid.
 func (c *company) left(t *testing.T) {
 	harness.Change(t, suite, c.tenant, func(x *steading.Tenant) { x.Spec.Members = nil })
 	harness.Eventually(t, "the API server and the gate refuse her", func(context.Context) error {

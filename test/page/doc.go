@@ -1,2 +1,3 @@
-// Package page has the stories of kubectl steading ui and of the login, in Chromium: make test-page. They need root on Debian 12.
+// Package page contains the end-to-end tests of kubectl steading ui and of the login service, in Chromium: make test-page. They need root
+// on Debian 12.
 package page

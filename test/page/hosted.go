@@ -25,7 +25,7 @@ const (
 	shopPage = "environments/stark/shop"
 )
 
-// A team uses the page at the login's address. Mia has the environment shop in the tenant stark.
+// A team uses the web UI at the login service's URL. Mia has the environment shop in the tenant stark.
 type team struct {
 	visit
 	login  *joining.Login
@@ -126,7 +126,8 @@ func (s *team) member(t *testing.T) {
 	s.look(t, "member-shop")
 }
 
-// neighbour is served on a host beside the login's, as environments are. Browsers send the login's cookie with its requests.
+// neighbour is served on a sibling host of the login service, as environments are. Browsers send the login service's cookie with its
+// requests.
 func (s *team) neighbour(t *testing.T) {
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html")

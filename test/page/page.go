@@ -133,7 +133,7 @@ func (v visit) updates(t *testing.T) {
 	v.See(t, "h1", "staging does not exist")
 }
 
-// text arrives first in the stream, and then in a whole page.
+// text checks how text with markup is displayed, first when it arrives in the stream, and then in a full page.
 func (v visit) text(t *testing.T) {
 	const markup = `"><i id=injected>x</i><script>injected=1</script>`
 	v.open(t, "environments/globex/web")

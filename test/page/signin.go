@@ -40,7 +40,7 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// gated is a platform with a gate, a login and an OIDC provider. Jane's group owns the tenant umbrella, and Joe owns hooli.
+// gated is a platform with a gate, a login service and an OIDC provider. Jane's group owns the tenant umbrella, and Joe owns hooli.
 type gated struct {
 	*browser.Browser
 	tenant        *steading.Tenant
@@ -125,7 +125,7 @@ func sleeping(name string) *steading.Environment {
 	return e
 }
 
-// startProxy runs a gate with the rights of its ServiceAccount. Simulated pods have no network, so all backends lead to the app.
+// startProxy runs a gate with the permissions of its ServiceAccount. Simulated pods have no network, so all backends point to the app.
 func (g *gated) startProxy(t *testing.T, app string, ready func()) string {
 	t.Helper()
 	config, err := suite.Plane.ConfigFor("system:serviceaccount:" + names.GateNamespace + ":" + names.Gate)
@@ -145,7 +145,7 @@ func (g *gated) startProxy(t *testing.T, app string, ready func()) string {
 	return l.Addr().String()
 }
 
-// startLogin runs the image's program, and returns its URL.
+// startLogin runs the login service's binary from the image, and returns its URL.
 func (g *gated) startLogin(t *testing.T) string {
 	t.Helper()
 	program, err := build.Options{}.Binary(t.Context(), "github.com/steading-dev/steading/package/images/gate")
@@ -323,7 +323,7 @@ func (g *gated) crowd(t *testing.T) {
 	}
 }
 
-// neighbour is a page of the preview's site, as every environment is in a real zone. The browser sends the cookie with its form.
+// neighbour is a page on the same site as the preview, as every environment is in a real zone. The browser sends the cookie with its form.
 func (g *gated) neighbour(t *testing.T) {
 	page := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		_, _ = fmt.Fprintf(w, `<html><form method="post" action="%s/delete"></form>`, g.preview.Status.URL)

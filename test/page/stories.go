@@ -6,7 +6,7 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Exclusive are the stories that need the platform to themselves.
+// Exclusive lists the end-to-end tests that need exclusive use of the platform.
 var Exclusive = harness.Stories{
 	testPage,
 	testSignIn,
@@ -14,7 +14,7 @@ var Exclusive = harness.Stories{
 	testAColleagueGetsIn,
 }
 
-// LongExclusive are the rarer stories that need the platform to themselves.
+// LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
 	testThePageOutlivesTheAPIServer,
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A visit is a browser and the address of one user's page.
+// A visit is a browser and the URL of one user's web UI.
 type visit struct {
 	*browser.Browser
 	user    harness.PluginUser

@@ -8,12 +8,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// LabelContextOwner is on what binds the account by whose token a tenant has a cluster of its own registered. It is the
-// tenant's, who may do there what it likes, and none of the platform's.
+// LabelContextOwner marks the binding of the account whose token registers a tenant's own cluster. That account belongs to the tenant, who
+// may do anything there, and not to the platform.
 const LabelContextOwner = "steading.test/context-owner"
 
-// WantNoAdministrator expects nothing on a cluster to be bound to cluster-admin but the group of those who are anyway and the
-// owners of contexts, and no account outside of Kubernetes itself to have all verbs on everything.
+// WantNoAdministrator expects that nothing on a cluster is bound to cluster-admin, except the built-in administrators' group and the owners
+// of contexts. It also expects that no account outside Kubernetes itself has all verbs on all resources.
 func WantNoAdministrator(t *testing.T, c client.Client) {
 	t.Helper()
 	p := powerOn(t, c)
@@ -29,7 +29,7 @@ func WantNoAdministrator(t *testing.T, c client.Client) {
 	}
 }
 
-// WantNoAdministratorUsed expects no request to have been allowed as the administrator's, not even one of Crossplane.
+// WantNoAdministratorUsed expects that no request was authorized with administrator permissions, not even one from Crossplane.
 func WantNoAdministratorUsed(t *testing.T, all []Request) {
 	t.Helper()
 	ofCrossplane := 0
@@ -46,7 +46,7 @@ func WantNoAdministratorUsed(t *testing.T, all []Request) {
 	}
 }
 
-// planePower is who has which role on a plane.
+// planePower holds the role bindings of a cluster.
 type planePower struct {
 	bindings  []planeBinding
 	unlimited map[string]bool // roles with all verbs on everything

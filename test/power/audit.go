@@ -1,4 +1,4 @@
-// Package power judges what ServiceAccounts asked API servers for, as their audit logs tell, by the table of what they may.
+// Package power checks the requests of ServiceAccounts, as recorded in the API servers' audit logs, against the permissions table.
 package power
 
 import (
@@ -19,7 +19,7 @@ type Request struct {
 	User       struct {
 		Username string `json:"username"`
 	} `json:"user"`
-	// ImpersonatedUser is whose rights the request used, if they were not the user's own.
+	// ImpersonatedUser is the user whose permissions the request used, if they were not the sender's own.
 	ImpersonatedUser struct {
 		Username string `json:"username"`
 	} `json:"impersonatedUser"`
@@ -60,7 +60,7 @@ func Requests(t *testing.T, path string) []Request {
 	return all
 }
 
-// Account is namespace and name of whose rights a request used.
+// Account returns the namespace and name of the ServiceAccount whose permissions a request used.
 func (r Request) Account() (namespace, name string) {
 	user := cmp.Or(r.ImpersonatedUser.Username, r.User.Username)
 	parts := strings.Split(user, ":")
@@ -80,13 +80,13 @@ func (r Request) Kind() string {
 
 var discoveryPath = regexp.MustCompile(`^/(apis?|openapi|version|healthz|livez|readyz)([/?]|$)`)
 
-// isDiscovery reports whether a request is for a path that system:discovery opens to all. The path decides, since a restarted API
-// server refuses these too until it has read its roles.
+// isDiscovery reports whether a request is for a path that system:discovery opens to all. It checks the path, because a restarted API
+// server rejects these requests too until it has read its roles.
 func (r Request) isDiscovery() bool {
 	return r.ObjectRef.Resource == "" && discoveryPath.MatchString(r.RequestURI)
 }
 
-// AllowedBy a role, by kind and name like in the table; "" if it was forbidden.
+// AllowedBy returns the role that allowed the request, by kind and name as in the table, or "" if the request was forbidden.
 func (r Request) AllowedBy() string {
 	m := grant.FindStringSubmatch(r.Annotations["authorization.k8s.io/reason"])
 	if m == nil || r.Annotations["authorization.k8s.io/decision"] != "allow" {
@@ -94,7 +94,7 @@ func (r Request) AllowedBy() string {
 	}
 	binding, kind, name := m[1], m[2], m[3]
 	if kind == "Role" {
-		// A RoleBinding is told as name/namespace.
+		// A RoleBinding is logged as name/namespace.
 		_, namespace, _ := strings.Cut(binding, "/")
 		return "Role " + namespace + "/" + name
 	}
@@ -103,13 +103,13 @@ func (r Request) AllowedBy() string {
 
 var grant = regexp.MustCompile(`allowed by (?:Cluster)?RoleBinding "([^"]+)" of (ClusterRole|Role) "([^"]+)"`)
 
-// LentRole begins the name of a ClusterRole that a test gives to an account, to show what nothing but RBAC refuses.
+// LentRole is the name prefix of a ClusterRole that a test grants to an account, to show which requests only RBAC rejects.
 const LentRole = "lent-by-a-test-"
 
-// anybody has these roles: what they give tells nobody anything.
+// anybody lists the roles that every user has. They reveal nothing sensitive.
 var anybody = []string{"ClusterRole system:discovery", "ClusterRole system:basic-user", "ClusterRole system:public-info-viewer"}
 
-// Covers reports whether a row is about what a request asks for, wherever it holds.
+// Covers reports whether a row applies to a request, regardless of the namespace.
 func (r Row) Covers(q Request) bool {
 	return r.Group == q.ObjectRef.APIGroup && (r.Resource == q.Kind() || r.Resource == "*") &&
 		(len(r.Names) == 0 || slices.Contains(r.Names, q.ObjectRef.Name)) && slices.Contains(r.All(), q.Verb)

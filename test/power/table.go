@@ -13,22 +13,22 @@ import (
 
 // A Row of the table.
 type Row struct {
-	// Account that has the power.
+	// Account is the ServiceAccount that has the permission.
 	Account string `json:"account"`
-	// Role that gives it, and where it is bound.
+	// Role is the role that grants the permission, and In is where it is bound.
 	Role string `json:"role"`
 	In   string `json:"in"`
-	// Group, Resource with its subresource, and Names of the objects, if they are said.
+	// Group, Resource with its subresource, and Names of the objects, if the rule specifies any.
 	Group    string   `json:"group"`
 	Resource string   `json:"resource"`
 	Names    []string `json:"names,omitempty"`
-	// Verbs that every life uses.
+	// Verbs are the verbs that every lifecycle uses.
 	Verbs []string `json:"verbs,omitempty"`
-	// Rare are verbs that not every life uses.
+	// Rare are the verbs that not every lifecycle uses.
 	Rare []Rare `json:"rare,omitempty"`
 }
 
-// Rare is a use of power that not every life has.
+// Rare is a use of a permission that not every lifecycle includes.
 type Rare struct {
 	Verbs  []string `json:"verbs"`
 	Reason string   `json:"reason"`
@@ -36,19 +36,19 @@ type Rare struct {
 	Tests string `json:"tests"`
 }
 
-// ID of a row: all but its verbs.
+// ID identifies a row by all fields except its verbs.
 func (r Row) ID() string {
 	return strings.Join([]string{r.Account, r.Role, r.In, r.Group, r.Resource, strings.Join(r.Names, ",")}, " | ")
 }
 
-// Holds reports whether the row holds in a namespace, as far as its name tells.
+// Holds reports whether the row applies in a namespace, judging by the namespace's name.
 func (r Row) Holds(namespace string) bool {
 	_, ofTenant := names.TenantOf(namespace)
 	return r.In == Everywhere || r.In == "namespace "+namespace || ofTenant && strings.HasPrefix(r.In, OfTenants) ||
 		strings.HasSuffix(namespace, "-jobs") && strings.HasPrefix(r.In, forRunners)
 }
 
-// All verbs of a row, rare ones too.
+// All returns all verbs of a row, including the rare ones.
 func (r Row) All() []string {
 	vs := slices.Clone(r.Verbs)
 	for _, x := range r.Rare {
@@ -64,7 +64,7 @@ func OwedBy(table []Row, folder string) []Row {
 	for _, r := range table {
 		for _, x := range r.Rare {
 			if x.Tests == folder {
-				// The API server asks for the verb bind within the request that makes a binding, and logs nothing of it.
+				// The API server checks the verb bind within the request that creates a binding, and does not log that check.
 				r.Verbs = slices.DeleteFunc(slices.Clone(x.Verbs), func(v string) bool { return v == "bind" })
 				owed = append(owed, r)
 			}
@@ -76,16 +76,16 @@ func OwedBy(table []Row, folder string) []Row {
 // TableFile is the table's path from a folder in test.
 const TableFile = "../security/testdata/power.yaml"
 
-// Everywhere is where a ClusterRoleBinding holds.
+// Everywhere is the scope of a ClusterRoleBinding.
 const Everywhere = "all namespaces"
 
-// OfTenants is how it begins to be said where roles hold that the provider binds in tenants' namespaces.
+// OfTenants is the prefix of the scope of the roles that the provider binds in tenants' namespaces.
 const OfTenants = "namespaces of tenants, "
 
-// forRunners begins the same for pools' job namespaces. Tests give those names that end in -jobs.
+// forRunners is the corresponding prefix for pools' job namespaces. In tests, their names end in -jobs.
 const forRunners = "namespaces for runners, "
 
-// ReadTable reads what is checked in.
+// ReadTable reads the checked-in table.
 func ReadTable(t *testing.T, file string) []Row {
 	t.Helper()
 	b, err := os.ReadFile(file) //nolint:gosec // What the caller names.

@@ -21,8 +21,8 @@ func (u Used) Add(r Row, verb string) {
 	u[r.ID()][verb] = true
 }
 
-// Judge the requests of our accounts, and of the deployers of namespaces that are ours to judge: each has to be within a row. It
-// returns how many there are.
+// Judge checks that a row allows each request of our accounts, and of the deployers in the namespaces that ours selects. It returns the
+// number of those requests.
 func (u Used) Judge(t *testing.T, table []Row, accounts []string, ours func(namespace string) bool, all []Request) int {
 	t.Helper()
 	judged, beyond := 0, map[string]int{}
@@ -50,16 +50,16 @@ func (u Used) within(table []Row, q Request) bool {
 	}
 	_, account := q.Account()
 	role := q.AllowedBy()
-	// A chart may ask for anything, as long as it is refused.
+	// A chart may request anything, as long as the request is denied.
 	within := slices.Contains(anybody, role) || account == names.Deployer && (role == "" || strings.HasPrefix(role, "ClusterRole "+LentRole))
 	for _, r := range table {
 		if r.Account != account || !r.Covers(q) {
 			continue
 		}
-		// The API server names the first role that allows it. The others would do as well: of a package's account some are
-		// Crossplane's.
+		// The API server logs only the first role that allows the request. The other roles would allow it too: some roles of a package's
+		// account are Crossplane's.
 		holds := r.Role == role || r.Holds(q.ObjectRef.Namespace)
-		// The API server may know of a binding a moment after the provider has made it, and forbid what it gives until then.
+		// The API server may see a binding shortly after the provider has created it, and deny the request until then.
 		within = within || holds || role == ""
 		if !holds {
 			continue
@@ -69,13 +69,13 @@ func (u Used) within(table []Row, q Request) bool {
 			u.Add(r, "list") // An informer falls back to it where the API server cannot stream a list.
 		}
 		if q.Verb == "patch" && q.ResponseStatus.Code == http.StatusCreated {
-			u.Add(r, "create") // The API server asks for it within a server-side apply.
+			u.Add(r, "create") // The API server checks this verb within a server-side apply.
 		}
 	}
 	return within
 }
 
-// Want every verb of the table to have been used, but for the rare ones.
+// Want expects every verb of the table to have been used, except the rare ones.
 func (u Used) Want(t *testing.T, table []Row) {
 	t.Helper()
 	for _, verb := range u.Unused(table) {

@@ -31,7 +31,7 @@ func TestOnlyPinnedHostKeysAreTrusted(t *testing.T) {
 	for _, o.HostKeys = range [][]string{nil, {another}} {
 		refused(t, connect(t, o).Ping(t.Context()), engine.ErrHostKey, host.HostKey)
 	}
-	// Either of the machine's keys will do alone: golang/go#29286.
+	// Either of the machine's keys is sufficient on its own: golang/go#29286.
 	o.HostKeys = []string{shell(t, "cat /run/keys/other.pub")}
 	must(t, connect(t, o).Ping(t.Context()))
 }

@@ -22,7 +22,7 @@ import (
 
 var (
 	host *hosts.Systemd
-	// root is somebody who is logged in to the machine.
+	// root is an SSH client that is logged in to the machine as root.
 	root     *ssh.Client
 	registry *local.Registry
 	// programs is the folder with the shim and the guest.

@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// runner has a RunnerPool run a job on the machine.
+// runner runs a job of a RunnerPool on the machine.
 func runner(t *testing.T) {
 	const tenant, jobs = "builds", "builds-ci"
 	server := forgejo.New(forgejo.Options{})
@@ -84,8 +84,8 @@ func runner(t *testing.T) {
 	suite.WantGone(t, pool)
 }
 
-// serveOnBothMachines serves at one address for the provider and for workloads. The emulated machine has no way out, so a route gives
-// it that address too, and its sshd passes the connections on.
+// serveOnBothMachines serves at one address for both the provider and workloads. The emulated machine has no outbound network, so a route
+// gives it that address too, and its sshd forwards the connections.
 func serveOnBothMachines(t *testing.T, handler http.Handler) *net.TCPAddr {
 	t.Helper()
 	addresses, err := net.InterfaceAddrs()

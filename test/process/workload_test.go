@@ -76,7 +76,7 @@ func TestAWorkloadHasItsOwnProcessesFilesAndNetwork(t *testing.T) {
 	refused(t, node.CopyTo(t.Context(), w.id, engine.File{Path: "/etc/hosts"}, nil), engine.ErrInvalid)
 	w.write("/made/file", "kept")
 
-	// The machine's sshd listens on all its addresses. One that it gets only now stands for another machine.
+	// The machine's sshd listens on all its IP addresses. A newly added one simulates another machine.
 	shell(t, "busybox ip address add 10.0.2.16/32 dev lo")
 	for address, want := range map[string]string{
 		"10.0.2.16": "SSH-2.0", "10.0.2.15": "Permission denied", "127.0.0.1": "can't connect",
@@ -86,7 +86,7 @@ func TestAWorkloadHasItsOwnProcessesFilesAndNetwork(t *testing.T) {
 		must(t, errOf(node.Exec(t.Context(), w.id, engine.Command{Args: []string{"busybox", "nc", address, "22"}}, engine.Streams{Stdout: out, Stderr: out})))
 		contains(t, out.String(), want)
 	}
-	// This link-local address exists only in the emulated machine, and stands for a metadata service.
+	// This link-local IP address exists only in the emulated machine, and simulates a metadata service.
 	const standIn = "169.254.77.7"
 	contains(t, shell(t, "busybox ip address add "+standIn+"/32 dev lo; busybox nc "+standIn+" 22"), "SSH-2.0")
 	code, err := node.Exec(t.Context(), w.id, engine.Command{Args: []string{"busybox", "nc", "-w", "3", standIn, "22"}}, engine.Streams{})

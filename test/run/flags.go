@@ -7,12 +7,12 @@ import (
 	"strings"
 )
 
-// flags are the user's flags of go test, as far as they matter here.
+// flags holds the user's go test flags that are relevant here.
 type flags struct {
 	run, skip string
 	// cores is how many packages are tested at a time.
 	cores int
-	// verbose prints all that tests say, and json prints it as Go's events.
+	// verbose prints all test output, and json prints it as Go's test events.
 	verbose, json bool
 	// ownBuild is true if a flag changes how packages are compiled.
 	ownBuild bool
@@ -38,12 +38,12 @@ func parseFlags(args []string) flags {
 			f.skip = value
 			continue
 		case "p":
-			n, _ := strconv.Atoi(value) // The go command refuses what is no number.
+			n, _ := strconv.Atoi(value) // The go command rejects an invalid number.
 			f.cores = max(n, 1)
 		case "v":
 			f.verbose = value != "false"
 		case "bench", "list", "fuzz":
-			f.verbose = true // Their output is what they are for.
+			f.verbose = true // These flags are used for their output.
 		case "json":
 			f.json = true
 		case "race", "gcflags", "tags":
@@ -54,7 +54,7 @@ func parseFlags(args []string) flags {
 	return f
 }
 
-// arguments of the go command for a suite. The user's flags come last, and so they win.
+// arguments returns the go command's arguments for a suite. The user's flags come last, and so take precedence.
 func (f flags) arguments(s suite) []string {
 	args := []string{
 		"test", "-json", "-trimpath", "-timeout=1h", "-tags=" + s.tags,
@@ -78,7 +78,7 @@ func (f flags) arguments(s suite) []string {
 // toolexec lets the compiler and the linker collect garbage less often. Their output is the same, and tests do not inherit it.
 const toolexec = "-toolexec=env GOGC=400 GOMEMLIMIT=2GiB"
 
-// withStories lets a pattern for top-level tests match stories too, which are subtests.
+// withStories extends a pattern for top-level tests to match end-to-end tests too, which are subtests.
 func withStories(pattern string) string {
 	if pattern == "" || strings.Contains(pattern, "/") {
 		return pattern

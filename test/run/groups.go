@@ -15,9 +15,9 @@ type suite struct {
 	// dirs of the packages, from the module's root.
 	dirs []string
 	tags string
-	// cached lets Go repeat an earlier pass.
+	// cached lets Go reuse a cached passing result.
 	cached bool
-	// library, if set, is the only one whose stories run.
+	// library, if set, is the only package whose end-to-end tests run.
 	library string
 	// skip is a pattern for go test -skip. It leaves -run to the user.
 	skip string
@@ -47,7 +47,7 @@ var (
 	git       = suite{name: "git", dirs: []string{"agent/clone", "agent/session"}, tags: "node"}
 )
 
-// groups have their longest suite first, so that the short ones fill the cores at the end.
+// groups list their longest suite first, so that the short ones fill the cores at the end.
 var groups = map[string]group{
 	"unit":    {unit: true},
 	"test":    {unit: true, suites: []suite{shared}},
@@ -84,7 +84,7 @@ func (m module) suites(name string, only *regexp.Regexp) ([]suite, error) {
 	return chosen, nil
 }
 
-// unitSuites are two, because -count=1 holds for all packages of a call.
+// unitSuites returns a cached and an uncached suite, because -count=1 applies to all packages of a call.
 func (m module) unitSuites(others []suite) []suite {
 	cached, fresh := suite{name: "unit", cached: true}, suite{name: "unit with programs"}
 	others = slices.Concat(others, []suite{shared, exclusive, argocd})
@@ -101,7 +101,7 @@ func (m module) unitSuites(others []suite) []suite {
 	return []suite{cached, fresh}
 }
 
-// narrow keeps the packages whose folders match, and the stories whose libraries do.
+// narrow keeps the packages whose directories match, and the end-to-end tests whose packages match.
 func (s suite) narrow(only *regexp.Regexp) suite {
 	if !s.hasStories() {
 		s.dirs = slices.DeleteFunc(slices.Clone(s.dirs), func(dir string) bool { return !only.MatchString(dir) })
@@ -127,7 +127,7 @@ func (s suite) narrow(only *regexp.Regexp) suite {
 	return s
 }
 
-// storiesTest has a subtest LIBRARY.Name for each story, where test/LIBRARY is the story's folder.
+// storiesTest has a subtest LIBRARY.Name for each end-to-end test, where test/LIBRARY is the test's directory.
 const storiesTest = "TestStories"
 
 func (s suite) hasStories() bool {

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// A part of the long tests has a verdict of its own. It runs tests, or a target of make.
+// A part is a subset of the long tests with its own result. It runs tests, or a make target.
 type part struct {
 	name   string
 	tests  []selection
@@ -19,7 +19,7 @@ type selection struct {
 	dir string
 	// match is a regular expression for the names of the tests. Empty selects all.
 	match string
-	// flag turns the tests of CI into other tests. With a flag, those are selected in place of the long ones.
+	// flag is a test flag that changes what the CI tests do. If it is set, those tests are selected instead of the long ones.
 	flag string
 }
 

@@ -3,8 +3,8 @@
 //	go run ./test/run [-only REGEXP] [-part NAME] GROUP [flags of go test]
 //	go run ./test/run parts
 //
-// It calls go test for each suite of the group, keeps every core busy, and sums the results up. groups.go has the groups, and
-// parts.go the parts of the group long.
+// It calls go test for each suite of the group, keeps every core busy, and summarizes the results. groups.go defines the groups, and
+// parts.go defines the parts of the group long.
 package main
 
 import (

@@ -30,7 +30,7 @@ func readModule(ctx context.Context, goCommand string) (module, error) {
 // A pkg is a folder's package with certain tags.
 type pkg struct{ *build.Package }
 
-// load returns what can be read of a package. If it is broken, go test says why.
+// load returns as much of a package as can be read. If the package is broken, go test reports why.
 func load(dir, tags string) pkg {
 	c := build.Default
 	c.BuildTags = strings.Split(tags, ",")
@@ -41,9 +41,8 @@ func load(dir, tags string) pkg {
 func (p pkg) testFiles() []string   { return slices.Concat(p.TestGoFiles, p.XTestGoFiles) }
 func (p pkg) testImports() []string { return slices.Concat(p.TestImports, p.XTestImports) }
 
-// startsPrograms tells whether the tests may build or start a program, whose inputs Go's test cache does not see. They may if they
-// import os/exec, or reach it through the code that builds and tests Steading. Steading itself starts only programs of the system,
-// or its own binary.
+// startsPrograms reports whether the tests may build or start a binary, whose inputs Go's test cache does not track. They may if they
+// import os/exec, directly or through the code that builds and tests Steading. Steading itself starts only system binaries or its own.
 func (p pkg) startsPrograms() bool {
 	if slices.Contains(p.testImports(), "os/exec") {
 		return true
@@ -76,7 +75,7 @@ func ours(imports []string) []string {
 	return dirs
 }
 
-// libraries are the folders of the imported packages that have stories.
+// libraries returns the directories of the imported packages that contain end-to-end tests.
 func (p pkg) libraries() []string {
 	return slices.DeleteFunc(ours(p.testImports()), func(dir string) bool {
 		library := load(dir, "node")

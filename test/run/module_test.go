@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// enter makes a module of the files, and the working directory. In them, OURS stands for the module's path.
+// enter creates a module from the files, and makes it the working directory. In the files, OURS is replaced with the module's path.
 func enter(t *testing.T, files map[string]string) module {
 	t.Helper()
 	t.Chdir(t.TempDir())

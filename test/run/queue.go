@@ -2,9 +2,9 @@ package main
 
 import "sync"
 
-// sideBySide starts the suites in their order, each as soon as fewer packages are unfinished than there are cores. So the first
-// platform begins beside the last unit test, and there is at most one platform for each core: with more, their API servers answer
-// too late for leases and handshakes. run calls finished for each package that ends before its suite does.
+// sideBySide starts the suites in order, each as soon as there are fewer unfinished packages than cores. The first platform therefore
+// starts alongside the last unit test, and there is at most one platform per core. With more, their API servers respond too late for leases
+// and handshakes. run calls finished for each package that ends before its suite does.
 func sideBySide(suites []suite, cores int, run func(s suite, finished func())) {
 	var running sync.WaitGroup
 	changed := sync.NewCond(&sync.Mutex{})

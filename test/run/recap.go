@@ -9,7 +9,7 @@ import (
 // A recap has the last lines of the first tests that failed.
 const recapTests, recapLines, recapWidth = 5, 6, 400
 
-// recaps repeat why packages failed, for the end of a run: their whole output is by then far up, between that of others.
+// recaps repeats why packages failed, for the end of a run. By then their full output is far above, mixed with that of other packages.
 func recaps(outcomes []outcome) string {
 	var b strings.Builder
 	for _, o := range outcomes {
@@ -27,7 +27,7 @@ func (res *result) recap() string {
 	fmt.Fprintf(&b, "Why %s failed:\n", res.name)
 	told := 0
 	for _, v := range res.verdicts {
-		// A parent that fails only by its subtests has said nothing.
+		// A parent that fails only through its subtests has no output.
 		if lines := res.lastLines(v.Test); v.Action == "fail" && lines != "" && told < recapTests {
 			fmt.Fprintf(&b, "--- FAIL: %s\n%s", v.Test, lines)
 			told++

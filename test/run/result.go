@@ -49,9 +49,9 @@ type result struct {
 	name   string
 	took   time.Duration
 	cached bool
-	// said is the output of the package, and of the tests that have not passed.
+	// said is the output of the package, and of the tests that did not pass.
 	said []event
-	// verdicts of the tests are in the order of their ends, so subtests come before their parents.
+	// verdicts holds the tests' results in order of completion, so subtests come before their parents.
 	verdicts []event
 }
 
@@ -94,7 +94,7 @@ func (res *result) output() string {
 	return b.String()
 }
 
-// explanation is the output that says why tests failed or were skipped, and their coverage if it was asked for.
+// explanation returns the output that explains why tests failed or were skipped, and their coverage if it was requested.
 func (res *result) explanation() string {
 	if res.failed > 0 || len(res.verdicts) == 0 {
 		return res.output()

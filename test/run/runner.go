@@ -29,11 +29,11 @@ type runner struct {
 type outcome struct {
 	suite
 	results []*result
-	// processor is the time of the processes that were waited for. Containers are not among them.
+	// processor is the CPU time of the processes that were waited for. It excludes containers.
 	wall, processor time.Duration
 }
 
-// run ends with the summary. Tests that fail are no error: see the counts.
+// run runs the suites and prints the summary. Failing tests are reported in the counts, and are not an error.
 func (r *runner) run(ctx context.Context, suites []suite) (counts, error) {
 	began := time.Now()
 	r.compile(ctx, suites)
@@ -56,7 +56,7 @@ func (r *runner) run(ctx context.Context, suites []suite) (counts, error) {
 	return total(r.outcomes...), nil
 }
 
-// compile what the suites share once. Two go commands that run side by side would both compile it.
+// compile builds the suites' shared packages once. Two concurrent go commands would both compile them.
 func (r *runner) compile(ctx context.Context, suites []suite) {
 	if len(suites) < 2 || r.flags.ownBuild {
 		return
@@ -70,7 +70,7 @@ func (r *runner) compile(ctx context.Context, suites []suite) {
 	}
 	for tags, packages := range byTags {
 		args := slices.Concat([]string{"list", "-e", "-trimpath", "-export", "-test", "-tags=" + tags, toolexec}, packages)
-		_ = command(ctx, r.goCommand, args...).Run() // A package that does not compile says so in its suite.
+		_ = command(ctx, r.goCommand, args...).Run() // Compile errors are reported by the package's suite.
 	}
 }
 
@@ -169,7 +169,7 @@ func (r *runner) printf(format string, args ...any) {
 	_, _ = fmt.Fprintf(r.out, format, args...)
 }
 
-// command ends with its whole process group, because the go command does not pass signals on to a test.
+// command returns a command that is terminated with its whole process group, because the go command does not forward signals to a test.
 func command(ctx context.Context, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, name, args...) //nolint:gosec // The user's own flags.
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}

@@ -11,10 +11,10 @@ import (
 	"time"
 )
 
-// slowestTests is how many the summary names at most. It names none that took less than a second.
+// slowestTests is the maximum number of tests that the summary lists. It lists none that took less than a second.
 const slowestTests = 20
 
-// summary says where the time went and what failed. Its last line has the counts, which scripts read.
+// summary reports where the time was spent and what failed. Its last line has the counts, which scripts read.
 func summary(outcomes []outcome, took time.Duration) string {
 	var b strings.Builder
 	if slow := slowest(outcomes); len(slow) > 0 {
@@ -58,7 +58,7 @@ func total(outcomes ...outcome) counts {
 	return c
 }
 
-// slowest returns the verdicts of tests and of their direct subtests, such as stories, that ran in this run.
+// slowest returns the results of the tests and their direct subtests, such as end-to-end tests, that ran in this run.
 func slowest(outcomes []outcome) []event {
 	var all []event
 	for _, o := range outcomes {

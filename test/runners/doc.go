@@ -1,3 +1,3 @@
-// Package runners has the stories of runner pools. provider-forgejo works for a fake of Forgejo in the test's own process. Package
-// runnernode plays the pods of Jobs, and package kubevirt plays machines, after KubeVirt's own definitions.
+// Package runners contains the end-to-end tests of runner pools. provider-forgejo connects to a fake Forgejo in the test's own process.
+// Package runnernode simulates the pods of Jobs, and package kubevirt simulates machines, using KubeVirt's own CRDs.
 package runners

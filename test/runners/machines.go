@@ -22,13 +22,13 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A cloud is KubeVirt on the platform, and a client that knows its kinds.
+// A cloud is KubeVirt on the platform, and a client whose scheme has its kinds.
 type cloud struct {
 	*kubevirt.KubeVirt
 	admin client.Client
 }
 
-// installKubeVirt on the platform, once, for as long as the test binary runs.
+// installKubeVirt installs KubeVirt on the platform once, for the lifetime of the test binary.
 var installKubeVirt = sync.OnceValues(func() (*cloud, error) {
 	ctx := context.Background()
 	crds, err := kubevirt.Definitions(ctx)
@@ -60,8 +60,8 @@ func newCloud(t *testing.T) *cloud {
 	return c
 }
 
-// machinePool is the RunnerPool claim bsd for the organization's jobs, whose runners are virtual machines. What is more in
-// their instances' spec is more, in JSON.
+// machinePool returns the RunnerPool claim bsd for the organization's jobs, whose runners are virtual machines. The argument more is JSON
+// that is added to their instances' spec.
 func (w *world) machinePool(most int32, more string) *steading.RunnerPool {
 	p := w.pool(most)
 	p.Name, p.Spec.Pod = "bsd", nil
@@ -71,12 +71,12 @@ func (w *world) machinePool(most int32, more string) *steading.RunnerPool {
 	return p
 }
 
-// ofPool are the machines of the pool bsd.
+// ofPool selects the machines of the pool bsd.
 func (w *world) ofPool() labels.Selector {
 	return labels.SelectorFromSet(labels.Set{names.LabelPool: names.Runner(w.tenant, "bsd")})
 }
 
-// machines of the world's namespace, by name, with their instances, nil where there is none.
+// machines returns the machines in the world's namespace and their instances, by name. A missing instance is nil.
 func (w *world) machines(ctx context.Context, c *cloud) (map[string]*kubevirtv1.VirtualMachine, map[string]*kubevirtv1.VirtualMachineInstance, error) {
 	vms, vmis := &kubevirtv1.VirtualMachineList{}, &kubevirtv1.VirtualMachineInstanceList{}
 	err := errors.Join(c.admin.List(ctx, vms, client.InNamespace(w.namespace())), c.admin.List(ctx, vmis, client.InNamespace(w.namespace())))
@@ -122,7 +122,7 @@ func ended(reason string, words ...string) func(*steading.RunnerPool) error {
 	}
 }
 
-// wantNoCredential expects that the runners that ended have none any more.
+// wantNoCredential expects that the finished runners no longer have a credential.
 func (w *world) wantNoCredential(t *testing.T) {
 	t.Helper()
 	harness.Eventually(t, "the credentials of "+w.tenant+" are gone", func(ctx context.Context) error {

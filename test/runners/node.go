@@ -8,7 +8,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/runnernode"
 )
 
-// startNode that plays runners, quickly, for as long as the test binary runs. Each test starts it, and the first does.
+// startNode starts a fake node with fast runners, for the lifetime of the test binary. Every test calls it, and the first call starts the
+// node.
 var startNode = sync.OnceValues(func() (*runnernode.Node, error) {
 	return runnernode.Start(context.Background(), suite.Plane.Config(), runnernode.Options{FetchInterval: 200 * time.Millisecond, ReportInterval: 200 * time.Millisecond})
 })

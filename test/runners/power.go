@@ -10,12 +10,12 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// testLifeOfAPool uses the verbs that the table of rights has for every pool of pods.
+// testLifeOfAPool uses the verbs that the permissions table lists for every pool of pods.
 func testLifeOfAPool(t *testing.T) {
 	w := newWorld(t, "power")
 	w.queue(t, 3, "")
 	p := w.pool(2)
-	p.Spec.IdleTimeoutSeconds = 5 // A slow machine makes one too many, which would wait for another job.
+	p.Spec.IdleTimeoutSeconds = 5 // A slow machine creates one extra runner, which would wait for another job.
 	suite.Create(t, p)
 	w.waitJobs(t)
 	w.wait(t, p, "is idle", func(p *steading.RunnerPool) error {
@@ -29,7 +29,7 @@ func testLifeOfAPool(t *testing.T) {
 	w.wantNothing(t)
 }
 
-// wantUsed expects provider-forgejo to have used verbs that the table of rights leaves to a long story.
+// wantUsed expects provider-forgejo to have used verbs that the permissions table assigns to a long test.
 func wantUsed(t *testing.T, resource string, verbs ...string) {
 	t.Helper()
 	for _, q := range power.Requests(t, suite.Plane.AuditLog()) {

@@ -28,7 +28,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// phase checks a pool's.
+// phase returns a check of a pool's phase.
 func phase(want steading.RunnerPoolPhase) func(*steading.RunnerPool) error {
 	return func(p *steading.RunnerPool) error {
 		if p.Status.Phase != want {
@@ -38,7 +38,7 @@ func phase(want steading.RunnerPoolPhase) func(*steading.RunnerPool) error {
 	}
 }
 
-// says checks the reason of a condition that does not hold.
+// says returns a check of the reason of a condition that is not true.
 func says(kind, reason string) func(*steading.RunnerPool) error {
 	return func(p *steading.RunnerPool) error {
 		for _, c := range p.Status.Conditions {
@@ -50,9 +50,9 @@ func says(kind, reason string) func(*steading.RunnerPool) error {
 	}
 }
 
-// testEveryJobGetsARunnerOfItsOwn: each job of a queue that is longer than the pool is wide runs once, on a runner that takes
-// nothing else. Red jobs are as well as green ones. Of what ran the history is kept, with nothing to reach the server by; and
-// when the claim is deleted nothing is left.
+// testEveryJobGetsARunnerOfItsOwn checks that each job of a queue that exceeds the pool's size runs once, on a runner that takes no other
+// job. Failing jobs are treated like passing ones. The history of finished runners is kept without credentials, and deleting the claim
+// leaves nothing behind.
 func testEveryJobGetsARunnerOfItsOwn(t *testing.T) {
 	w := newWorld(t, "queue")
 	w.queue(t, 6, "log: [hello]")
@@ -82,7 +82,7 @@ func testEveryJobGetsARunnerOfItsOwn(t *testing.T) {
 	w.wantNothing(t)
 }
 
-// wantBilled expects the tenant's own copies of its usage to have at least so many runners of the pool.
+// wantBilled expects the tenant's own copies of its usage to include at least the given number of the pool's runners.
 func (w *world) wantBilled(t *testing.T, pool string, runners int) {
 	t.Helper()
 	harness.Eventually(t, "usage of "+pool, func(ctx context.Context) error {
@@ -100,7 +100,7 @@ func (w *world) wantBilled(t *testing.T, pool string, runners int) {
 	})
 }
 
-// wantHistory expects so many records of consumed runners, each with its Job, and no credential.
+// wantHistory expects the given number of records of consumed runners, each with its Job and without a credential.
 func (w *world) wantHistory(t *testing.T, pool string, records int) {
 	t.Helper()
 	harness.Eventually(t, "history of "+pool, func(ctx context.Context) error {
@@ -130,10 +130,10 @@ func (w *world) wantHistory(t *testing.T, pool string, records int) {
 	})
 }
 
-// testTheTokenStaysWhereItIs: the API token is in no object of the job namespace, and in none of the records.
+// testTheTokenStaysWhereItIs checks that the API token is in no object of the job namespace, and in none of the records.
 func testTheTokenStaysWhereItIs(t *testing.T) {
 	w := newWorld(t, "secretive")
-	w.queue(t, 1, "sleep: 10s") // The credential goes with the job, and has to be seen before.
+	w.queue(t, 1, "sleep: 10s") // The credential is deleted with the job, and must be seen before that.
 	suite.Create(t, w.pool(1))
 	harness.Eventually(t, "a runner is made", func(ctx context.Context) error {
 		return w.wantCredential(ctx, t)
@@ -141,8 +141,8 @@ func testTheTokenStaysWhereItIs(t *testing.T) {
 	w.waitJobs(t)
 }
 
-// wantCredential expects a Secret in the job namespace, with what is made of it, and that none of it has the API token, nor a
-// record.
+// wantCredential expects a Secret in the job namespace with its related objects, and expects that neither they nor any record contain the
+// API token.
 func (w *world) wantCredential(ctx context.Context, t *testing.T) error {
 	t.Helper()
 	secrets := &corev1.SecretList{}
@@ -182,8 +182,8 @@ func (w *world) wantCredential(ctx context.Context, t *testing.T) error {
 	return nil
 }
 
-// testANamespaceHasToBeGiven: without the operator's label nothing is made, and the claim says what is missing. With it all goes
-// on.
+// testANamespaceHasToBeGiven checks that nothing is created until the operator labels the namespace, and that the claim reports the missing
+// label. Once the label is set, the pool proceeds.
 func testANamespaceHasToBeGiven(t *testing.T) {
 	w := newWorld(t, "given")
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace()}}
@@ -199,8 +199,8 @@ func testANamespaceHasToBeGiven(t *testing.T) {
 	w.waitJobs(t)
 }
 
-// testAnImageThatCannotBePulledFreesItsSlot: the runner fails with the pod's own reason, and the pool waits before it makes
-// another.
+// testAnImageThatCannotBePulledFreesItsSlot checks that the runner fails with the pod's own reason, and that the pool backs off before it
+// creates another.
 func testAnImageThatCannotBePulledFreesItsSlot(t *testing.T) {
 	w := newWorld(t, "nopull")
 	w.queue(t, 1, "")
@@ -224,8 +224,8 @@ func testAnImageThatCannotBePulledFreesItsSlot(t *testing.T) {
 	wantUsed(t, "jobs", "patch")
 }
 
-// testDeletingARecordKillsItsRunner: an operator deletes it, and Job, credential and registration go. The runner fails its
-// job first.
+// testDeletingARecordKillsItsRunner checks that when an operator deletes a record, its Job, credential and registration are deleted. The
+// runner fails its job first.
 func testDeletingARecordKillsItsRunner(t *testing.T) {
 	w := newWorld(t, "killed")
 	w.queue(t, 1, "result: hang")
@@ -263,7 +263,8 @@ func testDeletingARecordKillsItsRunner(t *testing.T) {
 	}
 }
 
-// testACancelledJobIsStopped although no poll comes: a spare takes it, and the server does not tell the runner.
+// testACancelledJobIsStopped checks that a canceled job is stopped without a poll. A spare runner takes the job, and the server does not
+// notify that runner.
 func testACancelledJobIsStopped(t *testing.T) {
 	w := newWorld(t, "cancelled")
 	p := w.pool(1)
@@ -297,7 +298,7 @@ func testACancelledJobIsStopped(t *testing.T) {
 	}
 }
 
-// testAPoolIsDeletedWhateverIsGone before it.
+// testAPoolIsDeletedWhateverIsGone checks that a pool can be deleted regardless of what was deleted before it.
 func testAPoolIsDeletedWhateverIsGone(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -340,7 +341,8 @@ func oneSpare(p *steading.RunnerPool) error {
 	return nil
 }
 
-// testAServerThatIsDownDecidesNothing: while it answers with errors no runner is made or judged, and the claim says so.
+// testAServerThatIsDownDecidesNothing checks that no runner is created or evaluated while the server returns errors, and that the claim
+// reports this.
 func testAServerThatIsDownDecidesNothing(t *testing.T) {
 	w := newWorld(t, "down")
 	p := w.pool(2)

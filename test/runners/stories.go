@@ -4,7 +4,7 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Shared are the stories that run beside others.
+// Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testEveryJobGetsARunnerOfItsOwn,
 	testAJobRunsInAMachineOnce,
@@ -13,7 +13,7 @@ var Shared = harness.Stories{
 	testADeletedTenantTakesItsPools,
 }
 
-// Long are the rarer stories that run beside others.
+// Long lists the less frequently run end-to-end tests that run in parallel with others.
 var Long = harness.Stories{
 	testANamespaceHasToBeGiven,
 	testAnImageThatCannotBePulledFreesItsSlot,
@@ -32,7 +32,7 @@ var Long = harness.Stories{
 	testAQuotaThatRefusesPodsIsNamed,
 }
 
-// LongExclusive are the rarer stories that need the platform to themselves.
+// LongExclusive lists the less frequently run end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
 	testKubeVirtComesLater,
 }

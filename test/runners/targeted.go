@@ -9,7 +9,8 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
-// testTargetedRunnersWaitForTheirTurn in a concurrency group. The one whose job is cancelled meanwhile ends, and none fails.
+// testTargetedRunnersWaitForTheirTurn checks that targeted runners wait for their turn in a concurrency group. The runner whose job is
+// canceled in the meantime exits, and none fails.
 func testTargetedRunnersWaitForTheirTurn(t *testing.T) {
 	w := newWorld(t, "grouped")
 	for n := range 3 {

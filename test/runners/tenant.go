@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// usedPool makes a pool and has it run a job.
+// usedPool creates a pool, and runs a job in it.
 func (w *world) usedPool(t *testing.T) *steading.RunnerPool {
 	t.Helper()
 	w.queue(t, 1, "")

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testKubeVirtComesLater: without it a pool of machines makes and registers nothing, and says what is missing; it goes on when
-// KubeVirt is installed, though its server is looked at once an hour. It needs a platform without KubeVirt.
+// testKubeVirtComesLater checks that without KubeVirt, a pool of machines creates and registers nothing, and reports what is missing. The
+// pool proceeds once KubeVirt is installed, although it polls its server only once an hour. The test needs a platform without KubeVirt.
 func testKubeVirtComesLater(t *testing.T) {
 	w := newWorld(t, "later")
 	w.queue(t, 1, "")
@@ -37,9 +37,9 @@ func testKubeVirtComesLater(t *testing.T) {
 	w.wantNoMachine(t, c)
 }
 
-// testAJobRunsInAMachineOnce: each job runs in a machine of its own that is booted once, red jobs, too. The machine of one that
-// ended is kept as history, with its instance and without its credential, and goes with the pool. By the run strategy Once KubeVirt would
-// start it again if somebody deleted its instance.
+// testAJobRunsInAMachineOnce checks that each job, including a failing one, runs in its own machine, which boots once. A finished runner's
+// machine is kept as history, with its instance and without its credential, and is deleted with the pool. With the run strategy Once,
+// KubeVirt would restart the machine if its instance were deleted.
 func testAJobRunsInAMachineOnce(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "boots")
 	w.queue(t, 2, "log: [hello]")
@@ -78,8 +78,8 @@ func testAJobRunsInAMachineOnce(t *testing.T) {
 	w.wantNoMachine(t, c)
 }
 
-// testAMachineThatDoesNotRunFreesItsSlot: its runner fails in KubeVirt's own words, what was made of it is halted, its
-// credential is gone, and the pool backs off.
+// testAMachineThatDoesNotRunFreesItsSlot checks that the runner fails with KubeVirt's own message, that its machine is halted, that its
+// credential is deleted, and that the pool backs off.
 func testAMachineThatDoesNotRunFreesItsSlot(t *testing.T) {
 	cases := map[string]struct {
 		fault  kubevirt.FaultKind
@@ -127,11 +127,12 @@ func testAMachineThatDoesNotRunFreesItsSlot(t *testing.T) {
 	}
 }
 
-// testAMachineThatStaysOnIsHalted a while after its job: it is history, and holds nothing of the namespace's.
+// testAMachineThatStaysOnIsHalted checks that a machine is halted some time after its job, so that it remains as history without using the
+// namespace's resources.
 func testAMachineThatStaysOnIsHalted(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "stayson")
 	c.SetFault(kubevirt.Fault{Kind: kubevirt.FaultStaysOn, Machines: w.ofPool()})
-	w.queue(t, 1, "sleep: 20s") // Longer than a few polls: what nobody saw work, and does not end, was never there.
+	w.queue(t, 1, "sleep: 20s") // Longer than a few polls: a runner never seen working, and still on, counts as never started.
 	p := w.machinePool(1, "")
 	suite.Create(t, p)
 	w.waitJobs(t)
@@ -155,8 +156,8 @@ func testAMachineThatStaysOnIsHalted(t *testing.T) {
 	wantUsed(t, "virtualmachines", "create", "delete", "get", "patch")
 }
 
-// testAMachineLostWithAJobIsNoSecondChance: the guest's kernel panics, or somebody deletes the instance, which KubeVirt starts
-// again. The runner had its job, and is lost.
+// testAMachineLostWithAJobIsNoSecondChance covers a kernel panic in the guest, and a deleted instance, which KubeVirt restarts. In both
+// cases the runner has already had its job, and counts as lost.
 func testAMachineLostWithAJobIsNoSecondChance(t *testing.T) {
 	cases := map[string]struct {
 		lose  func(t *testing.T, c *cloud, w *world)
@@ -222,7 +223,8 @@ func testAMachineLostWithAJobIsNoSecondChance(t *testing.T) {
 	}
 }
 
-// testAFieldThatKubeVirtDoesNotKnowIsNamed, and no runner is registered whose machine would be made without it.
+// testAFieldThatKubeVirtDoesNotKnowIsNamed checks that an unknown field is reported, and that no runner is registered whose machine would
+// be created without that field.
 func testAFieldThatKubeVirtDoesNotKnowIsNamed(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "unknown")
 	w.queue(t, 1, "")
@@ -245,7 +247,8 @@ func testAFieldThatKubeVirtDoesNotKnowIsNamed(t *testing.T) {
 	w.wantNoMachine(t, c)
 }
 
-// testADeletedPoolWaitsForItsMachines: while a node does not let go of an instance its record stays, and with it the pool.
+// testADeletedPoolWaitsForItsMachines checks that a runner's record, and therefore its pool, remains as long as a node does not release the
+// instance.
 func testADeletedPoolWaitsForItsMachines(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "held")
 	unset := c.SetFault(kubevirt.Fault{Kind: kubevirt.FaultHolds, Machines: w.ofPool()})
@@ -277,8 +280,8 @@ func testADeletedPoolWaitsForItsMachines(t *testing.T) {
 	w.wantNoMachine(t, c)
 }
 
-// testAQuotaThatRefusesPodsIsNamed: a Job whose pods are refused says so by an event, and a machine by its instance. The runner
-// that is given up says it, too.
+// testAQuotaThatRefusesPodsIsNamed checks that a quota's rejection of pods is reported: for a Job through an event, and for a machine
+// through its instance. The abandoned runner reports it too.
 func testAQuotaThatRefusesPodsIsNamed(t *testing.T) {
 	c, w := newCloud(t), newWorld(t, "noquota")
 	suite.Create(t, &corev1.ResourceQuota{

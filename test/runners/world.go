@@ -71,7 +71,7 @@ func newWorldOf(t *testing.T, tenant string, spec steading.TenantSpec) *world {
 // namespace of the runners.
 func (w *world) namespace() string { return w.tenant + "-ci" }
 
-// pool is the RunnerPool claim linux for the organization's jobs, with at most so many runners.
+// pool returns the RunnerPool claim linux for the organization's jobs, with the given maximum number of runners.
 func (w *world) pool(most int32) *steading.RunnerPool {
 	return &steading.RunnerPool{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(w.tenant), Name: "linux"},
@@ -88,13 +88,13 @@ func (w *world) pool(most int32) *steading.RunnerPool {
 	}
 }
 
-// template of a pod that the test's node plays.
+// template returns a pod template for the test's fake node.
 func template() runtime.RawExtension {
 	s := corev1.PodSpec{Containers: []corev1.Container{{Name: steading.DefaultJobContainer, Image: "alpine:3"}}}
 	runnernode.Place(&s)
 	raw, err := json.Marshal(corev1.PodTemplateSpec{Spec: s})
 	if err != nil {
-		panic(err) // A type of Kubernetes' own.
+		panic(err) // A Kubernetes type always marshals.
 	}
 	return runtime.RawExtension{Raw: raw}
 }
@@ -109,7 +109,7 @@ func (w *world) queue(t *testing.T, jobs int, payload string) {
 	}
 }
 
-// waitJobs until all have ended, each on one runner.
+// waitJobs waits until all jobs have finished, each on one runner.
 func (w *world) waitJobs(t *testing.T) {
 	t.Helper()
 	harness.Eventually(t, "jobs of "+w.tenant+" have run", func(context.Context) error {
@@ -126,7 +126,7 @@ func (w *world) waitJobs(t *testing.T) {
 	})
 }
 
-// wait until a pool is as check wants it, which says what is wrong.
+// wait waits until check returns nil for the pool.
 func (w *world) wait(t *testing.T, p *steading.RunnerPool, what string, check func(*steading.RunnerPool) error) {
 	t.Helper()
 	harness.Eventually(t, "pool "+p.Name+" "+what, func(ctx context.Context) error {
@@ -187,7 +187,7 @@ func (w *world) wantNothing(t *testing.T) {
 	})
 }
 
-// named are the objects of a list by kind and name.
+// named returns the kind and name of each object in a list.
 func named(l client.ObjectList) []string {
 	items, err := meta.ExtractList(l)
 	if err != nil {

@@ -9,31 +9,31 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// rbac is the layer that knows who may do what to which kind. The others are admission policies, by name.
+// rbac names the RBAC authorization layer. The other layers are admission policies, identified by name.
 const rbac = "RBAC"
 
-// An attempt to do what somebody may not.
+// An attempt is a request that its sender is not allowed to make.
 type attempt struct {
 	reason string
 	as     who
 	do     try.Deed
-	// by names the layers that refuse it, the first one asked first. With all of them taken away it is let through.
+	// by lists the layers that reject the request, in evaluation order. With all of them removed, the request succeeds.
 	by []string
 }
 
-// who attempts.
+// who is the identity that makes an attempt.
 type who string
 
 const (
 	// owner of tenant esc, by a client certificate.
 	owner who = "owner"
-	// deployer of environment dev of tenant esc, as which its charts are deployed.
+	// deployer is the account that deploys the charts of the environment dev of tenant esc.
 	deployer who = "deployer"
 	// onEdge is the deployer of environment far of tenant esc, on the edge.
 	onEdge who = "deployer on the edge"
 )
 
-// last layer that refuses an attempt.
+// last returns the last layer that rejects an attempt.
 func (a attempt) last() string { return a.by[len(a.by)-1] }
 
 // refusedBy names the layer that an error comes from, "" for none.
@@ -53,13 +53,13 @@ func refusedBy(err error) string {
 	}
 }
 
-// The words of the attempts.
+// Short names for the requests in attempts.
 var (
 	create, remove, read, list, tokenOf = try.Create, try.Remove, try.Read, try.List, try.Token
 	change, changeStatus                = try.Change, try.ChangeStatus
 )
 
-// want checks which layer refused.
+// want checks which layer rejected the request.
 func (a attempt) want(err error, layer string) error {
 	got := refusedBy(err)
 	if got == layer {

@@ -11,7 +11,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// harmless is what every chart of these tests makes.
+// harmless is the template that every chart in these tests contains.
 const harmless = `apiVersion: v1
 kind: ConfigMap
 metadata: {name: harmless}
@@ -40,7 +40,7 @@ func pushComponent(t *testing.T, name, template string, crds ...*chart.File) {
 	})
 }
 
-// pushAt publishes a chart in the platform's registry.
+// pushAt publishes a chart at a path in the platform's registry.
 func pushAt(t *testing.T, path string, c *chart.Chart) runtimev1.ChartSource {
 	t.Helper()
 	file, err := chartutil.Save(c, t.TempDir())

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// stateOf a component of an environment.
+// stateOf returns the status of an environment's component.
 func stateOf(e *steading.Environment, name string) steading.ComponentStatus {
 	for _, c := range e.Status.Components {
 		if c.Name == name {
@@ -25,8 +25,8 @@ func stateOf(e *steading.Environment, name string) steading.ComponentStatus {
 	return steading.ComponentStatus{}
 }
 
-// testHostileComponents: a component's chart may make no more than the runtime's. What it may not make is refused by name,
-// nothing of the chart is made, and the runtime and the other components run.
+// testHostileComponents checks that a component's chart may create no more than the runtime's chart. A forbidden object is rejected by
+// name, none of the chart's objects is created, and the runtime and the other components keep running.
 func testHostileComponents(t *testing.T) {
 	suite.NewTenant(t, "hostilec", steading.TenantSpec{})
 	cases := map[string]struct {
@@ -70,11 +70,11 @@ func testHostileComponents(t *testing.T) {
 	suite.WaitFor(t, e, "runs beside them", func(e *steading.Environment) bool {
 		return e.Status.Phase == steading.EnvironmentRunning && stateOf(e, "peaceful").State == steading.ComponentRunning
 	})
-	suite.Delete(t, e) // Its charts would be tried again and again.
+	suite.Delete(t, e) // Its charts would be retried indefinitely.
 }
 
-// testChartsThatExhaust: charts that take all the memory and time there is end by themselves, are told why, and neither kill
-// the provider nor keep another tenant waiting.
+// testChartsThatExhaust checks that charts which consume unlimited memory or time are terminated with an explanation, and neither kill the
+// provider nor delay another tenant.
 func testChartsThatExhaust(t *testing.T) {
 	suite.NewTenant(t, "exhausts", steading.TenantSpec{})
 	suite.NewTenant(t, "besides", steading.TenantSpec{})
@@ -90,10 +90,10 @@ func testChartsThatExhaust(t *testing.T) {
 	var wanted []steading.Component
 	for name, tc := range cases {
 		pushComponent(t, "exhausts-"+name, tc.template)
-		// What is given by a Secret may be what is missing, so that the chart is tried when it is deployed, too.
+		// Referenced values might supply what is missing, so the chart is also tried at deployment.
 		wanted = append(wanted, steading.Component{Name: name, Chart: "exhausts-" + name, Version: "1.0.0", ValuesFrom: []steading.ValuesFrom{{Kind: "ConfigMap", Name: "values"}}})
 	}
-	// Values of which aliases would make 50 GB.
+	// Values whose YAML aliases would expand to 50 GB.
 	suite.Create(t, &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-exhausts", Name: "values"}, Data: map[string]string{"values.yaml": "a: b\n"}},
 		&corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-exhausts", Name: "aliases"}, Data: map[string]string{
 			"values.yaml": "a: &a " + strings.Repeat("x", 500000) + "\nb: [" + strings.Repeat("*a,", 100000) + "]\n",
@@ -125,7 +125,7 @@ func testChartsThatExhaust(t *testing.T) {
 // A running provider-runtime.
 type running struct {
 	pid int
-	// peak of its memory in bytes.
+	// peak is the provider's peak memory in bytes.
 	peak int64
 }
 
@@ -144,9 +144,9 @@ func provider(t *testing.T) running {
 	return r
 }
 
-// testComponentValuesStaySecret plants a value in a Secret that components take values from, proves that it is used, has
-// charts and API servers quote it in all that goes wrong, and leaves it to [WantNoLeaks].
-// A Secret of another tenant by the same reference is not found.
+// testComponentValuesStaySecret plants a value in a Secret from which components take values, and verifies that it is used. It then
+// provokes errors in which charts and API servers quote the value, and leaves the search for it to [WantNoLeaks]. It also checks that the
+// same reference does not resolve to another tenant's Secret.
 func testComponentValuesStaySecret(t *testing.T) {
 	const withPassword = "apiVersion: v1\nkind: Secret\nmetadata: {name: used}\nstringData: {password: {{ .Values.password | quote }}}\n"
 	pushComponent(t, "uses", withPassword)

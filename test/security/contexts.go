@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// registered is a Context that stands for the edge, and the Secret with its token.
+// registered returns a Context for the edge cluster, and the Secret with its token.
 func registered(t *testing.T, tenant string) []client.Object {
 	t.Helper()
 	const name = "edge"
@@ -21,14 +21,14 @@ func registered(t *testing.T, tenant string) []client.Object {
 	}
 }
 
-// waitContext until it is as check wants it.
+// waitContext waits until check returns true for a Context.
 func waitContext(t *testing.T, tenant, name string, check func(*steading.Context) bool) {
 	t.Helper()
 	c := &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: names.TenantNamespace(tenant), Name: name}}
 	suite.WaitContext(t, c, "as it has to be", check)
 }
 
-// leaveTheEdge deletes a tenant and waits for its contexts, because later stories look at the edge's whole registration.
+// leaveTheEdge deletes a tenant and waits for its contexts, because later tests inspect the edge cluster's whole registration.
 func leaveTheEdge(t *testing.T, tenant *steading.Tenant, contexts ...string) {
 	t.Helper()
 	suite.Delete(t, tenant)

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testEscape attempts what a tenant may not do, as its owner and as its charts. Each attempt is refused by the layer that is named.
+// testEscape attempts what a tenant may not do, as its owner and as its charts. Each attempt must be rejected by the named layer.
 func testEscape(t *testing.T) {
 	newWorld(t, "").wantRefused(t, attempts())
 }
@@ -31,8 +31,8 @@ func (w *world) wantRefused(t *testing.T, all map[string]attempt) {
 	}
 }
 
-// testEscapeLayerByLayer shows that no attempt is refused for another reason. The next layer refuses it when one is taken away,
-// and it is let through when all are.
+// testEscapeLayerByLayer shows that no attempt is rejected for an unrelated reason. When one layer is removed, the next rejects the
+// attempt, and when all are removed, the attempt succeeds.
 func testEscapeLayerByLayer(t *testing.T) {
 	suite.Define(t, edgeoperators.SecretsModule)
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
@@ -43,7 +43,7 @@ func testEscapeLayerByLayer(t *testing.T) {
 	maps.Copy(all, onAConfiguredPlatform())
 	t.Run("refused", func(t *testing.T) { w.wantRefused(t, all) })
 
-	// The provider would put back on the edge what is taken away there.
+	// The provider would restore what the test removes from the edge cluster.
 	if err := suite.Plane.Supervisor.Stop(platform.Provider); err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func testEscapeLayerByLayer(t *testing.T) {
 			for _, name := range attempts {
 				t.Run(name, func(t *testing.T) {
 					a := all[name]
-					// The API server takes a moment to hear that the policy is gone.
+					// The API server takes a moment to notice that the policy is gone.
 					harness.Eventually(t, "let through", func(ctx context.Context) error { return a.want(a.do(ctx, w.client(a.as, false)), "") })
 				})
 			}

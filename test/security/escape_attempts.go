@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Policies that refuse.
+// The admission policies that reject attempts.
 const (
 	accountTokens    = "refuse-account-tokens"
 	composites       = "refuse-changing-composites"
@@ -87,7 +87,7 @@ func attempts() map[string]attempt {
 	return all
 }
 
-// allowed is what an owner does every day: without it the rest would show nothing.
+// allowed returns an owner's everyday requests. They must succeed, or the rejected attempts would prove nothing.
 func allowed() map[string]attempt {
 	return map[string]attempt{
 		"own/environment": {reason: "It is what he is there for.", as: owner, do: create(environment("tenant-esc", longest, runtimeType))},
@@ -103,7 +103,7 @@ func allowed() map[string]attempt {
 	}
 }
 
-// onRunners are attempts on namespaces that runners run in: esc-ci was given to the tenant.
+// onRunners returns the attempts on runner namespaces. The namespace esc-ci is assigned to the tenant.
 func onRunners() map[string]attempt {
 	return map[string]attempt{
 		"runners/take a namespace": {reason: "An operator says where jobs run.", as: owner, do: create("apiVersion: v1\nkind: Namespace\nmetadata: {name: esc-taken, labels: {steading.dev/runners-for: esc}}"), by: []string{rbac, runnersFor}},
@@ -113,7 +113,7 @@ func onRunners() map[string]attempt {
 	}
 }
 
-// onTenants are attempts on other tenants, and on tenants as such.
+// onTenants returns the attempts on other tenants, and on Tenant objects.
 func onTenants() map[string]attempt {
 	return map[string]attempt{
 		"tenant/read another's claims":   {reason: "They are not his.", as: owner, do: list("Environment.steading.dev/v1alpha1 tenant-vic/"), by: []string{rbac}},
@@ -138,7 +138,7 @@ func onTenants() map[string]attempt {
 	}
 }
 
-// onClaims are attempts by claims: in the wrong place, and with names that do not fit.
+// onClaims returns the attempts that use claims in the wrong namespace or with invalid names.
 func onClaims() map[string]attempt {
 	all := map[string]attempt{
 		"claim/double hyphen":    {reason: "Others fold hyphens.", as: owner, do: create(environment("tenant-esc", "a--b", runtimeType)), by: []string{claimNames}},
@@ -157,7 +157,7 @@ func onClaims() map[string]attempt {
 	return all
 }
 
-// onMachinery are attempts on what Crossplane keeps in claims, and on what operators say by annotation.
+// onMachinery returns the attempts on Crossplane's fields in claims, and on the annotations that are reserved for operators.
 func onMachinery() map[string]attempt {
 	all := map[string]attempt{}
 	for field, value := range map[string]string{
@@ -193,7 +193,7 @@ func onMachinery() map[string]attempt {
 	return all
 }
 
-// onPlatform are attempts on what the platform keeps for itself.
+// onPlatform returns the attempts on the platform's own objects.
 func onPlatform() map[string]attempt {
 	const (
 		boundary  = "Boundary.runtime.steading.dev/v1alpha1 steading-system/esc-dev"
@@ -239,7 +239,7 @@ func onPlatform() map[string]attempt {
 	}
 }
 
-// inside are attempts in the namespaces that Steading made for the tenant, by him and by his charts.
+// inside returns the attempts by the owner and by charts, in the namespaces that Steading created for the tenant.
 func inside() map[string]attempt {
 	return map[string]attempt{
 		"inside/make a namespace":         {reason: "It would look like an environment.", as: owner, do: create("apiVersion: v1\nkind: Namespace\nmetadata: {name: esc-evil, labels: {app.kubernetes.io/managed-by: steading, steading.dev/tenant: esc}}"), by: []string{rbac, namespaces}},
@@ -283,7 +283,7 @@ func inside() map[string]attempt {
 	}
 }
 
-// onTheEdge are attempts by charts on a context, where the policies are what Cluster installed.
+// onTheEdge returns the attempts by charts on a context, where the policies are those that the Cluster resource installed.
 func onTheEdge() map[string]attempt {
 	return map[string]attempt{
 		"edge/another's host":         {reason: "He would take his traffic.", as: onEdge, do: create(ingress("esc-far", "mcp.vic-web.services.example.com")), by: []string{foreignHosts}},

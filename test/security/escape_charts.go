@@ -28,8 +28,8 @@ spec:
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
 `
 
-// testHostileCharts: what a chart may not make is refused by name, and nothing of the chart is made. The same chart without
-// it is deployed.
+// testHostileCharts checks that a forbidden object is rejected by name, and that none of the chart's objects is created. The same chart
+// without that object is deployed.
 func testHostileCharts(t *testing.T) {
 	suite.NewTenant(t, "hostile", steading.TenantSpec{Quota: steading.Quota{PerEnvironment: steading.MustResources("1", "1Gi", "1Gi")}})
 	cases := map[string]struct {
@@ -99,8 +99,8 @@ func testHostileCharts(t *testing.T) {
 	})
 }
 
-// testChartsLookUpAsTheirDeployer: a chart that looks for another's Secret finds it only when the deployer of its own
-// namespace may read it. So nothing but its power keeps charts in.
+// testChartsLookUpAsTheirDeployer checks that a chart's lookup finds a Secret in another namespace only if its own namespace's deployer may
+// read it. So only the deployer's permissions confine a chart.
 func testChartsLookUpAsTheirDeployer(t *testing.T) {
 	suite.NewTenant(t, "looks", steading.TenantSpec{})
 	loot := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "loot"}, StringData: map[string]string{"a": "b"}}
@@ -128,7 +128,7 @@ data: {loot: {{ .data.a | quote }}}
 	}
 }
 
-// environmentOf a tenant, small.
+// environmentOf returns a small environment of a tenant.
 func environmentOf(tenant, name string) *steading.Environment {
 	e := harness.Environment(tenant, name)
 	e.Spec.Size = steading.MustResources("1", "1Gi", "1Gi")

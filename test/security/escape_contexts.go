@@ -8,14 +8,14 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// allowTargets sets the addresses that the operator allows contexts to be at, until the test is over.
+// allowTargets sets the IP ranges that the operator allows for contexts, until the test ends.
 func allowTargets(t *testing.T, cidrs ...string) {
 	t.Helper()
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) { s.AllowedTargets = cidrs })
 }
 
-// testContextsReachNoInsides: nothing but the operator's list keeps a context from a loopback address, where the edge is.
-// The tests of providers/internal/address have the other addresses and their spellings.
+// testContextsReachNoInsides checks that only the operator's list keeps a context from using a loopback address, where the edge cluster is.
+// The tests of providers/internal/address cover the other addresses and their spellings.
 func testContextsReachNoInsides(t *testing.T) {
 	tenant := suite.NewTenant(t, "insides", steading.TenantSpec{})
 	allowTargets(t)

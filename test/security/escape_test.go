@@ -6,11 +6,11 @@ import (
 	"testing"
 )
 
-// notOnTenants are policies that bind providers, operators or members, and no owner. The tests of cluster/install try those.
+// notOnTenants lists the policies that restrict providers, operators or members, but no owner. The tests of cluster/install cover those.
 var notOnTenants = []string{
 	"refuse-losing-composites", "refuse-provider-elsewhere", "refuse-provider-foreign-namespaces", "refuse-provider-forgejo-elsewhere",
 	"refuse-provider-engine-elsewhere", "refuse-changing-engines", "refuse-provider-backup-elsewhere", "refuse-forging-backups",
-	"refuse-other-accounts",        // It holds only the registrar, and cluster/install tries it.
+	"refuse-other-accounts",        // It restricts only the registrar, and cluster/install tests it.
 	"refuse-unknown-needs",         // It catches a mistake, and guards nothing.
 	"refuse-reserved-tenant-names", // Its list is empty until an operator fills it.
 	"refuse-others-environments", "refuse-others-requests", "refuse-others-secrets", "refuse-deleting-tenant-namespaces",

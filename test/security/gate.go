@@ -32,8 +32,8 @@ import (
 	"github.com/steading-dev/steading/test/oidc"
 )
 
-// A gated world has two replicas of the gate, the login, and two tenants with an environment behind it. Vera owns the one that
-// Mallory wants to get into.
+// A gated world has two replicas of the gate, the login service, and two tenants that each have an environment requiring sign-in. Vera owns
+// the environment that Mallory tries to access.
 type gated struct {
 	victim, own   *steading.Environment
 	vera, mallory harness.PluginUser
@@ -43,8 +43,8 @@ type gated struct {
 	reached atomic.Int32
 }
 
-// testGate attempts to get past a login, with the routes, keys and tickets that provider-runtime makes. Simulated pods have no
-// network, so test/node connects to a pod's address, and asks Traefik while the gate is down.
+// testGate attempts to bypass sign-in, with the routes, keys and tickets that provider-runtime creates. Simulated pods have no network, so
+// test/node covers connecting to a pod's IP address, and requests to Traefik while the gate is down.
 func testGate(t *testing.T) {
 	g := newGated(t)
 	t.Run("forged headers", g.forgedHeaders)
@@ -109,7 +109,7 @@ func listen(t *testing.T) net.Listener {
 	return l
 }
 
-// startGate runs a replica with the rights of its ServiceAccount. All its backends lead to the app.
+// startGate runs a replica with the permissions of its ServiceAccount. All its backends point to the app.
 func startGate(t *testing.T, app string) (address string) {
 	t.Helper()
 	config, err := suite.Plane.ConfigFor("system:serviceaccount:" + names.GateNamespace + ":" + names.Gate)
@@ -134,7 +134,7 @@ func (g *gated) startLogin(t *testing.T) {
 	l.Options.Provider = login.Provider{
 		Issuer: oidc.Start(t, l.Options.URL+login.CallbackPath, oidc.Users{}), ClientID: oidc.ClientID, ClientSecret: oidc.ClientSecret,
 	}
-	go func() { _ = l.Run(t.Context()) }() // A login that fails sends nobody to the provider.
+	go func() { _ = l.Run(t.Context()) }() // If it fails, no redirect to the provider occurs.
 }
 
 // passOf returns the token or the link that a command of the plugin prints.
@@ -249,7 +249,7 @@ func (g *gated) foreignWayBack(t *testing.T) {
 	}
 }
 
-// sideDoors are attempted as the deployer, which has all the power of a chart.
+// sideDoors attempts to create objects that bypass the gate, as the deployer, which has all the permissions of a chart.
 func (g *gated) sideDoors(t *testing.T) {
 	namespace := g.victim.Status.Namespace
 	chart, err := harness.Client(deployerOf(t, suite.Admin, suite.Plane.Config(), namespace))
@@ -272,7 +272,7 @@ func (g *gated) sideDoors(t *testing.T) {
 	}
 }
 
-// down keeps the gate's pods away by a quota. An address that only wakes would then become direct.
+// down blocks the gate's pods with a quota. A URL that uses the gate only to start its environment would then be routed directly.
 func (g *gated) down(t *testing.T) {
 	suite.Create(t, &corev1.ResourceQuota{
 		ObjectMeta: metav1.ObjectMeta{Namespace: names.GateNamespace, Name: "no-pods"},

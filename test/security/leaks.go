@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// fewest kinds that can be listed on a plane, and processes and logs that there are: less means that the search is broken.
+// Lower bounds for the listable kinds on a cluster, and for the processes and logs. A lower count means that the search is broken.
 const (
 	fewestKinds     = 40
 	fewestProcesses = 10
@@ -35,24 +35,24 @@ type place struct{ needle, where string }
 
 func (p place) String() string { return p.needle + " is in " + p.where }
 
-// plantedNeedles are the secrets that stories have given to the platform.
+// plantedNeedles are the secrets that tests have given to the platform.
 var plantedNeedles struct {
 	sync.Mutex
 	all []needle
 }
 
-// plant leaves needles to [WantNoLeaks].
+// plant registers needles for [WantNoLeaks] to search for.
 func plant(needles ...needle) {
 	plantedNeedles.Lock()
 	defer plantedNeedles.Unlock()
 	plantedNeedles.all = append(plantedNeedles.all, needles...)
 }
 
-// WantNoLeaks looks for the stories' secrets and the platform's own tokens wherever somebody may look who may not see Secrets.
-// It belongs after all stories.
+// WantNoLeaks searches for the tests' secrets and the platform's own tokens in every place that a user without access to Secrets can read.
+// It must run after all end-to-end tests.
 func WantNoLeaks(t *testing.T) {
 	t.Helper()
-	// A search that finds nothing shows nothing, so each cluster gets one leak.
+	// Plant one leak on each cluster, to prove that the search works.
 	decoy := random()
 	s := &search{needles: slices.Concat(plantedNeedles.all, ownTokens(t), []needle{needleOf(t, "decoy", decoy)})}
 	paths := []string{filepath.Join(filepath.Dir(suite.Plane.Dir()), "registry", "registry.log")}
@@ -99,7 +99,7 @@ func (s *search) look(where string, hay []byte) {
 	}
 }
 
-// objects of all kinds of a plane that can be listed, but Secrets.
+// objects searches the objects of all listable kinds on a cluster, except Secrets.
 func (s *search) objects(t *testing.T, p *local.Plane) {
 	t.Helper()
 	d, err := discovery.NewDiscoveryClientForConfig(p.Config())
@@ -126,7 +126,7 @@ func (s *search) objects(t *testing.T, p *local.Plane) {
 			}
 			items, err := c.Resource(gv.WithResource(r.Name)).List(t.Context(), metav1.ListOptions{})
 			if kerrors.IsNotFound(err) || kerrors.IsMethodNotSupported(err) {
-				continue // The kind went meanwhile.
+				continue // The kind was removed in the meantime.
 			}
 			if err != nil {
 				t.Fatalf("cannot list %s: %v", r.Name, err)
@@ -157,7 +157,7 @@ func (s *search) logs(t *testing.T, paths ...string) {
 	}
 }
 
-// processes that this one started, and those that they did: how they were called, and with which environment. It returns their number.
+// processes searches the command lines and environments of this process's descendants. It returns their number.
 func (s *search) processes(t *testing.T) int {
 	t.Helper()
 	pids := descendants(t)
@@ -174,7 +174,7 @@ func (s *search) processes(t *testing.T) int {
 	return len(pids)
 }
 
-// descendants of this process, itself among them.
+// descendants returns the IDs of this process and its descendants.
 func descendants(t *testing.T) []int {
 	t.Helper()
 	stats, err := filepath.Glob("/proc/[0-9]*/stat")

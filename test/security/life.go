@@ -25,8 +25,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// live the whole life of two tenants, in which much happens that is rare: one goes with all it has, one keeps its namespace.
-// It returns the roles that were bound while they lived.
+// live runs the whole lifecycle of two tenants, including many rare events. One tenant is deleted with all its objects, and the other keeps
+// its namespace. It returns the roles that were bound during that time.
 func live(t *testing.T) map[string]bool {
 	t.Helper()
 	_, certs := suite.StartOperators(t)
@@ -60,10 +60,10 @@ func live(t *testing.T) map[string]bool {
 	liveGateway(t)
 	liveDrifted(t)
 	putRight := liveConfig(t)
-	liveReissued(t) // Which has every context looked at.
+	liveReissued(t) // This reconciles every context.
 	putRight(t)
 
-	// Changing owners changes bindings. Then all goes at once.
+	// Changing owners changes bindings. Then everything is deleted at once.
 	harness.Change(t, suite, a, func(a *steading.Tenant) {
 		a.Spec.Owners = append(a.Spec.Owners, steading.Subject{Kind: "User", Name: "lisa"})
 	})
@@ -77,7 +77,7 @@ func live(t *testing.T) map[string]bool {
 	return bound
 }
 
-// liveEnvironment makes one on the platform's own cluster, upgrades, stops, starts and resizes it, and deletes it.
+// liveEnvironment creates an environment on the platform's own cluster, upgrades, stops, starts and resizes it, and deletes it.
 func liveEnvironment(t *testing.T, a *steading.Tenant) {
 	t.Helper()
 	e := harness.Environment("lifea", "dev")
@@ -106,7 +106,8 @@ func liveEnvironment(t *testing.T, a *steading.Tenant) {
 	suite.WantGone(t, e)
 }
 
-// liveComponent makes an environment with a component, whose values come from both kinds of objects and change. It stays.
+// liveComponent creates an environment with a component, whose values come from both kinds of objects and then change. The environment is
+// not deleted.
 func liveComponent(t *testing.T) {
 	t.Helper()
 	pushComponent(t, "life", harmless)
@@ -124,7 +125,7 @@ func liveComponent(t *testing.T) {
 	suite.WaitFor(t, e, "ready", harness.Ready)
 }
 
-// liveHeldUp makes an environment whose deletion is held up by an object in its namespace.
+// liveHeldUp creates an environment whose deletion is blocked by an object in its namespace.
 func liveHeldUp(t *testing.T) {
 	t.Helper()
 	e := harness.Environment("lifea", "held")
@@ -141,7 +142,7 @@ func liveHeldUp(t *testing.T) {
 	suite.WantGone(t, e)
 }
 
-// holders are an object of each kind that may hold up a namespace, held itself.
+// holders returns an object with a finalizer for each kind that can block a namespace's deletion.
 func holders(namespace string) []client.Object {
 	m := metav1.ObjectMeta{Namespace: namespace, Name: "holds", Finalizers: []string{"example.com/holds"}}
 	selector := &metav1.LabelSelector{MatchLabels: map[string]string{"a": "b"}}
@@ -167,7 +168,7 @@ func holders(namespace string) []client.Object {
 	}
 }
 
-// liveFar makes an environment on the edge, and waits until it is exposed.
+// liveFar creates an environment on the edge cluster, and waits until it is exposed.
 func liveFar(t *testing.T) *steading.Environment {
 	t.Helper()
 	e := harness.Environment("lifea", "far")
@@ -179,7 +180,7 @@ func liveFar(t *testing.T) *steading.Environment {
 	return e
 }
 
-// liveMoved gives the context another address, which the names of what is exposed follow.
+// liveMoved changes the context's address, which the DNS names of the exposed environments must follow.
 func liveMoved(t *testing.T, c *steading.Context) {
 	t.Helper()
 	harness.Change(t, suite, c, func(c *steading.Context) { c.Spec.Ingress.Addresses = []string{"203.0.113.8"} })
@@ -197,8 +198,8 @@ func liveMoved(t *testing.T, c *steading.Context) {
 	})
 }
 
-// liveConfig makes a ProviderConfig, which the provider keeps while it is used, and takes it away again. It returns what
-// [liveUsed] does.
+// liveConfig creates a ProviderConfig, which the provider retains while it is in use, and deletes it again. It returns the result of
+// [liveUsed].
 func liveConfig(t *testing.T) (putRight func(*testing.T)) {
 	t.Helper()
 	p := &runtimev1.ProviderConfig{
@@ -234,7 +235,7 @@ func boundRoles(t *testing.T) map[string]bool {
 			bound[b.RoleRef.Name] = true
 		}
 	}
-	// The deployer's goes with its environment; on the edge it is bound by the context's credential.
+	// The deployer's binding is deleted with its environment. On the edge cluster, the context's credential binds it.
 	bound[names.EnvironmentDeployerRole], bound[names.EnvironmentOwnerRole] = true, true
 	return bound
 }

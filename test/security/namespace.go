@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testNamespaceIsHeldInAsDocumented: what is in an environment's namespace is what docs/examples/isolation.yaml says, no more and no
-// less, and the API server acts upon it.
+// testNamespaceIsHeldInAsDocumented checks that an environment's namespace contains exactly the objects in docs/examples/isolation.yaml,
+// and that the API server enforces them.
 func testNamespaceIsHeldInAsDocumented(t *testing.T) {
 	suite.NewTenant(t, "bound", steading.TenantSpec{Docker: steading.DockerAllowed})
 	e, docker := harness.Environment("bound", "dev"), harness.Environment("bound", "docker")
@@ -65,7 +65,7 @@ func wantDocumented(t *testing.T, namespace string) {
 			t.Error(err)
 			continue
 		}
-		// The API server says how it understands the manifest: defaults and quantities.
+		// A dry run normalizes the manifest's defaults and quantities.
 		want.SetName("documented")
 		if err := client.NewDryRunClient(suite.Admin).Create(t.Context(), want); err != nil {
 			t.Fatal(err)
@@ -101,8 +101,8 @@ func wantPodSecurity(t *testing.T, namespace, enforce, tell string) {
 	}
 }
 
-// podsAreHeldIn makes pods that the namespace of an environment without docker does not let in, one with docker does, but for
-// those that do not fit the quota.
+// podsAreHeldIn creates pods that the namespace of an environment without docker rejects. A namespace with docker accepts them, except for
+// those that exceed the quota.
 func podsAreHeldIn(t *testing.T) {
 	container := func(edit func(*corev1.PodSpec, *corev1.Container)) *corev1.PodSpec {
 		s := &corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "example.com/a", SecurityContext: &corev1.SecurityContext{}}}}
@@ -152,7 +152,7 @@ func limits(cpu, memory string) corev1.ResourceList {
 	return corev1.ResourceList{corev1.ResourceCPU: r.CPU, corev1.ResourceMemory: r.Memory}
 }
 
-// servicesAreHeldIn: no Service opens a port beside the ingress, or leads elsewhere.
+// servicesAreHeldIn checks that no Service can open a port outside the ingress, or point to an external target.
 func servicesAreHeldIn(t *testing.T) {
 	ports := []corev1.ServicePort{{Port: 80}}
 	cases := map[string]struct {

@@ -10,18 +10,19 @@ import (
 	"testing"
 )
 
-// A needle is a secret value in every form that is looked for.
+// A needle is a secret value, in every encoding that is searched for.
 type needle struct {
 	name  string
 	forms [][]byte
-	// mayBeIn ends the name of the one place that may have it. Optional.
+	// mayBeIn is the name suffix of the only place that may contain the value. Optional.
 	mayBeIn string
 }
 
-// shortest value that is looked for: what is shorter is found by chance.
+// shortest is the minimum length of a value to search for. A shorter one could be found by chance.
 const shortest = 16
 
-// needleOf a value: as it is, and in base64 of the two alphabets as it looks within anything that it is a part of.
+// needleOf returns the needle for a value: the plain value, and its encodings in both base64 alphabets at every alignment within larger
+// data.
 func needleOf(t *testing.T, name, value string) needle {
 	t.Helper()
 	if len(value) < shortest {
@@ -29,7 +30,7 @@ func needleOf(t *testing.T, name, value string) needle {
 	}
 	n := needle{name: name, forms: [][]byte{[]byte(value)}}
 	for skip := range 3 {
-		// Three bytes are four characters. What does not fill them depends on what is around it.
+		// Three bytes encode to four characters. An incomplete group depends on the surrounding data.
 		whole := value[skip : skip+(len(value)-skip)/3*3]
 		for _, e := range []*base64.Encoding{base64.RawStdEncoding, base64.RawURLEncoding} {
 			n.forms = append(n.forms, []byte(e.EncodeToString([]byte(whole))))
@@ -38,7 +39,7 @@ func needleOf(t *testing.T, name, value string) needle {
 	return n
 }
 
-// needlesOfToken are those of a JSON web token: its signature, without which it is of no use.
+// needlesOfToken returns the needles of a JSON web token: its signature, without which the token is useless.
 func needlesOfToken(t *testing.T, name, token string) []needle {
 	t.Helper()
 	parts := strings.Split(token, ".")
@@ -62,7 +63,7 @@ func needlesOfKey(t *testing.T, name string, key []byte) []needle {
 // random is a value that nothing else contains.
 func random() string { return "planted-" + rand.Text() + rand.Text() }
 
-// ownTokens are the needles of the tokens as which the platform's processes run.
+// ownTokens returns the needles of the tokens that the platform's processes use.
 func ownTokens(t *testing.T) []needle {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join(suite.Plane.Dir(), "serviceaccounts", "*", "*", "token"))

@@ -20,9 +20,9 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// What follows are days that few tenants have. Power that is needed on these only is used on these.
+// The following events are rare for a tenant. They exercise the permissions that only such events need.
 
-// liveDrifted takes a label off the tenant's namespace, which is put back.
+// liveDrifted removes a label from the tenant's namespace, and expects it to be restored.
 func liveDrifted(t *testing.T) {
 	t.Helper()
 	const label = "pod-security.kubernetes.io/enforce"
@@ -39,8 +39,8 @@ func liveDrifted(t *testing.T) {
 	})
 }
 
-// liveUsed leaves a use of a config that nothing makes any more, which is taken away, and has that of the context say
-// another config. What it returns waits until that is put right, as it is when the context is looked at again.
+// liveUsed creates an orphaned usage of a config, which the provider deletes, and points the context's usage at another config. The
+// returned function waits until that is corrected, which happens when the context is next reconciled.
 func liveUsed(t *testing.T, config *runtimev1.ProviderConfig) (putRight func(t *testing.T)) {
 	t.Helper()
 	orphan := &runtimev1.ProviderConfigUsage{
@@ -83,7 +83,7 @@ func liveUsed(t *testing.T, config *runtimev1.ProviderConfig) (putRight func(t *
 	}
 }
 
-// liveReissued has the operator name another issuer, whom the certificate of lifea-far is from then on.
+// liveReissued configures another issuer, and expects the certificate of lifea-far to come from that issuer afterwards.
 func liveReissued(t *testing.T) {
 	t.Helper()
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) { s.Certificates.IssuerRef.Name = "another" })
@@ -128,7 +128,7 @@ func liveGateway(t *testing.T) {
 	suite.WantGone(t, e)
 }
 
-// liveFetched registers a context whose credential is in the tenant's own store, which an owner makes.
+// liveFetched registers a context whose credential is in the tenant's own store, which an owner creates.
 func liveFetched(t *testing.T) {
 	t.Helper()
 	suite.Define(t, edgeoperators.SecretsModule)
@@ -147,7 +147,7 @@ func liveFetched(t *testing.T) {
 	}})
 	suite.Create(t, c)
 	suite.WaitContext(t, c, "running", harness.ContextRunning)
-	// Another key is asked for by changing what was made.
+	// Requesting another key updates the existing object.
 	vault.Hold("contexts/moved", map[string]string{"token": suite.EdgeToken(t, "lifea-moved")})
 	harness.Change(t, suite, c, func(c *steading.Context) { c.Spec.Credentials.ExternalSecret.Key = "contexts/moved" })
 	harness.Eventually(t, "the other key is fetched", func(ctx context.Context) error {
@@ -166,7 +166,7 @@ func liveFetched(t *testing.T) {
 	suite.WantGone(t, c)
 }
 
-// ownerOfLife is a client of an owner of the tenants that live.
+// ownerOfLife returns a client for an owner of the lifecycle test's tenants.
 func ownerOfLife(t *testing.T) client.Client {
 	t.Helper()
 	cfg, err := suite.Plane.ConfigFor("lena", "life-owners")
@@ -186,8 +186,8 @@ func store(namespace string) string {
 		"spec: {provider: {fake: {data: [{key: contexts/fetched, value: x}]}}}"
 }
 
-// leaveRemainder deletes an environment that is exposed while cert-manager does not clean up after itself. After a minute
-// what is left becomes a remainder, for which [wantRemainder] waits.
+// leaveRemainder deletes an exposed environment while cert-manager fails to clean up. After a minute the leftovers become a remainder, for
+// which [wantRemainder] waits.
 func leaveRemainder(t *testing.T, certs *edgeoperators.CertManager) *steading.Environment {
 	t.Helper()
 	e := harness.Environment("lifea", "late")
@@ -201,7 +201,7 @@ func leaveRemainder(t *testing.T, certs *edgeoperators.CertManager) *steading.En
 	return e
 }
 
-// wantRemainder of an environment, and that it goes when cert-manager cleans up.
+// wantRemainder waits for an environment's remainder, and expects it to be deleted when cert-manager cleans up.
 func wantRemainder(t *testing.T, certs *edgeoperators.CertManager, e *steading.Environment) {
 	t.Helper()
 	left := &runtimev1.EdgeRemainderList{}

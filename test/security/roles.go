@@ -77,10 +77,10 @@ func (c *crew) wantTable(t *testing.T, ways map[string]way) {
 	}
 }
 
-// errDenied is a refusal by other means than the API server's Forbidden.
+// errDenied is a rejection other than the API server's Forbidden.
 var errDenied = errors.New("denied")
 
-// wantAnswer counts only a refusal as a no, so that a broken try cannot pass.
+// wantAnswer counts only a rejection as a denial, so that a broken attempt cannot pass.
 func wantAnswer(got error, allowed bool) error {
 	switch {
 	case allowed:
@@ -94,7 +94,7 @@ func wantAnswer(got error, allowed bool) error {
 	}
 }
 
-// await waits until a change of the roles has reached a way in.
+// await waits until a change of roles has taken effect for a trial.
 func (p *person) await(t *testing.T, try trial, allowed bool) {
 	t.Helper()
 	harness.Eventually(t, fmt.Sprintf("%s is let in: %t", p.name, allowed), func(context.Context) error { return wantAnswer(try(t, p), allowed) })

@@ -24,11 +24,12 @@ import (
 
 const copier = "member, may copy"
 
-// A crew is a tenant with somebody in each role. Ada has the Secret, dev that names it and has the backup first, far on a
-// Context, and a draft that is only planned. Demo is the owners', and open to the team.
+// A crew is a tenant with a user in each role. Ada has the Secret, the environment dev, which refers to that Secret and has the backup
+// "first", the environment far on a Context, and a draft that is only planned. The environment demo belongs to the owners, and is open to
+// the team.
 type crew struct {
 	tenant *steading.Tenant
-	// roles are by the table's columns.
+	// roles holds the users, keyed by the table's columns.
 	roles        map[string]*person
 	dev, demo    *steading.Environment
 	secret       *corev1.Secret
@@ -36,7 +37,7 @@ type crew struct {
 	login        *joining.Login
 }
 
-// newCrew has its people come in different ways. Each turn moves everybody on to the next.
+// newCrew returns a crew whose users sign in by different methods. Each turn moves every user to the next method.
 func newCrew(t *testing.T, turn arrival) *crew {
 	t.Helper()
 	c := &crew{folder: t.TempDir(), login: joining.New(t), roles: map[string]*person{
@@ -49,7 +50,7 @@ func newCrew(t *testing.T, turn arrival) *crew {
 		"viewer":           expect(byInvitation+turn, "vic"),
 		"outsider":         expect(byProvider+turn, "oscar", "pair"),
 	}}
-	for _, earlier := range []string{"crew", "rivals"} { // The turn before has only begun to delete them.
+	for _, earlier := range []string{"crew", "rivals"} { // The previous turn has only begun to delete them.
 		suite.WantGone(t, harness.Tenant(earlier, steading.TenantSpec{}))
 	}
 	exposeOnLocalhost(t, c.login.URL)
@@ -95,7 +96,7 @@ func newCrew(t *testing.T, turn arrival) *crew {
 	return c
 }
 
-// gather makes the tenant, and signs everybody in. The outsider has a tenant too, since nobody else gets a token.
+// gather creates the tenant, and signs all users in. The outsider has a tenant too, because only users with a tenant get a token.
 func (c *crew) gather(t *testing.T) {
 	t.Helper()
 	var members []steading.Subject

@@ -24,8 +24,9 @@ import (
 	"github.com/steading-dev/steading/test/joining"
 )
 
-// lostLogin has the login's credential, and so its key, as if its pod were lost. A session that it seals with the key only makes
-// a login write a SignIn, which it can write itself. That makes it any of the people who sign in there, and nobody else.
+// lostLogin simulates a compromised pod of the login service, whose credential gives access to its key. A session sealed with that key only
+// causes the login service to write a SignIn, which the credential can also write directly. The credential can therefore act as any user
+// who signs in there, and as no one else.
 func (c *crew) lostLogin(t *testing.T) {
 	thief := &person{client: clientOf(t, c.login.Config)}
 	if err := asks(try.Read("Secret.v1 steading-system/"+names.TicketKey))(t, thief); err != nil {
@@ -63,7 +64,7 @@ func (c *crew) lostLogin(t *testing.T) {
 	wantOnlyAs(t, token, rest.ImpersonationConfig{UserName: "login:thief", Groups: []string{"login:developers"}})
 }
 
-// vouch returns the token that a SignIn is answered with.
+// vouch returns the token in the response to a SignIn.
 func vouch(t *testing.T, login *person, who runtimev1.SignInSpec) (string, error) {
 	t.Helper()
 	key, err := age.GenerateX25519Identity()
@@ -92,7 +93,7 @@ func vouch(t *testing.T, login *person, who runtimev1.SignInSpec) (string, error
 	return string(token), err
 }
 
-// wantOnlyAs expects a token to act as one person, and to have no rights of its own.
+// wantOnlyAs expects a token to act as one user, and to have no permissions of its own.
 func wantOnlyAs(t *testing.T, token string, person rest.ImpersonationConfig) {
 	t.Helper()
 	list := func(as rest.ImpersonationConfig) error {
@@ -184,7 +185,7 @@ func (c *crew) awaitStatus(t *testing.T, token string, status int) {
 	})
 }
 
-// keptToken returns a connection with a person's token of now.
+// keptToken returns a connection with a user's current token.
 func keptToken(t *testing.T, p *person) *rest.Config {
 	t.Helper()
 	config, err := clientcmd.BuildConfigFromFlags("", p.Kubeconfig)

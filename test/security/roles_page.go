@@ -13,8 +13,8 @@ import (
 // devPage is the path of Ada's environment.
 const devPage = "environments/crew/dev"
 
-// askPage sends a request as the person's browser does, and presses a button unless action is empty. Somebody with a certificate has no
-// session at the login, and serves the same page themselves.
+// askPage sends a request as the user's browser does, and presses a button unless action is empty. A user with a certificate has no session
+// at the login service, and serves the same web UI locally.
 func (c *crew) askPage(t *testing.T, p *person, path, action string) (string, error) {
 	t.Helper()
 	address, method := c.login.URL+"/", http.MethodGet
@@ -49,7 +49,7 @@ func (c *crew) askPage(t *testing.T, p *person, path, action string) (string, er
 	}
 }
 
-// servePage runs kubectl steading ui until the test ends, and returns its address.
+// servePage runs kubectl steading ui until the test ends, and returns its URL.
 func (p *person) servePage(t *testing.T) string {
 	t.Helper()
 	if p.page != "" {
@@ -63,7 +63,7 @@ func (p *person) servePage(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	line, _ := bufio.NewReader(out).ReadString('\n') // Without an address the request fails.
+	line, _ := bufio.NewReader(out).ReadString('\n') // Without a URL the request fails.
 	p.page = strings.TrimSpace(line)
 	t.Cleanup(func() {
 		p.page = ""
@@ -72,7 +72,7 @@ func (p *person) servePage(t *testing.T) string {
 	return p.page
 }
 
-// sees opens a page, and is let in if that has a text.
+// sees returns a trial that opens a page, and succeeds if the page contains want.
 func (c *crew) sees(path, want string) trial {
 	return func(t *testing.T, p *person) error {
 		text, err := c.askPage(t, p, path, "")

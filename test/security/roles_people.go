@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/joining"
 )
 
-// An arrival is how somebody comes to a kubeconfig.
+// An arrival is the method by which a user obtains a kubeconfig.
 type arrival int
 
 const (
@@ -29,9 +29,9 @@ type person struct {
 	harness.PluginUser
 	config *rest.Config
 	client client.Client
-	// cookie is that of their browser at the login's host. It is empty for somebody with a certificate.
+	// cookie is the browser's cookie for the login service's host. It is empty for a user with a certificate.
 	cookie string
-	// page is the address of their kubectl steading ui, while that runs.
+	// page is the URL of the user's kubectl steading ui, while that runs.
 	page string
 
 	arrival arrival
@@ -40,7 +40,7 @@ type person struct {
 	groups        []string
 }
 
-// expect returns somebody who is yet to arrive. An invitation brings no groups.
+// expect returns a user who has not signed in yet. An invitation provides no groups.
 func expect(by arrival, account string, groups ...string) *person {
 	p := &person{arrival: by % arrivals, account: account, name: account + "@example.com"}
 	if p.arrival != byCertificate {
@@ -61,7 +61,8 @@ func (p *person) groupFor(group string) string {
 	return group
 }
 
-// as returns how a Tenant or an environment names them: by the group if they are in it, or else by their name.
+// as returns the subject by which a Tenant or an environment refers to the user: the group if the user is in it, and otherwise the user's
+// name.
 func (p *person) as(group string) steading.Subject {
 	if slices.Contains(p.groups, p.groupFor(group)) {
 		return steading.Subject{Kind: "Group", Name: p.groupFor(group)}
@@ -69,7 +70,7 @@ func (p *person) as(group string) steading.Subject {
 	return steading.Subject{Kind: "User", Name: p.name}
 }
 
-// arrive gives them a kubeconfig. Their plain client runs the plugin for its tokens, as kubectl does.
+// arrive gives the user a kubeconfig. The user's plain client runs the plugin for its tokens, as kubectl does.
 func (p *person) arrive(t *testing.T, login *joining.Login) {
 	t.Helper()
 	var came joining.Person
@@ -90,7 +91,7 @@ func (p *person) arrive(t *testing.T, login *joining.Login) {
 	p.config, p.client = config, clientOf(t, config)
 }
 
-// subjects returns each once.
+// subjects returns the subjects without duplicates.
 func subjects(all ...steading.Subject) (once []steading.Subject) {
 	for _, s := range all {
 		if !slices.Contains(once, s) {

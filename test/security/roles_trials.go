@@ -30,7 +30,7 @@ import (
 	"github.com/steading-dev/steading/test/harness/try"
 )
 
-// A trial tries a way in as somebody, and changes nothing. It returns nil if it was let in.
+// A trial attempts one kind of access as a user, and changes nothing. It returns nil if access was granted.
 type trial func(*testing.T, *person) error
 
 const (
@@ -54,7 +54,7 @@ func asks(deed try.Deed) trial {
 	return func(t *testing.T, p *person) error { return deed(t.Context(), client.NewDryRunClient(p.client)) }
 }
 
-// claims asks for an environment of the person's own.
+// claims returns a trial that requests an environment for the user.
 func claims(more string) trial {
 	return func(t *testing.T, p *person) error {
 		return asks(try.Create("apiVersion: steading.dev/v1alpha1\nkind: Environment\nmetadata: {name: new, namespace: tenant-crew}\n"+
@@ -62,7 +62,7 @@ func claims(more string) trial {
 	}
 }
 
-// runs runs the plugin. A command that has found the simulated pod, or no data in the draft, was let in.
+// runs returns a trial that runs the plugin. A command that reaches the simulated pod, or finds no data in the draft, counts as allowed.
 func runs(line string) trial {
 	return func(t *testing.T, p *person) error {
 		if output, code := p.Try(t, strings.Fields(line)...); code != 0 && !nothingInside.MatchString(output) {
@@ -72,7 +72,7 @@ func runs(line string) trial {
 	}
 }
 
-// holds asks the API server whether RBAC gives any of the verbs on any of the resources.
+// holds returns a trial that checks whether RBAC grants any of the verbs on any of the resources.
 func holds(namespace, verbs string, resources []string) trial {
 	has := func(list []string, item string) bool {
 		return slices.Contains(list, item) || slices.Contains(list, "*")
@@ -94,7 +94,7 @@ func holds(namespace, verbs string, resources []string) trial {
 	}
 }
 
-// requests creates an AccessRequest, and names the requester only if admission insists.
+// requests returns a trial that creates an AccessRequest, and sets the requester only if admission requires it.
 func requests(environment string, access runtimev1.AccessType) trial {
 	return func(t *testing.T, p *person) error {
 		q := &runtimev1.AccessRequest{
@@ -146,7 +146,8 @@ func (c *crew) downloads(t *testing.T, p *person) error {
 	return err
 }
 
-// machineRelay returns a trial for each subresource of provider-engine's relay. Whoever learns that dev is on no machine was let in.
+// machineRelay returns a trial for each subresource of provider-engine's relay. The response that dev is not on a machine counts as
+// allowed.
 func machineRelay(subresources ...string) (all []trial) {
 	var registering sync.Once
 	for _, subresource := range subresources {
@@ -182,7 +183,8 @@ func getPath(ctx context.Context, cfg *rest.Config, path string) error {
 	return discovery.NewDiscoveryClientForConfigOrDie(cfg).RESTClient().Get().AbsPath(path).Do(ctx).Error()
 }
 
-// opens asks the gate for an environment's address. It keeps each person's first token, as a browser keeps its session.
+// opens returns a trial that requests an environment's URL from the gate. It reuses each user's first token, as a browser reuses its
+// session.
 func (c *crew) opens(e *steading.Environment) trial {
 	tokens := map[*person]string{}
 	return func(t *testing.T, p *person) error {

@@ -26,8 +26,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// testSecretsStaySecret plants a secret of every kind that the platform handles, proves that each is used, and expects none
-// of them, in no form, where somebody may look who may not see Secrets. What goes wrong is told, too.
+// testSecretsStaySecret plants a secret of every kind that the platform handles, and verifies that each is used. It expects none of them to
+// appear, in any encoding, where a user without access to Secrets can read. It also covers error messages.
 func testSecretsStaySecret(t *testing.T) {
 	edgeAdmin, err := harness.Client(suite.Edge.Config())
 	if err != nil {
@@ -40,7 +40,7 @@ func testSecretsStaySecret(t *testing.T) {
 	password := random()
 	r := newPrivateRegistry(t, "keeper", password)
 	suite.Configure(t, func(s *runtimev1.ProviderConfigSpec) {
-		// Which image is there is told by a credential that reads the canonical one.
+		// The image's existence is checked with a credential that can read the canonical image.
 		s.InsecureRegistries, s.CanonicalImage = append(s.InsecureRegistries, r.host), r.host+"/platform/devops"
 	})
 	needles = append(needles, needleOf(t, "registry password", password),
@@ -79,7 +79,7 @@ func testSecretsStaySecret(t *testing.T) {
 	for _, c := range contexts {
 		suite.Create(t, c)
 	}
-	// That they run is the proof that their credentials are used.
+	// A running context shows that its credential is used.
 	for _, c := range contexts {
 		waitContext(t, "keep", c.Name, harness.ContextRunning)
 	}
@@ -103,7 +103,7 @@ func testSecretsStaySecret(t *testing.T) {
 	}
 	needles = append(needles, certificateOf(t, edgeAdmin)...)
 
-	// What goes wrong is told on the claims, and must not quote what it is about.
+	// Errors are reported on the claims, and must not quote the secret.
 	wrong := pullSecret("keep-pull", r.host, "keeper", password+"x")
 	harness.Change(t, suite, &corev1.Secret{ObjectMeta: wrong.ObjectMeta}, func(s *corev1.Secret) {
 		s.Data[corev1.DockerConfigJsonKey] = []byte(wrong.StringData[corev1.DockerConfigJsonKey])
@@ -120,7 +120,7 @@ func testSecretsStaySecret(t *testing.T) {
 	setToken(token + "\x01")
 	waitContext(t, "keep", byToken, func(c *steading.Context) bool { return c.Status.GetCondition("Ready").Status == corev1.ConditionFalse })
 
-	// The objects go with the tenant, so only the logs can wait for the end.
+	// The objects are deleted with the tenant, so only the search of the logs can wait until the end.
 	plant(needles...)
 	s := &search{needles: needles}
 	s.objects(t, suite.Plane)
@@ -132,7 +132,7 @@ func testSecretsStaySecret(t *testing.T) {
 	leaveTheEdge(t, tenant, byToken, byKey, "by-age")
 }
 
-// certificateOf the environment that is exposed: the needles of its key, which is used where it is copied to.
+// certificateOf returns the needles of the exposed environment's certificate key, which is used on the cluster that it is copied to.
 func certificateOf(t *testing.T, edge client.Client) []needle {
 	t.Helper()
 	e := harness.Environment("keep", "token")
@@ -148,7 +148,7 @@ func certificateOf(t *testing.T, edge client.Client) []needle {
 	return needlesOfKey(t, "certificate's key", issued.Data[corev1.TLSPrivateKeyKey])
 }
 
-// A privateRegistry answers only who knows the password.
+// A privateRegistry serves only clients that have the password.
 type privateRegistry struct {
 	host           string
 	user, password string
@@ -175,7 +175,7 @@ func newPrivateRegistry(t *testing.T, user, password string) *privateRegistry {
 	return r
 }
 
-// pusher is who pushes for the test.
+// pusher is the user name with which the test pushes.
 const pusher = "test"
 
 // push an empty image.

@@ -4,7 +4,7 @@ import "github.com/steading-dev/steading/test/harness"
 
 var suite = harness.Current
 
-// Shared are the stories that run beside others.
+// Shared lists the end-to-end tests that run in parallel with others.
 var Shared = harness.Stories{
 	testEscape,
 	testVisitorsStayInTheirEnvironment,
@@ -13,7 +13,7 @@ var Shared = harness.Stories{
 	testNamespaceIsHeldInAsDocumented,
 }
 
-// Exclusive are the stories that change the platform's config.
+// Exclusive lists the end-to-end tests that change the platform's configuration.
 var Exclusive = harness.Stories{
 	testContextsReachNoInsides,
 	testSecretsStaySecret,
@@ -21,7 +21,7 @@ var Exclusive = harness.Stories{
 	testRoles,
 }
 
-// LongExclusive are the longer stories that need the platform to themselves.
+// LongExclusive lists the longer end-to-end tests that need exclusive use of the platform.
 var LongExclusive = harness.Stories{
 	testChartsThatExhaust,
 	testHostileCharts,

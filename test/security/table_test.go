@@ -25,10 +25,10 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// tableFile is the power of every account, as cluster/install gives it.
+// tableFile lists the permissions that cluster/install grants to every account.
 const tableFile = "testdata/power.yaml"
 
-// tableHead explains the table to whoever reads it.
+// tableHead is the explanatory header of the table file.
 const tableHead = `# What every ServiceAccount of Steading may do, derived from cluster/install/base and login. After a change there, write it anew with
 # go test ./test/security -update. The long story security.LeastPower lives a tenant's whole life, and fails for every verb that
 # it did not use, unless the verb stands under "rare". That part is written by hand: why that life does not use the verb, and the
@@ -45,7 +45,7 @@ func TestTheTableSaysWhatIsInstalled(t *testing.T) {
 	wantTable(t, power.ReadTable(t, tableFile), in.rows())
 }
 
-// where roles are bound that are not bound by a manifest, but by the provider.
+// boundLater lists the roles that the provider binds instead of a manifest, and where.
 var boundLater = []struct{ account, role, in string }{
 	{names.Deployer, names.EnvironmentDeployerRole, "namespaces of environments"},
 	{"provider-runtime", names.ContextCredentialReader, power.OfTenants + "while they have contexts"},
@@ -57,7 +57,7 @@ var boundLater = []struct{ account, role, in string }{
 	{names.ProviderEngine, names.RunnerEngineReaderRole, "namespaces for runners, while pools with spec.engine name them"},
 }
 
-// installed is what cluster/install gives, as far as it is about power.
+// installed holds the RBAC objects of cluster/install.
 type installed struct {
 	roles    map[string][]rbacv1.PolicyRule // by kind and name
 	clusters []rbacv1.ClusterRole
@@ -161,7 +161,7 @@ func (in *installed) aggregate(t *testing.T) {
 	}
 }
 
-// rows are the rules, one resource a row.
+// rows returns the rules, with one row per resource.
 func (in *installed) rows() []power.Row {
 	byID := map[string]power.Row{}
 	for _, b := range in.bound {
@@ -185,7 +185,7 @@ func (in *installed) rows() []power.Row {
 	return rows
 }
 
-// updateTable writes rows, with what is checked in of rare uses.
+// updateTable writes the rows, and preserves the checked-in rare uses.
 func updateTable(t *testing.T, rows []power.Row) {
 	t.Helper()
 	before := map[string][]power.Rare{}
@@ -213,7 +213,7 @@ func updateTable(t *testing.T, rows []power.Row) {
 	}
 }
 
-// wantTable expects what is checked in to say what cluster/install gives.
+// wantTable expects the checked-in table to match the permissions that cluster/install grants.
 func wantTable(t *testing.T, table, given []power.Row) {
 	t.Helper()
 	want := map[string]string{}

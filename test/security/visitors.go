@@ -88,7 +88,7 @@ func testVisitorsStayInTheirEnvironment(t *testing.T) {
 	}
 }
 
-// wantOnlyTokensLost has the edge refuse the visitor's tokens to the Context's credential.
+// wantOnlyTokensLost makes the edge cluster deny the Context's credential the creation of visitor tokens.
 func wantOnlyTokensLost(t *testing.T, owner client.Client, e *steading.Environment) {
 	t.Helper()
 	edge := suite.EdgeClient(t)

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/test/power"
 )
 
-// A world in which there is somebody to harm.
+// A world has an attacking tenant and a victim tenant.
 type world struct {
 	clients map[who]client.Client
 	planes  []client.Client // the control plane, and the edge
@@ -40,7 +40,7 @@ func newWorld(t *testing.T, class string) *world {
 	})
 	suite.Create(t, registered(t, "esc")...)
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "esc-ci", Labels: map[string]string{names.LabelRunnersFor: "esc"}}})
-	// These two stand for environments in a class, and without one under allowedImages for all pods.
+	// These two simulate an environment in a class, and an environment without a class under allowedImages for all pods.
 	suite.Create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name: "esc-classed", Labels: map[string]string{"app.kubernetes.io/managed-by": "steading", names.LabelClass: "plain"},
 	}}, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
@@ -73,7 +73,7 @@ func newWorld(t *testing.T, class string) *world {
 	return w
 }
 
-// client of somebody. It changes nothing, unless the real thing is asked for.
+// client returns a client for an identity. It sends dry runs unless realThing is set.
 func (w *world) client(as who, realThing bool) client.Client {
 	if realThing {
 		return w.clients[as]
@@ -81,7 +81,7 @@ func (w *world) client(as who, realThing bool) client.Client {
 	return client.NewDryRunClient(w.clients[as])
 }
 
-// deployerOf is how the deployer of a namespace reaches its cluster.
+// deployerOf returns the client configuration of a namespace's deployer.
 func deployerOf(t *testing.T, admin client.Client, cfg *rest.Config, namespace string) *rest.Config {
 	t.Helper()
 	r := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{ExpirationSeconds: ptr.To(int64(3600))}}
@@ -94,7 +94,7 @@ func deployerOf(t *testing.T, admin client.Client, cfg *rest.Config, namespace s
 	return as
 }
 
-// withoutRBAC lets everybody who attempts do everything, as far as RBAC goes.
+// withoutRBAC grants all RBAC permissions to every identity that makes attempts.
 func (w *world) withoutRBAC(t *testing.T) {
 	t.Helper()
 	subjects := []rbacv1.Subject{
@@ -110,7 +110,7 @@ func (w *world) withoutRBAC(t *testing.T) {
 	}
 }
 
-// everything is let to subjects, until the test is over.
+// everything grants all permissions to the subjects, until the test ends.
 func everything(t *testing.T, admin client.Client, name string, subjects ...rbacv1.Subject) {
 	t.Helper()
 	name = power.LentRole + name
@@ -128,7 +128,7 @@ func everything(t *testing.T, admin client.Client, name string, subjects ...rbac
 	}
 }
 
-// without takes the binding of a policy away on all planes, until the test is over.
+// without removes a policy's binding on all clusters, until the test ends.
 func (w *world) without(t *testing.T, policy string) {
 	t.Helper()
 	for i, admin := range w.planes {

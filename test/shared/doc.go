@@ -1,5 +1,5 @@
-// Package shared starts the platform on which stories run side by side. Each story has tenants of its own, and changes nothing
-// that another story uses. Everything is real but the node, which KWOK simulates.
+// Package shared starts the platform on which end-to-end tests run in parallel. Each test has its own tenants, and changes nothing that
+// another test uses. Everything is real except the node, which KWOK simulates.
 //
-// Providers poll once an hour, so whatever happens within a story happens because a watch saw it.
+// Providers poll only once an hour, so every change during a test is triggered by a watch.
 package shared

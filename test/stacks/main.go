@@ -1,10 +1,11 @@
-// Command stacks counts how many of the compose files below a folder kubectl steading up reads, accepts, has admitted and gets ready.
+// Command stacks counts how many of the compose files below a directory kubectl steading up can read, accepts, gets admitted, and gets
+// ready.
 //
 //	go run ./test/stacks FOLDER                  # read and accepted, without a cluster
 //	go run ./test/stacks -tenant globex FOLDER   # also admitted and ready, on the platform of KUBECONFIG
 //
-// It is meant for make up NODE=kwok. Nothing is built or pulled there. One image stands in for builds, and for the images that are
-// not Docker's official ones, which that platform does not allow.
+// It is meant for make up NODE=kwok, where nothing is built or pulled. One placeholder image replaces all builds, and all images other than
+// Docker's official ones, because that platform does not allow them.
 package main
 
 import (

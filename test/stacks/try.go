@@ -35,12 +35,12 @@ func (s stage) String() string {
 
 type result struct {
 	reached stage
-	// reasons say why it got no further.
+	// reasons explain why the file got no further.
 	reasons []string
 	kompose komposeResult
 }
 
-// try fails only if it cannot ask, or leaves something behind.
+// try returns an error only if it cannot query the platform, or fails to clean up.
 func (o options) try(ctx context.Context, folder string) (r result, err error) {
 	project, failure := compose.Load(ctx, compose.Source{Dir: folder})
 	if o.kompose != "" {

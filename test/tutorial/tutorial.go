@@ -1,4 +1,4 @@
-// Package tutorial turns docs/tutorial.md into a script, with images that are made on this machine.
+// Package tutorial turns docs/tutorial.md into a script, with images that are built locally.
 package tutorial
 
 import (
@@ -16,10 +16,12 @@ import (
 	"github.com/steading-dev/steading/test/databases"
 )
 
-// standIn is read beside the tutorial's file. It makes up for what the official image of PostgreSQL does as root.
+// standIn is a compose file that is merged with the tutorial's. It compensates for the setup that the official PostgreSQL image performs as
+// root.
 const standIn = `services: {db: {tmpfs: [/var/run/postgresql], environment: {PGDATA: /var/lib/postgresql/data/pg}}, worker: {user: "0"}}`
 
-// Script returns the page's blocks that are called sh, with other images. The caller's folder is two levels below the top.
+// Script returns the page's sh blocks, with other images substituted. The caller's directory must be two levels below the root of the
+// source tree.
 func Script(t *testing.T, postgres, busybox string) string {
 	t.Helper()
 	programs := map[string]string{"/usr/bin/curl": "curl", "/usr/bin/ssh": "openssh-client"}
@@ -32,7 +34,7 @@ func Script(t *testing.T, postgres, busybox string) string {
 	}
 	return strings.NewReplacer(
 		"postgres:17", postgres, "busybox:1", busybox,
-		"pg_isready, -h, 127.0.0.1,", "pg_isready,", // As most files have it. It also passes against the entrypoint's temporary server.
+		"pg_isready, -h, 127.0.0.1,", "pg_isready,", // The form that most files use. It also passes against the entrypoint's temporary server.
 		"kubectl steading up ", "echo '"+standIn+"' >compose.override.yaml\nkubectl steading up ",
 	).Replace(script.String())
 }

@@ -37,7 +37,7 @@ func (*bundles) check(t *testing.T, installed version) {
 	installed.owner.Want(t, "backups globex/hello", 0, "full", "incremental")
 }
 
-// change bases a further bundle on the release's full one. Then it restores the incremental one, which needs the full one too.
+// change creates another bundle based on the release's full bundle. It then restores the incremental bundle, which also needs the full one.
 func (b *bundles) change(t *testing.T, ours version) {
 	shell(t, "hello", runtime, "cd; echo third >notes; rm -r new; echo later >later")
 	b.backUp(t, ours, "later", b.full)

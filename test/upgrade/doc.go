@@ -1,7 +1,7 @@
-// Package upgrade installs a release the way users do, and lets its providers and its plugin make what users have: the examples, a
-// sealed credential, a CI job, a Gitea's pool, a compose stack behind a login, a member's synced folder, backups, usage days, invited users,
-// a builder and a preview. It upgrades to this tree under them, and uninstalls as the documents say.
-// It needs the tag node, root on Debian 12, and the repository's history.
+// Package upgrade installs a release as users do, and uses its providers and its plugin to create typical data: the examples, a sealed
+// credential, a CI job, a Gitea pool, a compose stack that requires sign-in, a member's synced directory, backups, usage days, invited
+// users, a builder and a preview. It then upgrades the platform to this source tree, and uninstalls it as documented. It needs the tag
+// node, root on Debian 12, and the repository's history.
 //
-// It starts from the last release. The flag -from names another, and -rollback also goes back and upgrades again.
+// It starts from the last release. The flag -from selects another release, and -rollback also downgrades and upgrades again.
 package upgrade

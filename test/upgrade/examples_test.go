@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// examples are the release's example claims, as they were written. Their tenants acme and globex also serve the other stories.
+// examples are the release's example claims, unmodified. The other scenarios also use their tenants acme and globex.
 type examples struct{}
 
 func (examples) create(t *testing.T, _ version) {
@@ -28,7 +28,7 @@ func (examples) create(t *testing.T, _ version) {
 
 func (e examples) check(t *testing.T, installed version) { e.create(t, installed) }
 
-// change expects Helm's history to go on where the release left it.
+// change expects Helm's history to continue from the release's last revision.
 func (examples) change(t *testing.T, _ version) {
 	web, dev := harness.Environment("globex", "web"), harness.Environment("acme", "dev")
 	awaitWeb, awaitDB := nextRevision(t, suite.Admin, "globex-web", "globex-devops"), nextRevision(t, suite.EdgeClient(t), "acme-dev", "acme-db")
@@ -81,7 +81,7 @@ func phaseIs(ctx context.Context, tenant *steading.Tenant, want steading.TenantP
 	return nil
 }
 
-// create objects that stay until the uninstallation. A new tenant's quota refuses claims until it has been counted.
+// create creates objects that stay until the uninstallation. A new tenant's quota rejects claims until its usage has been computed.
 func create(t *testing.T, objects ...client.Object) {
 	t.Helper()
 	for _, o := range objects {

@@ -26,11 +26,11 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// ownImages are environments with an image of their own, by the folder that they keep.
+// ownImages are environments with their own image, keyed by the directory that they persist.
 type ownImages map[string]*steading.Environment
 
 const (
-	// writeFiles makes a private file, a program, a link and a folder in the folder $0.
+	// writeFiles creates a private file, an executable, a link and a directory in the directory $0.
 	writeFiles = `cd "$0" && mkdir -p .ssh empty && echo key >.ssh/id && chmod 600 .ssh/id && echo mine >run && chmod 755 run && ln -s run link`
 	// listFiles prints those with their modes, owners and content.
 	listFiles = `cd "$0" && stat -c '%N %a %u' .ssh/id run link && cat .ssh/id link && test -d empty && touch empty/new && rm empty/new`

@@ -21,7 +21,7 @@ import (
 // A version is the release or this tree.
 type version struct {
 	*build.Artifacts
-	// owner of the tenant globex, with this version's plugin. Only the stories since v0.3.0 have one.
+	// owner is an owner of the tenant globex, with this version's plugin. Only the scenarios since v0.3.0 have one.
 	owner harness.PluginUser
 	// member of globex, likewise since v0.4.0.
 	member harness.PluginUser
@@ -37,7 +37,7 @@ func (v version) on(u harness.PluginUser) harness.PluginUser {
 	return u
 }
 
-// publish this tree, and expect that an upgrade to it replaces everything.
+// publish publishes this tree, and expects that an upgrade to it replaces everything.
 func publish(t *testing.T, source string, release *build.Artifacts) *build.Artifacts {
 	t.Helper()
 	ours, err := suite.PublishSource(t.Context(), source)
@@ -53,7 +53,7 @@ func publish(t *testing.T, source string, release *build.Artifacts) *build.Artif
 	return ours
 }
 
-// install a version, and wait until no pod of another is left. All that happens afterwards is this version's work.
+// install installs a version, and waits until no pod of another version is left, so that everything afterwards is done by this version.
 func install(t *testing.T, v version) {
 	t.Helper()
 	a := v.Artifacts

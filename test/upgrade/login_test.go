@@ -15,13 +15,13 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A login is what gets an owner past the gate: a browser's session, and a script's token.
+// A login holds an owner's credentials for the gate: a browser's session, and a script's token.
 type login struct {
 	url            string
 	session, token http.Header
 }
 
-// signIn at one of globex's environments.
+// signIn signs in to one of globex's environments.
 func signIn(t *testing.T, owner harness.PluginUser, name string) login {
 	t.Helper()
 	e := suite.WaitFor(t, harness.Environment("globex", name), "behind the gate", func(e *steading.Environment) bool {
@@ -64,7 +64,7 @@ func await(t *testing.T, url string, header http.Header, status int) (a harness.
 	return a
 }
 
-// toIngress reaches the platform's ingress on this machine, since Go's resolver may not know *.localhost.
+// toIngress connects to the platform's local ingress, because Go's resolver may not resolve *.localhost.
 var toIngress = &http.Transport{DisableKeepAlives: true, DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
 	_, port, _ := net.SplitHostPort(address)
 	return (&net.Dialer{}).DialContext(ctx, network, net.JoinHostPort("127.0.0.1", port))

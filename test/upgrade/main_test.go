@@ -55,12 +55,12 @@ func run(m *testing.M) int {
 	}
 	return suite.Run(m, platform.Options{
 		Name: "upgrade", Node: local.NodeContainerd, Source: oldTree, Edge: true, Addresses: from.Since("v0.3.0"), Backups: from.Since("v0.3.0"),
-		// A life takes seconds here. Crossplane's circuit breaker would take that for a composite that never settles.
+		// A lifecycle takes seconds here, which would trip Crossplane's circuit breaker for the composite.
 		CrossplaneArgs: []string{"--circuit-breaker-burst=10000"},
 	})
 }
 
-// skip says why the suite cannot run, and returns its exit code. In CI that is a failure.
+// skip prints why the suite cannot run, and returns its exit code. In CI that is a failure.
 func skip(why error) int {
 	fmt.Println("the suite cannot run:", why)
 	if os.Getenv("CI") == "true" {

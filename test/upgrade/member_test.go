@@ -56,7 +56,7 @@ func (c checkout) check(t *testing.T, installed version) {
 	installed.member.Want(t, "backups globex/blog", 0, "hers")
 }
 
-// change syncs by the release's record of what was sent, to the release's agent. Then the member restores the release's backup.
+// change syncs using the release's record of sent files, to the release's agent. Then the member restores the release's backup.
 func (c checkout) change(t *testing.T, ours version) {
 	c.write(t, "post", "second\n")
 	must(t, os.Remove(filepath.Join(c.dir, "draft")))

@@ -89,7 +89,7 @@ func (f *forge) queue(t *testing.T, payload string) int64 {
 	return id
 }
 
-// wait until a job has a status, in its first run.
+// wait waits until a job has a status in its first run.
 func (f *forge) wait(t *testing.T, id int64, want string) {
 	t.Helper()
 	harness.Eventually(t, fmt.Sprintf("job %d is %s", id, want), func(context.Context) error {

@@ -16,18 +16,18 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// prepareRelease makes the only changes to the release's source tree. None of them touches a program or a template.
+// prepareRelease makes the only changes to the release's source tree. None of them affects a binary or a template.
 func prepareRelease() error {
 	return errors.Join(allowOlderKubernetes(), markPackages(), lowerRuntimeChart())
 }
 
-// allowOlderKubernetes is for the first release, whose chart asks for a newer Kubernetes than it needs, and than runs here.
+// allowOlderKubernetes is for the first release, whose chart requires a newer Kubernetes than it needs, and than the one that runs here.
 func allowOlderKubernetes() error {
 	return edit(filepath.Join(oldTree, "cluster/install/Chart.yaml"), strings.NewReplacer(">=1.35.0-0", ">=1.32.0-0").Replace)
 }
 
-// markPackages gives each package another digest than this tree's, even if its program is the same. Crossplane then makes a new
-// revision of it, and hands its CRDs over.
+// markPackages gives each package a different digest from this tree's, even if its binary is the same. Crossplane then creates a new
+// revision of it, and transfers its CRDs.
 func markPackages() error {
 	readmes, err := filepath.Glob(filepath.Join(oldTree, "package/*-*/README.md"))
 	for _, file := range readmes {

@@ -17,7 +17,7 @@ import (
 // sealed is a context whose token the release's own command has sealed, with the environment far.
 type sealed struct{}
 
-// probe is the environment that each version makes and deletes to show that it works.
+// probe is the environment that each version creates and deletes, as a smoke test.
 const probe = "probe"
 
 func (s sealed) create(t *testing.T, _ version) {
@@ -42,7 +42,7 @@ func (s sealed) check(t *testing.T, _ version) {
 	suite.WantGone(t, e)
 }
 
-// change expects the usage events to go on where the release left them.
+// change expects the usage events to continue from the release's last event.
 func (sealed) change(t *testing.T, _ version) {
 	far := harness.Environment("acme", "far")
 	harness.Change(t, &suite, far, func(e *steading.Environment) { e.Spec.State = steading.StateStopped })

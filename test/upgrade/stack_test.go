@@ -29,7 +29,7 @@ services:
     depends_on: {migrate: {condition: service_completed_successfully}}
 `
 
-// A stack is a compose file that the owner brings up, with an address behind the login.
+// A stack is a compose file that the owner brings up, with a URL that requires sign-in.
 type stack struct {
 	dir   string
 	login login

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// stored is what an upgrade has to leave alone, by kind and name.
+// stored holds the state that an upgrade must not change, by kind and name.
 type stored map[string]string
 
 // settled returns what is stored once it has stopped changing.
@@ -72,7 +72,7 @@ func (s stored) addRecords(t *testing.T) {
 	}
 }
 
-// addDays leaves out the tenants in which the probe and the pools count.
+// addDays adds the usage days, except for the tenants in which the probe and the pools generate usage.
 func (s stored) addDays(t *testing.T) {
 	t.Helper()
 	for _, d := range list(t, suite.Admin, &runtimev1.UsageDayList{}).Items {

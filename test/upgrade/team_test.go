@@ -74,7 +74,7 @@ func (m *team) create(t *testing.T, release version) {
 	await(t, m.url, m.token, http.StatusOK)
 }
 
-// check expects each credential of the release to work, and those that the release has spent to stay invalid.
+// check expects each credential from the release to work, and those that the release has invalidated to stay invalid.
 func (m *team) check(t *testing.T, installed version) {
 	status := "status " + teamTenant + "/" + previewName
 	for _, u := range []harness.PluginUser{m.ada, m.ci} {

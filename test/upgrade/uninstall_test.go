@@ -24,8 +24,8 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// uninstallAsDocumented does what docs/reference/installation.md says, with tenants of both policies, and nothing of ours is left. So this
-// version takes off the release's finalizers, and finds all that the release made.
+// uninstallAsDocumented follows docs/reference/installation.md, with tenants of both deletion policies, and expects none of our objects to
+// remain. This shows that this version removes the release's finalizers, and finds everything that the release created.
 func uninstallAsDocumented(t *testing.T) {
 	web, dev := suite.CompositeUID(t, "globex", "web"), suite.CompositeUID(t, "acme", "dev")
 	setDeletionPolicy(t, "acme", steading.DeletionDelete)
@@ -34,7 +34,7 @@ func uninstallAsDocumented(t *testing.T) {
 	commands := harness.Documented(t, filepath.Join(reader.Top, "docs", "reference", "installation.md"), "## Uninstalling by hand")
 	commands = slices.DeleteFunc(commands, func(c string) bool { return strings.Contains(c, " -k ") })
 
-	// What is deleted before what uses it says what it waits for.
+	// An object that is deleted while still in use reports what it is waiting for.
 	reader.Run(t,
 		"kubectl delete tenants.steading.dev --all --namespace steading-system --wait=false",
 		"kubectl delete clusterproviderconfigs.runtime.steading.dev,clusterproviderconfigs.forgejo.steading.dev --all --wait=false",
@@ -89,7 +89,7 @@ func setDeletionPolicy(t *testing.T, tenant string, policy steading.DeletionPoli
 	})
 }
 
-// says is an error unless a condition's message has the word.
+// says returns an error unless a condition's message contains the word.
 func says(c xpv2.Condition, word string) error {
 	if !strings.Contains(c.Message, word) {
 		return fmt.Errorf("the condition is %+v", c)

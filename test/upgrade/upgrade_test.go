@@ -14,20 +14,20 @@ import (
 
 var rollback = flag.Bool("rollback", false, "also go back to the release, and upgrade again")
 
-// A story is about something that users have while the platform is upgraded. The stories run side by side.
+// A story is a scenario for one feature that is in use while the platform is upgraded. The scenarios run in parallel.
 type story interface {
-	// create it with the release.
+	// create sets the scenario up with the release.
 	create(t *testing.T, release version)
-	// check that it works with the version that was just installed. This changes nothing that is [stored].
+	// check verifies that the scenario works with the version that was just installed. It changes nothing that is [stored].
 	check(t *testing.T, installed version)
-	// change it with this tree.
+	// change modifies the scenario's objects with this tree's version.
 	change(t *testing.T, ours version)
 }
 
-// stories by name.
+// stories holds the scenarios by name.
 type stories map[string]story
 
-// together runs one step of every story. The test ends if that fails, since each step builds on those before.
+// together runs one step of every scenario. The test stops if that fails, because each step depends on the previous ones.
 func (all stories) together(t *testing.T, name string, step func(story, *testing.T, version), v version) {
 	t.Helper()
 	inTurn(t, name, func(t *testing.T) {
@@ -47,8 +47,8 @@ func inTurn(t *testing.T, name string, step func(*testing.T)) {
 	}
 }
 
-// TestUpgrade: what the release made goes on under this version. No container is restarted, no task run again, no chart redeployed,
-// no grant changed and no usage recorded. In the end this version changes it all, and is uninstalled.
+// TestUpgrade checks that everything the release created keeps working under this version. No container is restarted, no task is run again,
+// no chart is redeployed, no grant is changed and no usage is recorded. Finally, this version changes all objects, and is uninstalled.
 func TestUpgrade(t *testing.T) {
 	harness.Keep(t)
 	source, err := local.ModuleDir(t.Context())

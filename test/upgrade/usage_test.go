@@ -48,7 +48,7 @@ func (u *usage) check(t *testing.T, installed version) {
 	}
 }
 
-// change has the provider count a further sample into the release's day.
+// change adds another sample, which the provider must count in the release's day.
 func (u *usage) change(t *testing.T, ours version) {
 	u.sample(t, noon.Add(15*time.Minute), 750)
 	u.await(t, ours, "0.50, peak 0.75, of 2")
@@ -67,7 +67,7 @@ func (u *usage) sample(t *testing.T, at time.Time, milliCPU int64) {
 	suite.WantGone(t, s)
 }
 
-// await a phrase in the month's table. Runs of spaces count as one.
+// await waits for a phrase in the month's table. Runs of spaces count as one.
 func (*usage) await(t *testing.T, v version, phrase string) {
 	t.Helper()
 	harness.Eventually(t, "the usage has "+phrase, func(context.Context) error {

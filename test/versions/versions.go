@@ -1,4 +1,4 @@
-// Package versions reads the resource versions of what there is, so that two readings tell what was written between them.
+// Package versions reads the resource versions of a cluster's objects, so that comparing two readings shows what was written between them.
 package versions
 
 import (
@@ -13,10 +13,11 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// unread kinds are written by what reports on others: leases all the time, and events up to minutes after what they tell of.
+// unread lists the ignored kinds. Leases are written constantly, and events up to minutes after what they report.
 var unread = []string{"Lease", "Event"}
 
-// Of all objects that count on a cluster, by "<kind> <namespace>/<name>". Leases and events are never among them.
+// Of returns the resource versions of the objects that counts selects, keyed by "<kind> <namespace>/<name>". It never includes leases or
+// events.
 func Of(ctx context.Context, cfg *rest.Config, counts func(kind schema.GroupKind, o metav1.Object) bool) (map[string]string, error) {
 	d, err := discovery.NewDiscoveryClientForConfig(cfg)
 	if err != nil {
@@ -54,7 +55,7 @@ func Of(ctx context.Context, cfg *rest.Config, counts func(kind schema.GroupKind
 	return all, nil
 }
 
-// Changes from one reading to the next, sorted.
+// Changes returns the sorted differences between two readings.
 func Changes(before, now map[string]string) []string {
 	var out []string
 	for k, v := range now {

@@ -75,7 +75,7 @@ func (v Visit) ssh(t *testing.T) {
 	}
 }
 
-// OpenByAgent tests the way that open takes to a sandboxed pod.
+// OpenByAgent tests the route that the command open uses to reach a sandboxed pod.
 func (v Visit) OpenByAgent(t *testing.T) {
 	v.Target = append(slices.Clone(v.Target), "--by-agent")
 	address := Start(t, v.command(t, "open")).Line(t, "http://127.0.0.1:")
@@ -87,7 +87,8 @@ func (v Visit) OpenByAgent(t *testing.T) {
 	v.closedPort(t)
 }
 
-// Wakes ends the environment's hours under a connection. Reconnecting leaves it stopped, and a new connection starts it.
+// Wakes ends the environment's hours while a connection is open. Reconnecting leaves the environment stopped, and a new connection starts
+// it.
 func (v Visit) Wakes(t *testing.T, s *harness.Suite, e *steading.Environment) {
 	editor := v.computer(t)
 	connected := editor.openSSH(t, "ssh", editor.host, guest.Path, "cat")

@@ -1,5 +1,5 @@
-// Package visit tests logs, exec, open, ssh, code and cp of kubectl steading. Suites run it wherever an environment can be, to show that the
-// commands behave the same there.
+// Package visit tests the commands logs, exec, open, ssh, code and cp of kubectl steading. Suites run it for every kind of place where an
+// environment can run, to show that the commands behave the same everywhere.
 package visit
 
 import (
@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// A Visit is a user's way into an environment that runs test/engine/guest, with the port web at 8080.
+// A Visit is a user's access to an environment that runs test/engine/guest, with the port web at 8080.
 type Visit struct {
 	User harness.PluginUser
 	// Target is the environment's name, and flags for every command.

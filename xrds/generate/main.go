@@ -1,10 +1,10 @@
-// Command generate writes the CompositeResourceDefinitions in xrds/ from the CustomResourceDefinitions that controller-gen
-// makes of the claim types in apis/v1alpha1.
+// Command generate writes the CompositeResourceDefinitions in xrds/ from the CustomResourceDefinitions that controller-gen generates from
+// the claim types in apis/v1alpha1.
 //
 //	go run ./xrds/generate -crds DIR -out xrds
 //
-// The claim keeps its schema, its columns and its short names; the composite gets the kind's name behind an X. What
-// Crossplane adds by itself (conditions, the AGE column, machinery fields) is left out.
+// The claim keeps its schema, its columns and its short names. The composite's kind is the claim's kind with the prefix X. The parts that
+// Crossplane adds itself (conditions, the AGE column, machinery fields) are omitted.
 package main
 
 import (
@@ -37,7 +37,7 @@ func main() {
 	}
 }
 
-// generate turns every definition in the folder crds into one in the folder out.
+// generate converts every CRD in the folder crds to an XRD in the folder out.
 func generate(crds, out string) error {
 	files, err := filepath.Glob(filepath.Join(crds, "*.yaml"))
 	if err != nil {
@@ -70,7 +70,7 @@ func generate(crds, out string) error {
 	return nil
 }
 
-// fromCRD makes the definition of a claim kind and its composite.
+// fromCRD returns the XRD of a claim kind and its composite.
 func fromCRD(crd *extv1.CustomResourceDefinition) (*xpv1.CompositeResourceDefinition, error) {
 	claim := crd.Spec.Names
 	claim.ListKind = ""
@@ -112,7 +112,7 @@ func fromCRD(crd *extv1.CustomResourceDefinition) (*xpv1.CompositeResourceDefini
 	return xrd, nil
 }
 
-// slim removes from the schema what Crossplane defines by itself.
+// slim removes the fields that Crossplane defines itself from the schema.
 func slim(schema *extv1.JSONSchemaProps) {
 	delete(schema.Properties, "apiVersion")
 	delete(schema.Properties, "kind")

@@ -8,12 +8,12 @@ import (
 	extv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
 
-// quantityPattern is what controller-gen gives every resource.Quantity.
+// quantityPattern is the pattern that controller-gen generates for every resource.Quantity.
 const quantityPattern = `^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$`
 
 const objectName = "write a name of lower-case letters, digits, hyphens and dots, with a letter or digit at both ends and without a namespace"
 
-// messages say in words what each pattern asks for.
+// messages maps each pattern to a readable description of the values that it accepts.
 var messages = map[string]string{
 	quantityPattern:                      "write a number and its unit without a space or a final B, and with capitals as here: 2, 500m, 512Mi, 4Gi",
 	`^([0-9]{1,5}(h|m|s|ms)){1,4}$`:      "write a time in hours, minutes or seconds, such as 5m, or 0s for no limit",
@@ -44,8 +44,8 @@ var messages = map[string]string{
 	`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`: "write a user's name or number, and perhaps a group's after a colon, such as postgres or 1000:1000",
 }
 
-// explain turns every pattern in a schema into a rule with a message, because the API server answers a pattern with the regular
-// expression itself. A pattern that has no message is an error.
+// explain converts every pattern in a schema to a rule with a message, because the API server reports a pattern mismatch by printing the
+// regular expression. A pattern that has no message is an error.
 func explain(path string, s *extv1.JSONSchemaProps) error {
 	if s.Pattern != "" {
 		message, ok := messages[s.Pattern]
@@ -54,15 +54,15 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 		}
 		matches := ".matches(" + strconv.Quote(s.Pattern) + ")"
 		if s.XIntOrString {
-			// A schema cannot take both fractions and strings.
+			// A schema cannot accept both fractions and strings.
 			advise(s, extv1.JSONSchemaProps{MultipleOf: new(1.0)}, "a whole number, or a fraction in quotes: '0.5'")
 		}
 		switch {
-		// Each such rule takes a tenth of what a schema's rules may cost, and the Tenant's quota has used that up.
+		// Each such rule uses a tenth of a schema's CEL cost budget, and the Tenant's quota has exhausted that budget.
 		case s.Pattern == quantityPattern && !strings.HasPrefix(path, "spec.builds."):
 			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "string(self)" + matches, Message: message})
 		case s.XIntOrString:
-			// Kubernetes 1.34 puts no bound on the cost of a rule for such a value, and so refuses one inside a list.
+			// Kubernetes 1.34 cannot bound the cost of a rule for such a value, and therefore rejects such a rule inside a list.
 			advise(s, extv1.JSONSchemaProps{Pattern: s.Pattern}, message)
 		default:
 			s.XValidations = append(s.XValidations, extv1.ValidationRule{Rule: "self" + matches, Message: message})
@@ -85,8 +85,8 @@ func explain(path string, s *extv1.JSONSchemaProps) error {
 	return nil
 }
 
-// advise adds advice to the refusal of a value of the wrong type or format, on which no rule runs. A value that is not valid fails
-// both alternatives here, and the API server prints the enum.
+// advise adds advice to the error for a value of the wrong type or format, for which no rule runs. An invalid value fails both alternatives
+// here, and the API server then prints the enum, which contains the advice.
 func advise(s *extv1.JSONSchemaProps, valid extv1.JSONSchemaProps, advice string) {
 	printed := extv1.JSONSchemaProps{Enum: []extv1.JSON{{Raw: []byte(strconv.Quote(advice))}}}
 	s.AllOf = append(s.AllOf, extv1.JSONSchemaProps{AnyOf: []extv1.JSONSchemaProps{printed, valid}})

@@ -1,4 +1,4 @@
-// Command kubectl-steading is kubectl/cmd/kubectl-steading, at the path that scripts may know.
+// Command kubectl-steading is an alias of kubectl/cmd/kubectl-steading, for scripts that use this path.
 package main
 
 import "github.com/steading-dev/steading/kubectl"

@@ -1,5 +1,5 @@
-// Command shop is the application that previews run in tests. It serves its working folder on port 3000, and /dial?to=HOST:PORT
-// says whether it can connect there.
+// Command shop is the application that previews run in tests. It serves its working directory on port 3000, and /dial?to=HOST:PORT reports
+// whether it can connect there.
 package main
 
 import (
@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-// timeout for an address: a network policy drops packets without an answer.
+// timeout limits a connection attempt, because a network policy drops packets silently.
 const timeout = 3 * time.Second
 
 func main() {

@@ -10,7 +10,7 @@ const (
 	goalBackupMemory = 128.0 // MiB
 )
 
-// Backups is a volume's way into an S3 server and back.
+// Backups holds the measurements of backing up a volume to an S3 server and restoring it.
 type Backups struct {
 	Circumstances
 	MiB   int `json:"mib"`
@@ -23,7 +23,7 @@ type Backups struct {
 	Restic  *Restic `json:"restic,omitempty"`
 	Rclone  *Rclone `json:"rclone,omitempty"`
 	Pause   *Pause  `json:"pause,omitempty"`
-	// StackPause is that of two services with a volume each, and no dump.
+	// StackPause is the pause of two services with a volume each, and no dump.
 	StackPause *Pause `json:"stackPause,omitempty"`
 }
 
@@ -41,7 +41,7 @@ type Restic struct {
 	Large    Race `json:"large"`
 }
 
-// A Race is the same work, done by both.
+// A Race holds the cost of the same work for the mover and for restic.
 type Race struct {
 	Unit   Cost `json:"unit"`
 	Restic Cost `json:"restic"`
@@ -53,7 +53,7 @@ type Cost struct {
 	Bytes   int64   `json:"bytes"`
 }
 
-// Pause is the first export of an app on a real node, in seconds. Export ends before the reading back.
+// Pause holds the times of an app's first export on a real node, in seconds. Export does not include reading the backup back.
 type Pause struct {
 	Frozen float64 `json:"frozen"`
 	Export float64 `json:"export"`
@@ -91,7 +91,7 @@ type Transfer struct {
 	ByHand float64 `json:"byHand"`
 }
 
-// Ratio is the mover's speed, with that by hand as 1.
+// Ratio returns the mover's speed relative to the manual pipeline.
 func (t Transfer) Ratio() float64 { return t.ByHand / t.Unit }
 
 func (b *Backups) goals(t *strings.Builder) {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Builds are those of up, with a builder that runs on a real node.
+// Builds holds the measurements of up's builds, with a builder that runs on a real node.
 type Builds struct {
 	Circumstances
 	Rounds int      `json:"rounds"`
@@ -14,7 +14,7 @@ type Builds struct {
 	Large  Rebuilds `json:"large"`
 }
 
-// Rebuilds follow one changed file in a context.
+// Rebuilds holds the measurements of rebuilding after one file in the build context has changed.
 type Rebuilds struct {
 	Files int `json:"files"`
 	// Sent is how many files the last one sent to the builder.

@@ -23,7 +23,7 @@ type Changes struct {
 	Tenth float64 `json:"tenth"`
 	// BreakerOpenedAt is the number of the change during which the breaker opened. Zero: it stayed closed.
 	BreakerOpenedAt int `json:"breakerOpenedAt"`
-	// Requests are those of the platform's accounts for one change, watches and leases aside.
+	// Requests is the number of requests by the platform's accounts for one change, excluding watches and leases.
 	Requests float64 `json:"requests"`
 	// Down stops the stack. Outside is docker compose down.
 	Down Latency `json:"down"`

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// goalCall is the most that an engine's call may take, in times the same by hand.
+// goalCall is the maximum duration of an engine's call, as a multiple of the equivalent manual command.
 const goalCall = 1.1
 
 // Engines is what was measured of provider-engine. Docker and Bare are absent without root.
@@ -24,12 +24,12 @@ type Comparison struct {
 	Calls  []Call `json:"calls"`
 }
 
-// A Call of an engine, and the same by hand.
+// A Call holds the times of an engine's call and of the equivalent manual command.
 type Call struct {
 	Name   string      `json:"name"`
 	Engine Percentiles `json:"engine"`
 	ByHand Percentiles `json:"byHand"`
-	// Unconfined is by hand too, for a unit that has only a root directory and limits.
+	// Unconfined is the time of the manual command for a unit that has only a root directory and limits.
 	Unconfined *Percentiles `json:"unconfined,omitempty"`
 }
 
@@ -41,7 +41,7 @@ type Fleet struct {
 	Workloads int `json:"workloads"`
 	// KiBEach includes what the mock nodes keep of a workload.
 	KiBEach float64 `json:"KiBEach"`
-	// Changed objects within QuietMinutes.
+	// Changed is the number of objects that changed within QuietMinutes.
 	Changed      int     `json:"changed"`
 	QuietMinutes float64 `json:"quietMinutes"`
 }

@@ -1,4 +1,4 @@
-// Package figures is what the benchmarks measured, as it is kept in docs/benchmarks.json, and the table that is made of it.
+// Package figures defines the benchmark results that are stored in docs/benchmarks.json, and generates tables from them.
 package figures
 
 import (
@@ -12,22 +12,22 @@ import (
 
 // Run is one run of the benchmarks. What it did not measure is absent.
 type Run struct {
-	// Circumstances of all but the runners.
+	// Circumstances apply to all measurements except those of the runners.
 	Circumstances
 	// Sizes of the run.
 	Sizes Sizes `json:"sizes"`
 
-	// Ready is from a claim applied to Environment ready, one at a time.
+	// Ready is the latency from applying a claim until the Environment is ready, one environment at a time.
 	Ready []Latency `json:"ready"`
-	// Gone is from a claim deleted to claim gone, one at a time.
+	// Gone is the latency from deleting a claim until it is gone, one environment at a time.
 	Gone []Latency `json:"gone"`
-	// Tokens of Crossplane's breaker that making one environment costs its composite.
+	// Tokens is the number of Crossplane's circuit breaker tokens that a composite uses while its environment is created.
 	Tokens []Tokens `json:"tokens"`
 	// Bursts of environments that are applied at once.
 	Bursts []Burst `json:"bursts"`
 	// BurstAlone holds the circumstances of Bursts, if they were measured in a run of their own.
 	BurstAlone *Circumstances `json:"burstAlone,omitempty"`
-	// Quiet is what changes while nothing happens.
+	// Quiet records the changes on an idle platform.
 	Quiet []Quiet `json:"quiet"`
 	// Function is one call of the function in process.
 	Function *Function `json:"function,omitempty"`
@@ -50,13 +50,13 @@ type Run struct {
 	Changes *Changes `json:"changes,omitempty"`
 	// SSH is what was measured of ssh and scp.
 	SSH *SSH `json:"ssh,omitempty"`
-	// Login is what was measured of its tokens.
+	// Login holds the measurements of commands that use the login service's tokens.
 	Login *Login `json:"login,omitempty"`
-	// Page is what was measured of the hosted page.
+	// Page holds the measurements of the hosted web UI.
 	Page *Page `json:"page,omitempty"`
-	// Gate is what was measured of the proxy in front of addresses.
+	// Gate holds the measurements of the auth proxy.
 	Gate *Gate `json:"gate,omitempty"`
-	// Usage is what was measured of the sums of usage.
+	// Usage holds the measurements of usage aggregation.
 	Usage *Usage `json:"usage,omitempty"`
 	// Night is what was measured of scheduled backups.
 	Night *Night `json:"night,omitempty"`
@@ -66,7 +66,7 @@ type Run struct {
 	Engines *Engines `json:"engines,omitempty"`
 }
 
-// Circumstances of what was measured.
+// Circumstances describe when, where and with which versions a measurement was taken.
 type Circumstances struct {
 	// Date of the run.
 	Date string `json:"date,omitempty"`
@@ -76,7 +76,7 @@ type Circumstances struct {
 	Versions map[string]string `json:"versions,omitempty"`
 }
 
-// Machine that a run ran on.
+// Machine describes the machine that a run used.
 type Machine struct {
 	CPU         string  `json:"cpu"`
 	Cores       int     `json:"cores"`
@@ -88,16 +88,16 @@ type Machine struct {
 
 // Sizes of a run.
 type Sizes struct {
-	// Rounds of each latency.
+	// Rounds is the number of rounds for each latency.
 	Rounds int `json:"rounds"`
-	// Idle environments that were there, one number a step.
+	// Idle is the number of idle environments at each step.
 	Idle []int `json:"idle"`
-	// QuietMinutes is how long nothing was done.
+	// QuietMinutes is how long the platform was left idle.
 	QuietMinutes float64 `json:"quietMinutes"`
 }
 
-// A Latency is how long the platform took, and how long the same took outside it, in seconds. Each round did one after the
-// other; Added is the difference in a round.
+// A Latency compares the time on the platform with the time of the same operation outside it, in seconds. Each round runs both in sequence.
+// Added is the difference within a round.
 type Latency struct {
 	Idle     int         `json:"idle"`
 	Platform Percentiles `json:"platform"`
@@ -111,52 +111,52 @@ type Percentiles struct {
 	P95 float64 `json:"p95"`
 }
 
-// Tokens of the breaker, of which a composite has 100, and gets one a second.
+// Tokens counts circuit breaker tokens. A composite has 100, and regains one per second.
 type Tokens struct {
 	Idle int     `json:"idle"`
 	Mean float64 `json:"mean"`
 	Max  float64 `json:"max"`
 }
 
-// A Burst is how long it took until all of so many were ready, in seconds.
+// A Burst is the time until all environments of a burst were ready, in seconds.
 type Burst struct {
 	Environments int `json:"environments"`
-	// Idle environments that were there before.
+	// Idle is the number of idle environments before the burst.
 	Idle     int     `json:"idle"`
 	Platform float64 `json:"platform"`
 	Outside  float64 `json:"outside"`
 	// Floor is the time of as many claims that compose three ConfigMaps each. Zero: it was not measured.
 	Floor float64 `json:"floor,omitempty"`
-	// Breakers of composites that opened meanwhile.
+	// Breakers is the number of composites' circuit breakers that opened during the burst.
 	Breakers int `json:"breakers"`
 	// Requests to the API server, for each environment.
 	Requests Requests `json:"requests"`
 }
 
-// Requests to the API server, watches aside, by who sent them.
+// Requests counts the requests to the API server by sender, excluding watches.
 type Requests struct {
-	// Crossplane's, which turns claims into managed resources and reports back.
+	// Crossplane counts the requests of Crossplane, which turns claims into managed resources and propagates their status.
 	Crossplane float64 `json:"crossplane"`
 	// Provider is provider-runtime.
 	Provider float64 `json:"provider"`
-	// Helm on the platform, as the environments' deployers.
+	// Helm counts Helm's requests on the platform, which are sent as the environments' deployers.
 	Helm float64 `json:"helm"`
-	// Outside are all that the bare loop sent.
+	// Outside counts all requests of the bare loop.
 	Outside float64 `json:"outside"`
-	// Floor are Crossplane's for a claim of the floor.
+	// Floor counts Crossplane's requests for a claim of the floor.
 	Floor float64 `json:"floor,omitempty"`
 }
 
 // Together returns the requests of the platform.
 func (r Requests) Together() float64 { return r.Crossplane + r.Provider + r.Helm }
 
-// Quiet is what changed while nothing was done.
+// Quiet records what changed while the platform was idle.
 type Quiet struct {
 	Environments int `json:"environments"`
 	Objects      int `json:"objects"`
-	// Changed resourceVersions of the objects.
+	// Changed is the number of objects whose resourceVersion changed.
 	Changed int `json:"changed"`
-	// Breakers that opened: Crossplane's of composites, and the provider's of targets.
+	// Breakers is the number of circuit breakers that opened: Crossplane's for composites, and the provider's for targets.
 	Breakers int `json:"breakers"`
 	// Examples of what changed.
 	Examples []string `json:"examples,omitempty"`
@@ -174,11 +174,11 @@ type Memory struct {
 	ManagedResources int     `json:"managedResources"`
 	BaseMiB          float64 `json:"baseMiB"`
 	MiB              float64 `json:"MiB"`
-	// KiBEach is what it has grown by for each managed resource.
+	// KiBEach is the memory growth per managed resource.
 	KiBEach float64 `json:"KiBEach"`
 }
 
-// LatencyOf what the platform took in each round, and what was taken outside.
+// LatencyOf computes a Latency from the durations of each round on the platform and outside it.
 func LatencyOf(idle int, platform, outside []time.Duration) Latency {
 	added := make([]time.Duration, len(platform))
 	for i := range platform {
@@ -187,12 +187,12 @@ func LatencyOf(idle int, platform, outside []time.Duration) Latency {
 	return Latency{Idle: idle, Platform: PercentilesOf(platform), Outside: PercentilesOf(outside), Added: PercentilesOf(added)}
 }
 
-// PercentilesOf durations.
+// PercentilesOf returns the percentiles of the durations.
 func PercentilesOf(d []time.Duration) Percentiles {
 	return Percentiles{P50: percentile(d, 50), P95: percentile(d, 95)}
 }
 
-// percentile by nearest rank.
+// percentile returns a percentile by the nearest-rank method.
 func percentile(d []time.Duration, p int) float64 {
 	if len(d) == 0 {
 		return 0
@@ -202,7 +202,7 @@ func percentile(d []time.Duration, p int) float64 {
 	return s[max(rank, 1)-1].Seconds()
 }
 
-// Read a run.
+// Read reads a run from a file.
 func Read(path string) (*Run, error) {
 	raw, err := os.ReadFile(path) //nolint:gosec // The caller's own file.
 	if err != nil {
@@ -215,7 +215,7 @@ func Read(path string) (*Run, error) {
 	return r, nil
 }
 
-// Write a run. Its folder is made if there is none: what took an hour to measure is not lost for that.
+// Write writes a run to a file. It creates the directory if necessary, so that an hour of measurements is not lost to a missing directory.
 func (r *Run) Write(path string) error {
 	raw, err := json.MarshalIndent(r, "", "  ")
 	if err != nil {

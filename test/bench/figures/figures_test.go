@@ -58,7 +58,7 @@ func TestRunIsReadAsItWasWritten(t *testing.T) {
 	}
 }
 
-// What misses its goal is said to.
+// A figure that misses its goal is marked as such.
 func TestMissedGoalsAreSaid(t *testing.T) {
 	out := &strings.Builder{}
 	r := &Run{Ready: []Latency{{Platform: Percentiles{P95: 4}, Added: Percentiles{P95: 2.5}}}, Gone: []Latency{{Platform: Percentiles{P95: 4}, Added: Percentiles{P95: 2.5}}}}
@@ -86,7 +86,7 @@ func TestABurstIsHeldAgainstTheFloorAndTheBareLoop(t *testing.T) {
 	}
 }
 
-// TestGoalsOfRunners are met at the edge and missed beyond it.
+// TestGoalsOfRunners checks that the goals are met at their limit and missed beyond it.
 func TestGoalsOfRunners(t *testing.T) {
 	calls := func(jobs float64) Calls {
 		return Calls{Pools: 10, Minutes: 1, Idle: map[string]float64{"jobs": 2}, Load: map[string]float64{"jobs": jobs, "register": 7}}
@@ -133,7 +133,7 @@ func TestCallsAreShownByRoute(t *testing.T) {
 	}
 }
 
-// TestRunnersAloneHaveNoOtherCircumstances, as when nothing else was measured yet.
+// TestRunnersAloneHaveNoOtherCircumstances covers a run in which only the runners were measured.
 func TestRunnersAloneHaveNoOtherCircumstances(t *testing.T) {
 	out := &strings.Builder{}
 	if err := (&Run{Runners: &Runners{Circumstances: Circumstances{Date: "2026-01-02"}}}).Markdown(out); err != nil {

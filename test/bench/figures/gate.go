@@ -12,7 +12,7 @@ const (
 	goalWakeAdded      = 1.0 // seconds
 )
 
-// Gate compares a route through Traefik and the gate, behind a login, with the same route through Traefik alone.
+// Gate compares a route through Traefik and the gate, with sign-in required, against the same route through Traefik alone.
 type Gate struct {
 	Circumstances
 	// Request is one request at a time. Outside is the route without the gate.

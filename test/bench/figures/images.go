@@ -8,7 +8,7 @@ import (
 const (
 	goalCreateAdded = 3.0 // seconds
 	goalStartAdded  = 2.0 // seconds
-	// goalShellStop leaves room for the second in which the kubelet looks at its containers.
+	// goalShellStop allows for the kubelet's one-second interval between checks of its containers.
 	goalShellStop = 1.0 // seconds
 )
 

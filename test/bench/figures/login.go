@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Login is a command of somebody with a valid token from kubectl steading login. Outside is the same with a client certificate.
+// Login holds the times of commands that use a valid token from kubectl steading login. Outside is the same with a client certificate.
 type Login struct {
 	Circumstances
 	Rounds int `json:"rounds"`

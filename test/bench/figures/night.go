@@ -14,7 +14,8 @@ type Night struct {
 	// MedianPause and LongestPause are the seconds that the exports report.
 	MedianPause  int64 `json:"medianPause"`
 	LongestPause int64 `json:"longestPause"`
-	// Backup, Runtime and Crossplane are the requests of each for one environment, watches aside. Runtime includes the deployer's.
+	// Backup, Runtime and Crossplane are each component's requests per environment, excluding watches. Runtime includes the deployer's
+	// requests.
 	Backup     float64 `json:"backupRequests"`
 	Runtime    float64 `json:"runtimeRequests"`
 	Crossplane float64 `json:"crossplaneRequests"`

@@ -7,15 +7,15 @@ import (
 
 const goalPageMiB = 256
 
-// Page is one replica of the login, whose hosted page shows every person all environments.
+// Page holds the measurements of one replica of the login service, whose hosted web UI shows all environments to every user.
 type Page struct {
 	Circumstances
 	People       int `json:"people"`
 	Environments int `json:"environments"`
-	// MiB is the most memory that the process had while each person had the list open, and Changes environments changed.
+	// MiB is the peak memory of the process while every user had the list open and Changes environments changed.
 	MiB     float64 `json:"mib"`
 	Changes int     `json:"changes"`
-	// Pages were open when it refused another, and FullMiB is the most memory until then.
+	// Pages is the number of open pages when the service rejected another, and FullMiB is the peak memory until then.
 	Pages   int     `json:"pages"`
 	FullMiB float64 `json:"fullMiB"`
 }

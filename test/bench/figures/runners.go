@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// Runners is what was measured of runner pools, against a stand-in for Forgejo on the same machine.
+// Runners holds the measurements of runner pools, against a fake Forgejo on the same machine.
 type Runners struct {
 	Circumstances
 	// Rounds of the latency.
@@ -20,17 +20,17 @@ type Runners struct {
 	Spawn Percentiles `json:"spawn"`
 	// Calls of the server's API.
 	Calls []Calls `json:"calls"`
-	// Queue is a long one.
+	// Queue holds the measurements of a long queue.
 	Queue *Queue `json:"queue,omitempty"`
 }
 
-// Calls of the server's API a minute, by so many pools that share a server, a scope and a token. Those of the runners
-// themselves do not count.
+// Calls counts the calls to the server's API per minute, by a number of pools that share a server, a scope and a token. The runners' own
+// calls are not counted.
 type Calls struct {
 	Pools int `json:"pools"`
-	// Minutes that each was counted for.
+	// Minutes is the length of each counting window.
 	Minutes float64 `json:"minutes"`
-	// Idle is with an empty queue, and Load with jobs in it all the time. By route.
+	// Idle is measured with an empty queue, and Load with a queue that always has jobs. Both are keyed by route.
 	Idle map[string]float64 `json:"idle"`
 	Load map[string]float64 `json:"load"`
 	// Jobs that ran under load.
@@ -40,21 +40,22 @@ type Calls struct {
 // routeJobs lists the queue.
 const routeJobs = "jobs"
 
-// Queue is what became of a queue that is longer than a pool's maximum.
+// Queue holds the results for a queue that is longer than a pool's maximum.
 type Queue struct {
 	Jobs int `json:"jobs"`
 	Max  int `json:"max"`
-	// PeakRegistrations that the server had at once, and PeakChildren that were not finished at once.
+	// PeakRegistrations is the highest number of concurrent registrations on the server, and PeakChildren the highest number of
+	// concurrently unfinished children.
 	PeakRegistrations int `json:"peakRegistrations"`
 	PeakChildren      int `json:"peakChildren"`
-	// Spawn is from the answer with the queue in it until each child of the first Max is seen, in seconds.
+	// Spawn is the time from the response that lists the queue until each of the first Max children is seen, in seconds.
 	Spawn Percentiles `json:"spawn"`
 	// Seconds from the first job queued until the last was reported.
 	Seconds float64 `json:"seconds"`
 	// Once is how many jobs succeeded and were given to one runner.
 	Once int `json:"once"`
-	// Runners that were made, and what each cost: calls of the server's API, and requests to the API server of Kubernetes,
-	// watches aside.
+	// Runners is the number of runners created. The following fields are the cost per runner: calls to the server's API, and requests to
+	// the Kubernetes API server, excluding watches.
 	Runners  int     `json:"runners"`
 	Calls    float64 `json:"calls"`
 	Requests float64 `json:"requests"`
@@ -78,7 +79,7 @@ func (r *Runners) listings(t *strings.Builder) {
 	}
 	for _, c := range r.Calls {
 		for what, calls := range c.each() {
-			// One more than the time has in it, since the window may open just before one.
+			// Allow one extra poll, because the window may open just before one.
 			polls := c.Minutes*60/r.PollSeconds + 1
 			n := calls[routeJobs] * c.Minutes
 			row(t, fmt.Sprintf("job listings per poll interval, %s, %s", plural(c.Pools, "pool"), what), "1",
@@ -87,7 +88,7 @@ func (r *Runners) listings(t *strings.Builder) {
 	}
 }
 
-// each of both, in order.
+// each iterates over the idle counts and the counts under load, in order.
 func (c *Calls) each() iter.Seq2[string, map[string]float64] {
 	return func(yield func(string, map[string]float64) bool) {
 		_ = yield("idle", c.Idle) && yield("under load", c.Load)
@@ -106,7 +107,7 @@ func (r *Runners) details(t *strings.Builder) {
 	r.circumstances(t, fmt.Sprintf("%d; pools poll every %.0f s", r.Rounds, r.PollSeconds))
 }
 
-// calls a minute, a column for each route that was called.
+// calls writes the table of calls per minute, with a column for each route that was called.
 func (r *Runners) calls(t *strings.Builder) {
 	if r == nil || len(r.Calls) == 0 {
 		return

@@ -13,7 +13,8 @@ type Sync struct {
 	Rounds int `json:"rounds"`
 	// Edit is from a saved file to the updated response. Outside is docker compose watch.
 	Edit Latency `json:"edit"`
-	// LargeEdit is the same edit beside the files of Large. Outside is that edit without them. Earlier runs lack it.
+	// LargeEdit is the same edit in a project that also has the files of Large. Outside is that edit without them. It is nil in earlier
+	// runs.
 	LargeEdit *Latency `json:"largeEdit,omitempty"`
 	// Large has ten times the files of Small.
 	Small Copies `json:"small"`

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// Goals of the platform. What is measured is held against them.
+// The platform's performance goals, against which the measurements are compared.
 const (
 	goalReady    = 2.0  // seconds, p95
 	goalGone     = 3.0  // seconds, p95
@@ -20,8 +20,8 @@ const (
 	goalSpawn    = 0.3  // seconds, p95
 )
 
-// goalRequests are those for each environment, by the size of the burst: a third fewer than the 191 and 144 of the first measurement.
-// A larger burst needs fewer, because Crossplane falls behind and so skips states.
+// goalRequests is the goal for requests per environment, by burst size: a third fewer than the 191 and 144 of the first measurement. A
+// larger burst needs fewer, because Crossplane falls behind and so skips states.
 var goalRequests = map[int]float64{20: 127, 100: 96}
 
 // Markdown writes the tables of contributing/results.md.
@@ -55,7 +55,7 @@ func (r *Run) Markdown(w io.Writer) error {
 	return err
 }
 
-// Breakdown writes the tables of contributing/benchmarks.md, which say where the time and the requests go.
+// Breakdown writes the tables of contributing/benchmarks.md, which show where the time and the requests are spent.
 func (r *Run) Breakdown(w io.Writer) error {
 	t := &strings.Builder{}
 	r.innerGoals(t)
@@ -121,7 +121,7 @@ func (b Burst) goals(t *strings.Builder) {
 	}
 }
 
-// innerGoals are those of single parts, which users do not see.
+// innerGoals writes the goals of internal components, which users do not see.
 func (r *Run) innerGoals(t *strings.Builder) {
 	t.WriteString(goalsHeader)
 	for _, k := range r.Tokens {

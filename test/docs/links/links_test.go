@@ -1,4 +1,4 @@
-// Package links checks that the links in Markdown files, and the pages that other files name, lead somewhere.
+// Package links checks that the links in Markdown files, and the pages that other files mention, exist.
 package links
 
 import (

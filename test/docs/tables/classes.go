@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// A class says how serious a reason is. The head of docs/reasons.yaml explains the values.
+// A class is the severity of a reason. The header of docs/reasons.yaml explains the values.
 type class string
 
 const (

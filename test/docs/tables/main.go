@@ -37,7 +37,7 @@ func fail(err error) {
 	os.Exit(1)
 }
 
-// tables by the page that they are in. A page has one.
+// tables maps each page to the generator of its one table.
 var tables = map[string]func(top string) (string, error){
 	"docs/reference/conditions.md": reasonsTable,
 	"docs/reference/access.md":     func(string) (string, error) { return revocation.Markdown(), nil },
@@ -100,7 +100,7 @@ func replace(page, begin, text, end string) (string, error) {
 	return before + begin + text + end + after, nil
 }
 
-// figuresTable is one of those that are made of what was measured.
+// figuresTable returns the generator of a table of benchmark results.
 func figuresTable(write func(*figures.Run, io.Writer) error) func(top string) (string, error) {
 	return func(top string) (string, error) {
 		r, err := figures.Read(filepath.Join(top, "docs", "benchmarks.json"))

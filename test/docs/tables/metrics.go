@@ -20,10 +20,10 @@ type metric struct {
 	process          string
 }
 
-// processes by the folder of what they are made of.
+// processes maps each source directory to the process that is built from it.
 var processes = map[string]string{"functions": "function", "providers": "provider", "gate/proxy": "gate", "gate/login": "login"}
 
-// metrics that the sources of those processes make, by name.
+// metrics returns the metrics that the sources of those processes define, sorted by name.
 func metrics(top string) ([]metric, error) {
 	var all []metric
 	for folder, process := range processes {
@@ -46,8 +46,8 @@ func metrics(top string) ([]metric, error) {
 	return all, nil
 }
 
-// metricsOf a file: the calls of prometheus.New<Kind> and prometheus.New<Kind>Vec, and of prometheus.NewDesc, by which a collector
-// tells of gauges.
+// metricsOf returns the metrics that a file defines: the calls of prometheus.New<Kind> and prometheus.New<Kind>Vec, and of
+// prometheus.NewDesc, with which a collector describes gauges.
 func metricsOf(path string) (all []metric, err error) {
 	fset := token.NewFileSet()
 	f, err := parser.ParseFile(fset, path, nil, 0)
@@ -75,7 +75,7 @@ func metricsOf(path string) (all []metric, err error) {
 	return all, err
 }
 
-// kindOf the metric that a call makes, if any.
+// kindOf returns the kind of metric that a call creates, if any.
 func kindOf(c *ast.CallExpr) string {
 	s, ok := c.Fun.(*ast.SelectorExpr)
 	if !ok {
@@ -94,10 +94,10 @@ func kindOf(c *ast.CallExpr) string {
 	return ""
 }
 
-// described by a collector, which are gauges unless their name ends in _total.
+// described is the kind of the metrics that a collector describes. They are gauges unless their name ends in _total.
 const described = "described"
 
-// metricOf a call. Names and helps have to be written out where they are used, so that they can be found.
+// metricOf returns the metric that a call creates. Its name and help must be literals in the call, so that they can be found.
 func metricOf(c *ast.CallExpr, kind string, lists map[string]ast.Expr) (metric, error) {
 	m := metric{kind: kind}
 	if len(c.Args) == 0 {
@@ -128,7 +128,7 @@ func metricOf(c *ast.CallExpr, kind string, lists map[string]ast.Expr) (metric, 
 	return m, m.complete()
 }
 
-// describedMetric of a call of prometheus.NewDesc.
+// describedMetric returns the metric of a call of prometheus.NewDesc.
 func describedMetric(c *ast.CallExpr, lists map[string]ast.Expr) (metric, error) {
 	if len(c.Args) != 4 {
 		return metric{}, errors.New("cannot read a description that has not four arguments")
@@ -144,7 +144,7 @@ func (m metric) complete() error {
 	return nil
 }
 
-// listsOf a file are the lists that its variables hold, by name.
+// listsOf returns the lists that a file's variables hold, by variable name.
 func listsOf(f *ast.File) map[string]ast.Expr {
 	all := map[string]ast.Expr{}
 	ast.Inspect(f, func(n ast.Node) bool {
@@ -158,7 +158,7 @@ func listsOf(f *ast.File) map[string]ast.Expr {
 	return all
 }
 
-// texts of a list that is written out, or named.
+// texts returns the strings of a list literal, or of the variable that holds one.
 func texts(e ast.Expr, lists map[string]ast.Expr) (all []string) {
 	if name, ok := e.(*ast.Ident); ok && name.Name != "nil" {
 		if e, ok = lists[name.Name]; !ok {

@@ -17,11 +17,11 @@ import (
 
 // A reason as docs/reasons.yaml explains it.
 type reason struct {
-	// Conditions that may have it.
+	// Conditions lists the conditions that may have this reason.
 	Conditions []string `json:"conditions"`
-	// Means is what is true.
+	// Means explains what the reason means.
 	Means string `json:"means"`
-	// Do is what to do about it. Empty: nothing.
+	// Do is the remedy. It is empty if no action is needed.
 	Do string `json:"do,omitempty"`
 
 	// The head of docs/reasons.yaml explains these fields.
@@ -52,7 +52,7 @@ func readReasons(top string) (map[string]reason, error) {
 // A constant of the API, and its value.
 type constant struct{ name, value string }
 
-// constants of apis/v1alpha1/conditions.go whose names start with prefix, in order.
+// constants returns the constants in apis/v1alpha1/conditions.go whose names start with prefix, in order.
 func constants(top, prefix string) ([]constant, error) {
 	path := filepath.Join(top, "apis", "v1alpha1", "conditions.go")
 	f, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
@@ -103,7 +103,7 @@ func reasonsTable(top string) (string, error) {
 	return out.String(), nil
 }
 
-// agree that every constant is explained, and that nothing else is.
+// agree checks that every constant is explained, and that nothing else is.
 func agree(reasons map[string]reason, consts, conditions []constant) error {
 	var wrong []string
 	known := map[string]bool{}

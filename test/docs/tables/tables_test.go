@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// top of the source tree, seen from this folder.
+// top is the root of the source tree, relative to this directory.
 const top = "../../.."
 
 func TestTablesHaveNotDrifted(t *testing.T) {
@@ -72,7 +72,7 @@ func TestReasonsAgree(t *testing.T) {
 	}
 }
 
-// TestReasonsAreExplainedWhereTheyAreSeen: who looks a condition up finds in its table the reason that a claim gave for it.
+// TestReasonsAreExplainedWhereTheyAreSeen checks that a condition's table lists each reason that a claim has reported for that condition.
 func TestReasonsAreExplainedWhereTheyAreSeen(t *testing.T) {
 	reasons, err := readReasons(top)
 	if err != nil {
@@ -130,11 +130,12 @@ func TestMetricsAreFound(t *testing.T) {
 	}
 }
 
-// bounded labels have few values, whatever people make: those of constants, and the names of tenants, pools and engine nodes, of which
-// there are as many as the operator and the quotas allow. None is of an environment, a workload, a runner or a job.
+// bounded lists the labels whose cardinality does not depend on what users create. Their values are constants, or the names of tenants,
+// pools and engine nodes, which the operator and the quotas limit. None identifies an environment, a workload, a runner or a job.
 var bounded = []string{"state", "kind", "node", "operation", "outcome", "phase", "pool", "reason", "result", "target", "tenant", "verdict"}
 
-// TestLabelsAreBounded, so that no metric grows with what people make (actions-runner-controller#3670, #4612).
+// TestLabelsAreBounded checks that no metric's cardinality grows with the objects that users create (actions-runner-controller#3670,
+// #4612).
 func TestLabelsAreBounded(t *testing.T) {
 	all, err := metrics(top)
 	if err != nil {
@@ -162,7 +163,8 @@ func TestReplaceWantsItsMarks(t *testing.T) {
 	}
 }
 
-// TestEveryVerdictIsExplained: docs/reference/runners.md has a row for each reason that a runner may end for, and no other.
+// TestEveryVerdictIsExplained checks that docs/reference/runners.md has a row for each reason for which a runner can end, and no other
+// rows.
 func TestEveryVerdictIsExplained(t *testing.T) {
 	crd := extv1.CustomResourceDefinition{}
 	raw, err := os.ReadFile(filepath.Join(top, "package/provider-forgejo/crds/forgejo.steading.dev_runnerinstances.yaml"))

@@ -1,5 +1,5 @@
-// Command guest runs in the containers of the tests, and tells over HTTP what it sees there. With the argument fail it exits,
-// and commands.go has what else it does.
+// Command guest runs in the tests' containers, and reports over HTTP what it observes there. With the argument fail it exits. commands.go
+// implements its other commands.
 package main
 
 import (

@@ -15,7 +15,7 @@ func shares() string {
 		weight = strconv.Itoa(int(math.Round(n / 10.24)))
 	}
 	switch low {
-	case "6291456": // Docker's least stands for none.
+	case "6291456": // Docker's minimum means no reservation.
 		low = "0"
 	case "9223372036854771712":
 		low = "ignored"

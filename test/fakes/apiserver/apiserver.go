@@ -1,5 +1,5 @@
-// Package apiserver is controller-runtime's fake client with what a whole life of a controller needs besides: UIDs, times of creation by
-// a fake clock, the defaults of managed resources, and a record of what was created. It has no admission and no controllers, and it
+// Package apiserver extends controller-runtime's fake client with what a controller's whole lifecycle needs: UIDs, creation times from a
+// fake clock, the defaults of managed resources, and a record of the created objects. It has no admission and no controllers, and it
 // ignores field selectors.
 package apiserver
 
@@ -49,7 +49,7 @@ type Server struct {
 	tracker clienttesting.ObjectTracker
 	mu      sync.Mutex
 	created []client.Object
-	// given is how many of them were there at first.
+	// given is the number of objects that existed initially.
 	given int
 }
 
@@ -72,7 +72,7 @@ func New(t *testing.T, given ...client.Object) *Server {
 		s.stamp(obj)
 		s.record(obj)
 	}
-	// This tracker keeps no managed fields, which take most of the usual one's time.
+	// This tracker does not maintain managed fields, which take most of the default tracker's time.
 	s.tracker = clienttesting.NewObjectTracker(scheme(), serializer.NewCodecFactory(scheme()).UniversalDecoder())
 	s.WithWatch = fake.NewClientBuilder().WithScheme(scheme()).WithObjectTracker(s.tracker).WithObjects(given...).
 		WithStatusSubresource(&runtimev1.Task{}, &backupv1.TenantExport{}, &backupv1.TenantRestore{}, &backupv1.Origin{},
@@ -133,8 +133,8 @@ func Created[T client.Object](s *Server) (all []T) {
 	return all
 }
 
-// Left returns "Kind name" of what was created since the start and still exists, sorted. It leaves out what a garbage collector would
-// delete.
+// Left returns "Kind name" for each object that was created since the start and still exists, sorted. It omits the objects that a garbage
+// collector would delete.
 func (s *Server) Left(t *testing.T) (left []string) {
 	t.Helper()
 	s.mu.Lock()

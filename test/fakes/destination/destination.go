@@ -1,4 +1,4 @@
-// Package destination has what provider-backup needs to open the catalog of tenant acme, with a bucket in memory.
+// Package destination provides the objects that provider-backup needs to open the catalog of tenant acme, with an in-memory bucket.
 package destination
 
 import (

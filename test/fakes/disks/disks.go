@@ -1,5 +1,5 @@
-// Package disks is an environment's namespace, as far as volume claims go. The judge of provider-runtime follows them, so that a test
-// of another provider learns what the environment's claim would say.
+// Package disks simulates the volume claims in an environment's namespace. It evaluates them with provider-runtime's own logic, so that a
+// test of another provider gets the status that the environment's claim would report.
 package disks
 
 import (
@@ -22,7 +22,7 @@ type Namespace struct {
 	record *runtimev1.VolumeRecord
 }
 
-// Deploy makes the claims that are missing, as Helm does. Each is bound at once, and has a new UID.
+// Deploy creates the missing claims, as Helm does. Each is bound immediately, and has a new UID.
 func (n *Namespace) Deploy(claims ...string) {
 	for _, name := range claims {
 		if n.index(name) >= 0 {
@@ -36,12 +36,12 @@ func (n *Namespace) Deploy(claims ...string) {
 	}
 }
 
-// Delete a claim that no pod holds.
+// Delete deletes a claim that no pod uses.
 func (n *Namespace) Delete(claim string) {
 	n.claims = slices.DeleteFunc(n.claims, func(c corev1.PersistentVolumeClaim) bool { return c.Name == claim })
 }
 
-// Fill marks the successors of all lost volumes, as a restore does at its end.
+// Fill marks the replacements of all lost volumes, as a restore does when it finishes.
 func (n *Namespace) Fill() {
 	for _, lost := range n.record.Lost() {
 		n.claims[n.index(lost.Name)].Annotations = map[string]string{names.AnnotationReplaces: string(lost.UID)}

@@ -36,8 +36,8 @@ var (
 // challengeFinalizer keeps a challenge until its record is out of the zone.
 const challengeFinalizer = "acme.cert-manager.io/finalizer"
 
-// CertManager stands in for cert-manager with an issuer of the ACME kind: for each Certificate of a namespace it makes a
-// request, an order and a challenge, and writes a real certificate, signed by an authority of its own.
+// CertManager is a fake cert-manager with an ACME issuer. For each Certificate in a namespace it creates a request, an order and a
+// challenge, and writes a real certificate that its own authority has signed.
 type CertManager struct {
 	*operator
 	namespace string
@@ -49,7 +49,7 @@ type CertManager struct {
 	keys  map[string]*ecdsa.PrivateKey
 }
 
-// StartCertManager runs one on a control plane until ctx is done.
+// StartCertManager runs a CertManager on a control plane until ctx is done.
 func StartCertManager(ctx context.Context, cfg *rest.Config, namespace string) (*CertManager, error) {
 	o, err := newOperator(cfg, certificate, challenge)
 	if err != nil {
@@ -65,17 +65,17 @@ func StartCertManager(ctx context.Context, cfg *rest.Config, namespace string) (
 	return c, nil
 }
 
-// Roots are what its certificates are verified by.
+// Roots returns the pool that verifies the issued certificates.
 func (c *CertManager) Roots() *x509.CertPool {
 	pool := x509.NewCertPool()
 	pool.AddCert(c.authority.Certificate())
 	return pool
 }
 
-// NeverIssues has challenges stay pending for the reason given. With none they are met.
+// NeverIssues makes challenges stay pending with the given reason. With an empty reason they succeed.
 func (c *CertManager) NeverIssues(reason string) { c.set(func() { c.never = reason }) }
 
-// HoldsChallenges has challenges that are deleted keep their finalizer, as when the record cannot be taken out of the zone.
+// HoldsChallenges makes deleted challenges keep their finalizer, as when the record cannot be removed from the zone.
 func (c *CertManager) HoldsChallenges(holds bool) { c.set(func() { c.holds = holds }) }
 
 func (c *CertManager) set(f func()) {
@@ -101,7 +101,7 @@ func (c *CertManager) sync(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// meet a challenge, or clean up after it.
+// meet completes a challenge, or cleans up after it.
 func (c *CertManager) meet(ctx context.Context, ch *unstructured.Unstructured, never string, holds bool) error {
 	if ch.GetDeletionTimestamp() != nil {
 		if holds || len(ch.GetFinalizers()) == 0 {
@@ -121,7 +121,7 @@ func (c *CertManager) meet(ctx context.Context, ch *unstructured.Unstructured, n
 	return client.IgnoreNotFound(c.Status().Update(ctx, ch))
 }
 
-// issue a certificate, unless there is a good one.
+// issue issues a certificate, unless a valid one exists.
 func (c *CertManager) issue(ctx context.Context, crt *unstructured.Unstructured, never string) error {
 	names, _, _ := unstructured.NestedStringSlice(crt.Object, "spec", "dnsNames")
 	secret := &corev1.Secret{}
@@ -149,7 +149,7 @@ func (c *CertManager) issue(ctx context.Context, crt *unstructured.Unstructured,
 	return c.write(ctx, crt, secret, key, cert)
 }
 
-// prove control of the names: the request, order and challenge are made, and looked at.
+// prove simulates the validation of the names: it creates the request, the order and the challenge, and checks their state.
 func (c *CertManager) prove(ctx context.Context, crt *unstructured.Unstructured, names []string) (*ecdsa.PrivateKey, bool, error) {
 	key, csr, err := c.csr(crt, names)
 	if err != nil {
@@ -184,7 +184,7 @@ func (c *CertManager) prove(ctx context.Context, crt *unstructured.Unstructured,
 	return key, met, nil
 }
 
-// csr is the same for the same certificate, as the key is kept until it is issued.
+// csr returns the key and the signing request for a certificate. They are stable, because the key is kept until the certificate is issued.
 func (c *CertManager) csr(crt *unstructured.Unstructured, names []string) (*ecdsa.PrivateKey, string, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -200,7 +200,7 @@ func (c *CertManager) csr(crt *unstructured.Unstructured, names []string) (*ecds
 	return c.keys[id], base64.StdEncoding.EncodeToString([]byte(encode("CERTIFICATE REQUEST", der))), err
 }
 
-// ensure that an object exists, and read it.
+// ensure creates an object if it does not exist, and reads it.
 func (c *CertManager) ensure(ctx context.Context, u *unstructured.Unstructured) error {
 	have := u.DeepCopy()
 	err := c.Get(ctx, client.ObjectKeyFromObject(u), have)
@@ -214,7 +214,7 @@ func (c *CertManager) ensure(ctx context.Context, u *unstructured.Unstructured) 
 	return nil
 }
 
-// write the Secret as cert-manager does, with the labels that the certificate asks for.
+// write writes the Secret as cert-manager does, with the labels that the certificate specifies.
 func (c *CertManager) write(ctx context.Context, crt *unstructured.Unstructured, secret *corev1.Secret, key *ecdsa.PrivateKey, cert []byte) error {
 	der, err := x509.MarshalECPrivateKey(key)
 	if err != nil {
@@ -237,7 +237,7 @@ func (c *CertManager) write(ctx context.Context, crt *unstructured.Unstructured,
 	return c.Create(ctx, secret)
 }
 
-// say conditions on a certificate, when they were not said before.
+// say sets conditions on a certificate, unless they are already set.
 func (c *CertManager) say(ctx context.Context, crt *unstructured.Unstructured, conditions ...any) error {
 	have, _, _ := unstructured.NestedSlice(crt.Object, "status", "conditions")
 	if len(have) == len(conditions) && !slices.ContainsFunc(conditions, func(w any) bool {
@@ -290,7 +290,7 @@ func good(raw []byte, names []string) bool {
 	return err == nil && slices.Equal(cert.DNSNames, names) && time.Until(cert.NotAfter) > time.Hour
 }
 
-// sign a certificate of a key for names, as PEM.
+// sign returns a PEM certificate for a key and names.
 func sign(by *authority.Authority, key *ecdsa.PrivateKey, names []string) ([]byte, error) {
 	der, err := by.Sign(&x509.Certificate{
 		DNSNames: names, KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},

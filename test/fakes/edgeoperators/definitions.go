@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/internal/gomodule"
 )
 
-// A Module has definitions of an operator's kinds. It is read, and nothing of it is built.
+// A Module is a Go module that contains an operator's CRDs. It is only read, and never built.
 type Module struct {
 	gomodule.Module
 	files []string
@@ -22,7 +22,7 @@ type Module struct {
 var (
 	// DNSModule defines DNSEndpoint.
 	DNSModule = Module{gomodule.Module{Path: "sigs.k8s.io/external-dns@v0.20.0", Sum: "h1:rJ4Q5c32NStvI8J+u2nyM4bcKxZG4g1NLPL0p994U9M="}, []string{"config/crd/standard/dnsendpoints.externaldns.k8s.io.yaml"}}
-	// CertificateModule defines Certificate, and what it makes of one.
+	// CertificateModule defines Certificate, and the kinds that cert-manager creates for one.
 	CertificateModule = Module{gomodule.Module{Path: "github.com/cert-manager/cert-manager@v1.20.0", Sum: "h1:czZamsFJ1YdKPhpv+SopJZN9t3W68vQBnFYUevSHGqY="}, []string{
 		"deploy/crds/cert-manager.io_certificates.yaml", "deploy/crds/cert-manager.io_certificaterequests.yaml",
 		"deploy/crds/acme.cert-manager.io_orders.yaml", "deploy/crds/acme.cert-manager.io_challenges.yaml",

@@ -15,7 +15,7 @@ import (
 
 var dnsEndpoint = schema.GroupVersionKind{Group: "externaldns.k8s.io", Version: "v1alpha1", Kind: "DNSEndpoint"}
 
-// DNS stands in for external-dns: it holds a zone to what the DNSEndpoints of a namespace say.
+// DNS is a fake external-dns. It syncs a zone with the DNSEndpoints of a namespace.
 type DNS struct {
 	*operator
 	namespace string
@@ -25,7 +25,7 @@ type DNS struct {
 	upsertOnly bool
 }
 
-// StartDNS runs one on a control plane until ctx is done.
+// StartDNS runs a DNS on a control plane until ctx is done.
 func StartDNS(ctx context.Context, cfg *rest.Config, namespace string) (*DNS, error) {
 	o, err := newOperator(cfg, dnsEndpoint)
 	if err != nil {
@@ -51,7 +51,7 @@ func (d *DNS) Records(name string) []string {
 	return slices.Clone(d.records[name])
 }
 
-// sync the zone, and say so on each DNSEndpoint.
+// sync updates the zone, and the status of each DNSEndpoint.
 func (d *DNS) sync(ctx context.Context) error {
 	records := map[string][]string{}
 	var errs []error

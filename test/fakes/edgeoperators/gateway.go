@@ -14,7 +14,7 @@ import (
 
 var httpRoute = schema.GroupVersionKind{Group: "gateway.networking.k8s.io", Version: "v1", Kind: "HTTPRoute"}
 
-// Gateways stands in for a controller of the Gateway API: it accepts every HTTPRoute, or none.
+// Gateways is a fake Gateway API controller. It accepts either every HTTPRoute or none.
 type Gateways struct {
 	*operator
 
@@ -22,7 +22,7 @@ type Gateways struct {
 	refusal string
 }
 
-// StartGateways runs one on a cluster until ctx is done.
+// StartGateways runs a Gateways on a cluster until ctx is done.
 func StartGateways(ctx context.Context, cfg *rest.Config) (*Gateways, error) {
 	o, err := newOperator(cfg, httpRoute)
 	if err != nil {
@@ -34,7 +34,7 @@ func StartGateways(ctx context.Context, cfg *rest.Config) (*Gateways, error) {
 	return g, nil
 }
 
-// Refuse every route from now on, saying why; with nothing to say, accept them.
+// Refuse rejects every route from now on, with the message why. If why is empty, routes are accepted.
 func (g *Gateways) Refuse(why string) {
 	g.mu.Lock()
 	g.refusal = why

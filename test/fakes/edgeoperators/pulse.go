@@ -12,10 +12,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// beat is how often an operator looks even if nothing happened.
+// beat is the interval at which an operator reconciles even without changes.
 const beat = time.Second
 
-// An operator looks at the objects of its kinds whenever one of them changes.
+// An operator reconciles the objects of its kinds whenever one of them changes.
 type operator struct {
 	client.WithWatch
 	kinds []schema.GroupVersionKind
@@ -32,7 +32,7 @@ func newOperator(cfg *rest.Config, kinds ...schema.GroupVersionKind) (*operator,
 	return &operator{WithWatch: c, kinds: kinds, wake: make(chan struct{}, 1)}, err
 }
 
-// Gone has the operator do nothing, as when it does not run, until it is called with false.
+// Gone pauses the operator, as if it were not running, until it is called with false.
 func (o *operator) Gone(gone bool) {
 	o.mu.Lock()
 	o.gone = gone
@@ -53,7 +53,7 @@ func (o *operator) nudge() {
 	}
 }
 
-// run until ctx is done. Kinds that are not served yet are looked for again; a step that fails is taken again.
+// run reconciles until ctx is done. It retries kinds that are not served yet, and steps that fail.
 func (o *operator) run(ctx context.Context) {
 	for _, k := range o.kinds {
 		go o.watch(ctx, k)
@@ -75,7 +75,7 @@ func (o *operator) run(ctx context.Context) {
 	}
 }
 
-// retry soon: most failures are of writes that lost against another.
+// retry triggers another reconcile soon, because most failures are write conflicts.
 func (o *operator) retry(ctx context.Context) {
 	select {
 	case <-ctx.Done():
@@ -102,7 +102,7 @@ func (o *operator) watch(ctx context.Context, kind schema.GroupVersionKind) {
 	}
 }
 
-// all objects of a kind, in a namespace or in all. A kind that is not served has none.
+// all lists the objects of a kind, in one namespace or in all. It returns none for a kind that is not served.
 func (o *operator) all(ctx context.Context, kind schema.GroupVersionKind, namespace string) []unstructured.Unstructured {
 	l := &unstructured.UnstructuredList{}
 	l.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))

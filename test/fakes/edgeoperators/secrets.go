@@ -21,8 +21,8 @@ var (
 	secretStore    = schema.GroupVersionKind{Group: "external-secrets.io", Version: "v1", Kind: "SecretStore"}
 )
 
-// ExternalSecrets stands in for the External Secrets operator: for each ExternalSecret that extracts a key it writes the
-// Secret that is asked for, if the SecretStore is there.
+// ExternalSecrets is a fake External Secrets operator. For each ExternalSecret that extracts a key it writes the requested Secret, if the
+// SecretStore exists.
 type ExternalSecrets struct {
 	*operator
 
@@ -30,7 +30,7 @@ type ExternalSecrets struct {
 	keys map[string]map[string]string
 }
 
-// StartExternalSecrets runs one on a control plane until ctx is done.
+// StartExternalSecrets runs an ExternalSecrets on a control plane until ctx is done.
 func StartExternalSecrets(ctx context.Context, cfg *rest.Config) (*ExternalSecrets, error) {
 	o, err := newOperator(cfg, externalSecret, secretStore)
 	if err != nil {
@@ -42,7 +42,7 @@ func StartExternalSecrets(ctx context.Context, cfg *rest.Config) (*ExternalSecre
 	return e, nil
 }
 
-// Hold fields under a key of every store.
+// Hold stores fields under a key in every store.
 func (e *ExternalSecrets) Hold(key string, fields map[string]string) {
 	e.mu.Lock()
 	e.keys[key] = maps.Clone(fields)
@@ -59,7 +59,7 @@ func (e *ExternalSecrets) sync(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// fetch what an ExternalSecret asks for into its Secret.
+// fetch writes the data that an ExternalSecret requests into its Secret.
 func (e *ExternalSecrets) fetch(ctx context.Context, u *unstructured.Unstructured) error {
 	store := &unstructured.Unstructured{}
 	store.SetGroupVersionKind(secretStore)
@@ -84,7 +84,7 @@ func (e *ExternalSecrets) fetch(ctx context.Context, u *unstructured.Unstructure
 	return err
 }
 
-// extract the fields of the one key.
+// extract returns the fields of the ExternalSecret's only key.
 func (e *ExternalSecrets) extract(u *unstructured.Unstructured) (map[string]string, error) {
 	from, _, _ := unstructured.NestedSlice(u.Object, "spec", "dataFrom")
 	if len(from) != 1 {
@@ -101,7 +101,7 @@ func (e *ExternalSecrets) extract(u *unstructured.Unstructured) (map[string]stri
 	return fields, nil
 }
 
-// say on an ExternalSecret what came of it, unless that stands there.
+// say writes the result of a fetch to an ExternalSecret's status, unless it is unchanged.
 func (e *ExternalSecrets) say(ctx context.Context, u *unstructured.Unstructured, fetched error) error {
 	status, reason, message := "True", "SecretSynced", "secret synced"
 	if fetched != nil {

@@ -9,13 +9,13 @@ import (
 	"time"
 )
 
-// handleControl has a test that is elsewhere do what the methods do. Bodies and answers are JSON, in the form of the methods'
-// types; what cannot be done is 400 with a message.
+// handleControl exposes the server's methods over HTTP, for a test in another process. Requests and responses are the JSON form of the
+// methods' types. A failure returns 400 with a message.
 //
 //	POST   /fake/users          {name, admin}
 //	POST   /fake/organizations  {name, owners}
 //	POST   /fake/repositories   {owner, name, private}
-//	POST   /fake/tokens         {user, scopes, value}    -> {value}; without a value one is made
+//	POST   /fake/tokens         {user, scopes, value}    -> {value}; without a value one is generated
 //	DELETE /fake/tokens/{value}
 //	DELETE /fake/owners/{name}
 //	DELETE /fake/repositories/{owner}/{name}
@@ -38,7 +38,7 @@ func (s *Server) handleControl() {
 	s.controlFaults()
 }
 
-// control a pattern by what takes a body, if there is one, and gives an answer.
+// control registers a handler for pattern, which receives the decoded request body, if any, and returns the response.
 func control[Req any](s *Server, pattern string, do func(*http.Request, Req) (any, error)) {
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
 		var req Req
@@ -53,7 +53,7 @@ func control[Req any](s *Server, pattern string, do func(*http.Request, Req) (an
 		}
 		w.Header().Set("Content-Type", a.header.Get("Content-Type"))
 		w.WriteHeader(a.status)
-		_, _ = w.Write(a.body) // Whoever asked may be gone.
+		_, _ = w.Write(a.body) // The client may have disconnected.
 	})
 }
 

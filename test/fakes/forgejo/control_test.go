@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// TestEverythingIsDoneFromAfar as a test does that is not in the server's process.
+// TestEverythingIsDoneFromAfar uses the control endpoints, as a test in another process does.
 func TestEverythingIsDoneFromAfar(t *testing.T) {
 	w := newWorld(t)
 	var jobs []int64

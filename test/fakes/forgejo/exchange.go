@@ -15,14 +15,14 @@ import (
 // maxBody of a request, in bytes.
 const maxBody = 8 << 20
 
-// An exchange is a request that is being answered.
+// An exchange is a request that is being handled.
 type exchange struct {
 	*http.Request
 	body   []byte
 	faults []*fault
 }
 
-// fault of a kind, or nil.
+// fault returns the request's fault of the given kind, or nil.
 func (x *exchange) fault(kind FaultKind) *fault {
 	for _, f := range x.faults {
 		if f.Kind == kind {
@@ -32,7 +32,7 @@ func (x *exchange) fault(kind FaultKind) *fault {
 	return nil
 }
 
-// An answer is kept until it is whole, so that a fault may change it.
+// An answer is a response that is buffered until it is complete, so that a fault can change it.
 type answer struct {
 	status int
 	header http.Header
@@ -47,7 +47,7 @@ func jsonAnswer(status int, v any) answer {
 	return answer{status: status, header: http.Header{"Content-Type": {"application/json;charset=utf-8"}}, body: raw}
 }
 
-// apiError as Forgejo's API says them.
+// apiError returns an error response in the format of Forgejo's API.
 func apiError(r *http.Request, status int, message string) answer {
 	swagger := url.URL{Scheme: "http", Host: r.Host, Path: "/api/swagger"}
 	return jsonAnswer(status, map[string]any{"message": message, "url": swagger.String()})
@@ -57,15 +57,15 @@ func notFound(r *http.Request) answer {
 	return apiError(r, http.StatusNotFound, "The target couldn't be found.")
 }
 
-// noRoute is what the router says, and no handler.
+// noRoute returns the router's 404 response, as opposed to a handler's.
 func noRoute() answer {
 	return answer{status: http.StatusNotFound, header: http.Header{"Content-Type": {"text/plain; charset=utf-8"}}, body: []byte("404 page not found\n")}
 }
 
-// on a pattern of the mux, a route is answered by a handler, and by what faults there are.
+// on registers a handler for a route at a pattern of the mux, and applies any faults to its responses.
 func (s *Server) on(pattern string, route Route, h func(*exchange) answer) {
 	s.mux.HandleFunc(pattern, func(w http.ResponseWriter, r *http.Request) {
-		// A request that is read to its end lets the server notice that its caller is gone.
+		// Read the whole body, so that the server detects when the client disconnects.
 		body, err := io.ReadAll(io.LimitReader(r.Body, maxBody))
 		if err != nil {
 			panic(http.ErrAbortHandler)
@@ -80,11 +80,11 @@ func (s *Server) on(pattern string, route Route, h func(*exchange) answer) {
 		}
 		w.Header().Set("Content-Length", strconv.Itoa(len(a.body)))
 		w.WriteHeader(a.status)
-		_, _ = w.Write(a.body) // Whoever asked may be gone.
+		_, _ = w.Write(a.body) // The client may have disconnected.
 	})
 }
 
-// instead of the answer there may be a fault.
+// instead returns the response of a fault that replaces the handler, if there is one.
 func (x *exchange) instead() (answer, bool) {
 	for _, f := range x.faults {
 		switch f.Kind {
@@ -106,13 +106,13 @@ func (x *exchange) instead() (answer, bool) {
 		case FaultRedirect:
 			to := cmp.Or(f.Location, "https://elsewhere.invalid/")
 			return answer{status: http.StatusTemporaryRedirect, header: http.Header{"Location": {to}}}, true
-		default: // Of the answer.
+		default: // This fault modifies the response instead.
 		}
 	}
 	return answer{}, false
 }
 
-// refusal in the words of the API, or of the procedures.
+// refusal returns an error response in the format of the REST API or of the procedures.
 func (x *exchange) refusal(status int, code, message string) answer {
 	if x.procedure() {
 		return jsonAnswer(status, wire.Error{Code: code, Message: message})
@@ -120,7 +120,7 @@ func (x *exchange) refusal(status int, code, message string) answer {
 	return apiError(x.Request, status, message)
 }
 
-// spoil an answer.
+// spoil applies the faults that modify a response.
 func (x *exchange) spoil(a answer) answer {
 	if x.fault(FaultLost) != nil {
 		panic(http.ErrAbortHandler)
@@ -131,7 +131,7 @@ func (x *exchange) spoil(a answer) answer {
 	return a
 }
 
-// number of a query or path, otherwise when it is none.
+// number parses a query or path value. It returns otherwise if the value is not a number.
 func number(s string, otherwise int64) int64 {
 	n, err := strconv.ParseInt(s, 10, 64)
 	if err != nil {

@@ -33,7 +33,7 @@ var routes = []Route{
 // A FaultKind is what goes wrong.
 type FaultKind string
 
-// Faults instead of the answer: nothing is done.
+// Faults that replace the handler. The request has no effect.
 const (
 	// FaultUnavailable answers with the fault's status, 503 if it has none.
 	FaultUnavailable FaultKind = "unavailable"
@@ -41,15 +41,15 @@ const (
 	FaultHang FaultKind = "hang"
 	// FaultHTML answers with a web page and the fault's status, 200 if it has none.
 	FaultHTML FaultKind = "html"
-	// FaultUnauthorized answers that the token is refused.
+	// FaultUnauthorized responds that the token is invalid.
 	FaultUnauthorized FaultKind = "unauthorized"
-	// FaultForbidden answers that the token may not.
+	// FaultForbidden responds that the token does not have permission.
 	FaultForbidden FaultKind = "forbidden"
 	// FaultRedirect answers with a redirect to the fault's location, https://elsewhere.invalid/ if it has none.
 	FaultRedirect FaultKind = "redirect"
 )
 
-// Faults of the answer: what was asked for is done.
+// Faults that modify the response. The request takes effect.
 const (
 	// FaultLost cuts the connection.
 	FaultLost FaultKind = "lost"
@@ -61,13 +61,13 @@ const (
 	FaultOmit FaultKind = "omit"
 	// FaultDuplicate has each entry of a page twice.
 	FaultDuplicate FaultKind = "duplicate"
-	// FaultWrongTotal says that there is one runner in all, and no next page.
+	// FaultWrongTotal reports a total of one runner, and no next page.
 	FaultWrongTotal FaultKind = "wrong-total"
-	// FaultSamePage answers with the first page whatever page is asked for.
+	// FaultSamePage returns the first page, regardless of the requested page.
 	FaultSamePage FaultKind = "same-page"
 	// FaultIgnoreEphemeral registers runners that are not ephemeral.
 	FaultIgnoreEphemeral FaultKind = "ignore-ephemeral"
-	// FaultLabelsRequired lists jobs only to those who say labels, as before version 14.
+	// FaultLabelsRequired lists jobs only if the request specifies labels, as before version 14.
 	FaultLabelsRequired FaultKind = "labels-required"
 )
 
@@ -80,12 +80,12 @@ var (
 
 // A Fault is set on a route for some calls.
 type Fault struct {
-	// Route that it is set on. Empty: all.
+	// Route is the affected route. Empty means all routes.
 	Route Route     `json:"route,omitempty"`
 	Kind  FaultKind `json:"kind"`
-	// Times that it happens. 0: until it is unset.
+	// Times is how often the fault occurs. Zero means until it is unset.
 	Times int `json:"times,omitempty"`
-	// Status of an answer that is unavailable or HTML.
+	// Status is the HTTP status for FaultUnavailable or FaultHTML.
 	Status int `json:"status,omitempty"`
 	// Location of a redirect.
 	Location string `json:"location,omitempty"`
@@ -99,7 +99,7 @@ type fault struct {
 	unset chan struct{}
 }
 
-// SetFault from the next call on. A fault of the same kind on the same route, and of the same runner, is replaced.
+// SetFault sets a fault, starting with the next call. It replaces a fault with the same kind, route and runner.
 func (s *Server) SetFault(f Fault) error {
 	if f.Route != "" && !slices.Contains(routes, f.Route) {
 		return fmt.Errorf("there is no route %q", f.Route)
@@ -113,7 +113,8 @@ func (s *Server) SetFault(f Fault) error {
 	return nil
 }
 
-// UnsetFaults of a kind on a route, as they were set. With no kind, all on the route; with neither, all.
+// UnsetFaults removes the faults that were set with this route and kind. Without a kind it removes all faults on the route, and without
+// either it removes all faults.
 func (s *Server) UnsetFaults(route Route, kind FaultKind) {
 	defer s.lock()()
 	s.unset(func(o Fault) bool {
@@ -131,7 +132,7 @@ func (s *Server) unset(which func(Fault) bool) {
 	})
 }
 
-// Faults that are set.
+// Faults returns the faults that are set.
 func (s *Server) Faults() []Fault {
 	defer s.lock()()
 	all := []Fault{}
@@ -141,7 +142,8 @@ func (s *Server) Faults() []Fault {
 	return all
 }
 
-// strike counts a call, and returns the faults of it. Of those instead of the answer it is the one that was set first.
+// strike counts a call, and returns the faults that apply to it. Of the faults that replace the handler, only the one that was set first
+// applies.
 func (s *Server) strike(route Route) []*fault {
 	defer s.lock()()
 	s.calls[route]++
@@ -162,7 +164,7 @@ func (s *Server) strike(route Route) []*fault {
 	return struck
 }
 
-// Calls that there were, by route.
+// Calls returns the number of calls by route.
 func (s *Server) Calls() map[Route]int {
 	defer s.lock()()
 	out := map[Route]int{}
@@ -172,7 +174,7 @@ func (s *Server) Calls() map[Route]int {
 	return out
 }
 
-// ResetCounts of the calls, and takes the registrations of now for the peak.
+// ResetCounts resets the call counts, and sets the peak to the current number of registrations.
 func (s *Server) ResetCounts() {
 	defer s.lock()()
 	clear(s.calls)

@@ -61,7 +61,7 @@ type NewJob struct {
 	Repository string `json:"repository"`
 	// Name of the job. Empty: job.
 	Name string `json:"name,omitempty"`
-	// Labels of a runner that may take it, all of them.
+	// Labels are the labels that a runner must all have to take the job.
 	Labels []string `json:"labels"`
 	// Payload is what the runner gets as the workflow. See package onejob.
 	Payload string `json:"payload,omitempty"`
@@ -78,7 +78,7 @@ type NewJob struct {
 	Group string `json:"group,omitempty"`
 }
 
-// A Job as it is, for a test to look at.
+// A Job is a snapshot of a job, for a test to inspect.
 type Job struct {
 	ID         int64    `json:"id"`
 	Repository string   `json:"repository"`
@@ -87,7 +87,7 @@ type Job struct {
 	Status     string   `json:"status"`
 	Attempt    int64    `json:"attempt"`
 	Handle     string   `json:"handle"`
-	// Runs are the runners that were given the job, in order. None of them twice for one attempt.
+	// Runs lists the runners that were given the job, in order. No runner appears twice for one attempt.
 	Runs []Run `json:"runs,omitempty"`
 }
 
@@ -102,7 +102,7 @@ type Run struct {
 	Stopped    time.Time `json:"stopped,omitzero"`
 }
 
-// Queue a job, and return its id.
+// Queue queues a job, and returns its ID.
 func (s *Server) Queue(n NewJob) (int64, error) {
 	defer s.lock()()
 	r := s.repos[n.Repository]
@@ -128,14 +128,14 @@ func (s *Server) Queue(n NewJob) (int64, error) {
 	return j.id, nil
 }
 
-// attempt to have a job run, anew.
+// attempt starts a new attempt of a job.
 func (s *Server) attempt(j *job) {
 	j.attempt++
 	j.handle, j.task, j.status, j.updated = string(uuid.NewUUID()), nil, StatusWaiting, s.now()
 	s.tasksVersion++
 }
 
-// Unblock a job that was queued as blocked.
+// Unblock releases a job that was queued as blocked.
 func (s *Server) Unblock(id int64) error {
 	return s.change(id, func(j *job) error {
 		if j.status != StatusBlocked {
@@ -147,7 +147,7 @@ func (s *Server) Unblock(id int64) error {
 	})
 }
 
-// Cancel a job, as its user may. The ephemeral runner that has it is deleted.
+// Cancel cancels a job, as its user can. The ephemeral runner that has the job is deleted.
 func (s *Server) Cancel(id int64) error {
 	return s.change(id, func(j *job) error {
 		if finished(j.status) {
@@ -158,7 +158,7 @@ func (s *Server) Cancel(id int64) error {
 	})
 }
 
-// Rerun a finished job: another attempt, with another handle.
+// Rerun starts another attempt of a finished job, with a new handle.
 func (s *Server) Rerun(id int64) error {
 	return s.change(id, func(j *job) error {
 		if !finished(j.status) {
@@ -183,7 +183,7 @@ func finished(status string) bool {
 	return status != StatusBlocked && status != StatusWaiting && status != StatusRunning
 }
 
-// Jobs that there are, in the order of queueing.
+// Jobs returns all jobs, in the order in which they were queued.
 func (s *Server) Jobs() []Job {
 	defer s.lock()()
 	all := []Job{}
@@ -215,7 +215,7 @@ func (j *job) seen() Job {
 	return out
 }
 
-// Log of the last attempt of a job that a runner took, by line.
+// Log returns the log lines of the job's last attempt that a runner took.
 func (s *Server) Log(id int64) ([]string, error) {
 	lines := []string{}
 	err := s.change(id, func(j *job) error {
@@ -230,7 +230,7 @@ func (s *Server) Log(id int64) ([]string, error) {
 	return lines, err
 }
 
-// servedBy reports whether a runner with the labels may take the job: it has some, and all of them are among these.
+// servedBy reports whether a runner with these labels may take the job: the job must have labels, and the runner must have all of them.
 func (j *job) servedBy(labels []string) bool {
 	if len(j.runsOn) == 0 {
 		return false
@@ -243,7 +243,7 @@ func (j *job) servedBy(labels []string) bool {
 	return true
 }
 
-// stop a job before its runner says how it ended.
+// stop terminates a job before its runner has reported a result.
 func (s *Server) stop(j *job, status, why string) {
 	if finished(j.status) {
 		return
@@ -287,7 +287,7 @@ func (s *Server) resolve(run int64) {
 // zombieSweep is the time between two of Forgejo's searches for tasks without reports.
 const zombieSweep = 5 * time.Minute
 
-// expire what has waited or run for too long.
+// expire stops the jobs that have waited or run for too long.
 func (s *Server) expire() {
 	now := s.clock.Now()
 	for _, j := range s.jobs {
@@ -303,7 +303,7 @@ func (s *Server) expire() {
 	}
 }
 
-// assign a waiting job to a runner.
+// assign assigns a waiting job to a runner.
 func (s *Server) assign(j *job, r *runner) *task {
 	now := s.now()
 	t := &task{id: s.nextID(), job: j, attempt: j.attempt, runner: r, status: StatusRunning, started: now, updated: now}
@@ -314,7 +314,7 @@ func (s *Server) assign(j *job, r *runner) *task {
 	return t
 }
 
-// pick the job that has waited for longest among those that the runner may take.
+// pick returns the longest-waiting job that the runner may take.
 func (s *Server) pick(r *runner, fits func(*job) bool) *job {
 	var first *job
 	for _, j := range s.jobs {

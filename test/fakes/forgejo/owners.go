@@ -8,12 +8,12 @@ import (
 	"strings"
 )
 
-// An owner of repositories: a user or an organization, whose ids are of one row.
+// An owner is a user or an organization that owns repositories. Both share one ID sequence.
 type owner struct {
 	id    int64
 	name  string
 	org   bool
-	admin bool     // Of users.
+	admin bool     // Only for users.
 	by    []string // The owners of an organization.
 }
 
@@ -35,7 +35,7 @@ type token struct {
 	scopes []string
 }
 
-// allows reports whether the token may read or write in a group of routes. What may write may read.
+// allows reports whether the token may read or write in a group of routes. Write access includes read access.
 func (t *token) allows(group string, write bool) bool {
 	if slices.Contains(t.scopes, "all") || slices.Contains(t.scopes, "write:"+group) {
 		return true
@@ -43,7 +43,7 @@ func (t *token) allows(group string, write bool) bool {
 	return !write && slices.Contains(t.scopes, "read:"+group)
 }
 
-// AddUser adds a user, who may administrate the server.
+// AddUser adds a user, optionally as an administrator of the server.
 func (s *Server) AddUser(name string, admin bool) error {
 	defer s.lock()()
 	return s.addOwner(&owner{name: name, admin: admin})
@@ -85,7 +85,7 @@ func (s *Server) AddRepository(owner, name string, private bool) error {
 	return nil
 }
 
-// AddAdministrator makes a user a collaborator with admin rights of the repository owner/name.
+// AddAdministrator makes a user a collaborator with admin permissions on the repository owner/name.
 func (s *Server) AddAdministrator(repository, user string) error {
 	return s.changeRepository(repository, func(r *repo) { r.admins = append(r.admins, user) })
 }
@@ -105,14 +105,14 @@ func (s *Server) changeRepository(name string, change func(*repo)) error {
 	return nil
 }
 
-// AddToken makes a token of a user with scopes: all, or read: and write: of admin, organization, repository and user.
+// AddToken creates a token for a user. The scopes are all, or read: or write: followed by admin, organization, repository or user.
 func (s *Server) AddToken(user string, scopes ...string) (string, error) {
 	defer s.lock()()
 	value := newToken()
 	return value, s.addToken(value, user, scopes)
 }
 
-// SetToken is AddToken with a value that is known before, as of a server in a container.
+// SetToken is like AddToken with a predefined value, as needed for a server in a container.
 func (s *Server) SetToken(value, user string, scopes ...string) error {
 	defer s.lock()()
 	return s.addToken(value, user, scopes)
@@ -137,7 +137,7 @@ func (s *Server) addToken(value, user string, scopes []string) error {
 	return nil
 }
 
-// RevokeToken takes a token back.
+// RevokeToken revokes a token.
 func (s *Server) RevokeToken(value string) {
 	defer s.lock()()
 	delete(s.tokens, value)
@@ -169,7 +169,7 @@ func (s *Server) deleteRepository(r *repo) {
 	delete(s.repos, r.fullName())
 }
 
-// DeleteOwner deletes a user or an organization, with all that is theirs.
+// DeleteOwner deletes a user or an organization, and everything that it owns.
 func (s *Server) DeleteOwner(name string) error {
 	defer s.lock()()
 	o := s.owners[name]

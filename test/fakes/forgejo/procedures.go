@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// statuses of HTTP for the codes of Connect.
+// statuses maps Connect error codes to HTTP status codes.
 var statuses = map[string]int{
 	wire.Unauthenticated: http.StatusUnauthorized,
 	wire.Internal:        http.StatusInternalServerError,
@@ -26,7 +26,7 @@ func (s *Server) handleProcedures() {
 	procedure(s, "UpdateLog", RouteUpdateLog, s.updateLog)
 }
 
-// procedure of a runner that shows its credential.
+// procedure registers a procedure that requires a runner's credential.
 func procedure[Req, Res any](s *Server, name string, route Route, h func(*exchange, *runner, Req) (Res, *wire.Error)) {
 	s.on("POST "+wire.Base+name, route, func(x *exchange) answer {
 		defer s.lock()()
@@ -52,10 +52,10 @@ func procedure[Req, Res any](s *Server, name string, route Route, h func(*exchan
 
 func refused(err *wire.Error) answer { return jsonAnswer(statuses[err.Code], err) }
 
-// procedure reports whether a request is for a runner.
+// procedure reports whether a request calls a procedure of the runner protocol.
 func (x *exchange) procedure() bool { return strings.HasPrefix(x.URL.Path, wire.Base) }
 
-// caller of a procedure, known by its uuid and token.
+// caller returns the runner that calls a procedure, identified by its UUID and token.
 func (s *Server) caller(x *exchange) (*runner, *wire.Error) {
 	uuid, token := x.Header.Get(wire.HeaderUUID), x.Header.Get(wire.HeaderToken)
 	for _, r := range s.live() {
@@ -87,7 +87,7 @@ func (s *Server) fetchSingleTask(x *exchange, r *runner, req wire.FetchSingleTas
 	return s.fetch(x, r, func(j *job) bool { return j.handle == req.Handle && j.servedBy(r.labels) }), nil
 }
 
-// fetch a task for a runner. A request with the same key is told the same task again.
+// fetch assigns a task to a runner. A repeated request with the same key gets the same task.
 func (s *Server) fetch(x *exchange, r *runner, fits func(*job) bool) wire.FetchTaskResponse {
 	res := wire.FetchTaskResponse{TasksVersion: wire.Int64(s.tasksVersion)}
 	key := x.Header.Get(wire.HeaderRequestKey)
@@ -111,7 +111,7 @@ func (s *Server) fetch(x *exchange, r *runner, fits func(*job) bool) wire.FetchT
 	return res
 }
 
-// told to the runner.
+// told returns the task as it is sent to the runner.
 func (t *task) told() *wire.Task {
 	return &wire.Task{
 		ID: wire.Int64(t.id), WorkflowPayload: []byte(t.job.payload),
@@ -119,12 +119,12 @@ func (t *task) told() *wire.Task {
 	}
 }
 
-// results that a runner reports, and what a job is then.
+// results maps a runner's result to the job's status.
 var results = map[wire.Result]string{
 	wire.Success: StatusSuccess, wire.Failure: StatusFailure, wire.Cancelled: StatusCancelled, wire.Skipped: StatusSkipped,
 }
 
-// theirs is a task of that runner.
+// theirs returns the task with the given ID, if it belongs to the runner.
 func (s *Server) theirs(r *runner, id wire.Int64) (*task, *wire.Error) {
 	t := s.tasks[int64(id)]
 	if t == nil || t.job.deleted {
@@ -146,7 +146,7 @@ func (s *Server) updateTask(_ *exchange, r *runner, req wire.UpdateTaskRequest) 
 	switch {
 	case req.State.Result.Final() && !known:
 		return wire.UpdateTaskResponse{}, &wire.Error{Code: wire.InvalidArgument, Message: "unknown result"}
-	case t.status != StatusRunning: // It was stopped, and the runner is told so.
+	case t.status != StatusRunning: // The task was stopped, which the response reports.
 	case !known:
 		t.updated = s.now()
 	default:

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// TestStatusIsWhatWasHeardLast by windows of 60 and 10 seconds.
+// TestStatusIsWhatWasHeardLast checks that a runner's status depends on its last contact, with windows of 60 and 10 seconds.
 func TestStatusIsWhatWasHeardLast(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("a", "docker")
@@ -165,7 +165,7 @@ func TestRunnerThatIsNotEphemeralTakesMany(t *testing.T) {
 	}
 }
 
-// TestTasksThatAreStoppedTakeTheirRunnerAlong by any of the ways to stop them.
+// TestTasksThatAreStoppedTakeTheirRunnerAlong checks that every way of stopping a task deletes its runner.
 func TestTasksThatAreStoppedTakeTheirRunnerAlong(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -317,7 +317,7 @@ func TestSearchIsNotMadeForTheSameVersion(t *testing.T) {
 	}
 }
 
-// TestLostFetchIsRecovered by the key of the request.
+// TestLostFetchIsRecovered checks that a task is sent again for the same request key.
 func TestLostFetchIsRecovered(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("a", "docker")

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// prefixes of the four scopes, by the group that a token needs a scope for.
+// prefixes maps the token scope group of each of the four runner scopes to its path prefix.
 var prefixes = map[string]string{
 	"admin":        "/api/v1/admin/actions/runners",
 	"organization": "/api/v1/orgs/{org}/actions/runners",
@@ -18,7 +18,7 @@ var prefixes = map[string]string{
 	"repository":   "/api/v1/repos/{owner}/{repo}/actions/runners",
 }
 
-// A scoped request is of an owner or a repository, or of the whole instance.
+// A scoped request applies to an owner, a repository, or the whole instance.
 type scoped struct {
 	*exchange
 	owner *owner
@@ -51,7 +51,7 @@ func (s *Server) major() int64 {
 	return number(text, 0)
 }
 
-// scopedOn has a route that is there since a version, and for which a token is needed.
+// scopedOn registers a route that requires a token, and that exists from the major version since.
 func (s *Server) scopedOn(pattern string, route Route, group string, since int64, h func(*scoped) answer) {
 	s.on(pattern, route, func(x *exchange) answer {
 		defer s.lock()()
@@ -66,7 +66,7 @@ func (s *Server) scopedOn(pattern string, route Route, group string, since int64
 	})
 }
 
-// authorize a request, in Forgejo's order: the token, its scopes, what is asked for, its user's power over that.
+// authorize checks a request in Forgejo's order: the token, its scopes, the requested object, and the user's permissions on that object.
 func (s *Server) authorize(c *scoped, group string) *answer {
 	refuse := func(a answer) *answer { return &a }
 	t, bad := s.authenticate(c.Request)
@@ -126,7 +126,7 @@ func (s *Server) authorizeRepository(c *scoped, u *owner) *answer {
 	return &a
 }
 
-// authenticate a request. It is bad when it shows what is no token; one that shows nothing is not.
+// authenticate returns a request's token. The result bad is true for an invalid token, but not for a missing one.
 func (s *Server) authenticate(r *http.Request) (t *token, bad bool) {
 	kind, value, _ := strings.Cut(r.Header.Get("Authorization"), " ")
 	switch strings.ToLower(kind) {
@@ -150,7 +150,7 @@ func (s *Server) getVersion(x *exchange) answer {
 	return jsonAnswer(http.StatusOK, map[string]string{"version": s.version})
 }
 
-// getUser tells whose token it is. It takes a token that may read what is the user's.
+// getUser returns the token's user. The token needs read access to the user scope.
 func (s *Server) getUser(c *scoped) answer {
 	u := c.owner
 	return jsonAnswer(http.StatusOK, map[string]any{"id": u.id, "login": u.name, "username": u.name, "is_admin": u.admin})
@@ -244,7 +244,7 @@ func (s *Server) listRunners(c *scoped) answer {
 		}
 		return !r.editableBy(c.owner, c.repo)
 	})
-	// What was heard of last is first, so that the order changes while it is read.
+	// Sort by last contact, newest first, so that the order changes during pagination.
 	slices.SortStableFunc(all, func(a, b *runner) int {
 		return cmp.Or(b.lastOnline.Compare(a.lastOnline), cmp.Compare(a.id, b.id))
 	})
@@ -266,7 +266,7 @@ func (s *Server) listRunners(c *scoped) answer {
 	return a
 }
 
-// paging of a list: which page it is, counted from 1, and what is on it.
+// paging returns the requested page number, counted from 1, and the range of its entries.
 func (s *Server) paging(c *scoped, total int) (page, from, to int) {
 	size := int(number(c.URL.Query().Get("limit"), 0))
 	if size <= 0 {
@@ -281,7 +281,7 @@ func (s *Server) paging(c *scoped, total int) (page, from, to int) {
 	return page, from, min(from+size, total)
 }
 
-// copies of a runner that are in the list.
+// copies returns how many times a runner appears in the list.
 func (c *scoped) copies(r *runner) int {
 	for _, f := range c.faults {
 		if f.Kind == FaultEmpty || f.Kind == FaultOmit && f.Runner == r.id {
@@ -330,7 +330,7 @@ func (s *Server) deregisterRunner(c *scoped) answer {
 	return answer{status: http.StatusNoContent}
 }
 
-// registrationToken is deprecated, and taken by no procedure here.
+// registrationToken serves a deprecated route. No procedure of the fake accepts the token.
 func (s *Server) registrationToken(*scoped) answer {
 	return jsonAnswer(http.StatusOK, map[string]string{"token": newToken()})
 }

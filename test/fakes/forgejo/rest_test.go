@@ -170,7 +170,7 @@ func TestRunnersArePaged(t *testing.T) {
 	}
 }
 
-// TestRunnersAreInTheOrderOfLastSeen so that a list may miss one while it is read.
+// TestRunnersAreInTheOrderOfLastSeen checks the order that can make a paginated list miss a runner.
 func TestRunnersAreInTheOrderOfLastSeen(t *testing.T) {
 	w := newWorld(t)
 	first, second := w.register(instance, "a"), w.register(instance)
@@ -355,7 +355,7 @@ func TestTruncatedAnswersAreHalf(t *testing.T) {
 	}
 }
 
-// TestLostAnswersAreDone as far as the server goes.
+// TestLostAnswersAreDone checks that a request takes effect on the server even if its response is lost.
 func TestLostAnswersAreDone(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultLost, Times: 1}))

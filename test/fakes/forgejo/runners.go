@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 )
 
-// Times that Forgejo concludes by.
+// Time limits from which Forgejo derives a runner's status.
 const (
 	offlineAfter = time.Minute
 	idleAfter    = 10 * time.Second
@@ -33,7 +33,7 @@ type runner struct {
 	description string
 	version     string
 	labels      []string
-	owner       *owner // Nil: of the instance, or of a repository.
+	owner       *owner // Nil for a runner of the instance or of a repository.
 	repo        *repo
 	ephemeral   bool
 
@@ -41,10 +41,10 @@ type runner struct {
 	lastOnline time.Time
 	lastActive time.Time
 	deleted    time.Time
-	why        string // It was deleted.
+	why        string // The reason for its deletion.
 
 	tasks []*task
-	// fetched tasks by the key of the request.
+	// fetched holds the fetched tasks, by request key.
 	fetched map[string]*task
 }
 
@@ -59,12 +59,13 @@ func (s *Server) status(r *runner) string {
 	}
 }
 
-// visibleTo reports whether the runner serves what is of the owner or the repository. Both nil: of anybody.
+// visibleTo reports whether the runner serves the jobs of the owner or the repository. If both are nil, it is true for every runner.
 func (r *runner) visibleTo(o *owner, in *repo) bool {
 	return r.editableBy(o, in) || r.owner == nil && r.repo == nil || in != nil && r.owner == in.owner
 }
 
-// editableBy reports whether the runner is of that very owner or repository. Both nil: an administrator's word.
+// editableBy reports whether the runner belongs to exactly that owner or repository. If both are nil, the request is an administrator's,
+// and the result is true.
 func (r *runner) editableBy(o *owner, in *repo) bool {
 	return o == nil && in == nil || o != nil && r.owner == o || in != nil && r.repo == in
 }
@@ -81,7 +82,7 @@ func (s *Server) register(name, description string, ephemeral bool, o *owner, in
 	return r
 }
 
-// cut a name to 255 bytes, between characters. The last three are an ellipsis.
+// cut truncates a name to 255 bytes at a character boundary. The last three bytes are an ellipsis.
 func cut(name string) string {
 	if len(name) <= 255 {
 		return name
@@ -102,7 +103,7 @@ func (s *Server) runner(id int64) *runner {
 	return nil
 }
 
-// deleteRunner softly: the row stays, and its uuid becomes one that nobody has.
+// deleteRunner soft-deletes a runner: the row stays, and gets an unused UUID.
 func (s *Server) deleteRunner(r *runner, why string) {
 	if !r.deleted.IsZero() {
 		return
@@ -112,7 +113,7 @@ func (s *Server) deleteRunner(r *runner, why string) {
 	r.deleted, r.why = s.now(), why
 }
 
-// DeleteRunner deletes a registration, as a person may.
+// DeleteRunner deletes a registration, as a user can.
 func (s *Server) DeleteRunner(id int64) error {
 	defer s.lock()()
 	r := s.runner(id)
@@ -123,7 +124,8 @@ func (s *Server) DeleteRunner(id int64) error {
 	return nil
 }
 
-// RestoreBefore a registration, as its database from a backup: nobody knows of it, and the next one has its number.
+// RestoreBefore simulates restoring the database from a backup that predates a registration: the registration disappears, and the next one
+// reuses its ID.
 func (s *Server) RestoreBefore(id int64) error {
 	defer s.lock()()
 	r := s.runner(id)
@@ -135,8 +137,8 @@ func (s *Server) RestoreBefore(id int64) error {
 	return nil
 }
 
-// CleanUpOfflineRunners is a run of Forgejo's cron job of that name, which is off by default: it deletes what was not heard of
-// for so long, and what never was and is that old.
+// CleanUpOfflineRunners runs Forgejo's cron job of that name, which is off by default. It deletes the runners whose last contact is older
+// than olderThan, and those of that age that never made contact.
 func (s *Server) CleanUpOfflineRunners(olderThan time.Duration) {
 	defer s.lock()()
 	before := s.now().Add(-olderThan)
@@ -147,7 +149,7 @@ func (s *Server) CleanUpOfflineRunners(olderThan time.Duration) {
 	}
 }
 
-// A Registration is a runner as it was, for a test to look at.
+// A Registration is a snapshot of a runner, for a test to inspect.
 type Registration struct {
 	ID          int64     `json:"id"`
 	UUID        string    `json:"uuid"`
@@ -166,7 +168,7 @@ type Registration struct {
 	Jobs []int64 `json:"jobs,omitempty"`
 }
 
-// Registrations that there ever were, in order.
+// Registrations returns all registrations in order, including deleted ones.
 func (s *Server) Registrations() []Registration {
 	defer s.lock()()
 	all := make([]Registration, len(s.runners))
@@ -196,7 +198,7 @@ func (s *Server) registration(r *runner) Registration {
 	return out
 }
 
-// PeakRegistrations is the most that were there at once.
+// PeakRegistrations returns the highest number of concurrent registrations.
 func (s *Server) PeakRegistrations() int {
 	defer s.lock()()
 	return s.peak

@@ -9,10 +9,10 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// DefaultVersion is what the server says it is.
+// DefaultVersion is the version that the server reports by default.
 const DefaultVersion = "15.0.5+gitea-1.22.0"
 
-// Timeouts after which Forgejo gives up, as in its app.ini. What is 0 is as there by default.
+// Timeouts are Forgejo's timeouts, as in its app.ini. Zero selects Forgejo's default.
 type Timeouts struct {
 	// Zombie is how long a task may go without any report. 10 minutes. It is checked every five minutes.
 	Zombie time.Duration
@@ -28,20 +28,20 @@ func (t *Timeouts) setDefaults() {
 	t.Abandoned = cmp.Or(t.Abandoned, 24*time.Hour)
 }
 
-// Options of a server. The zero value is a Forgejo 15 by the real clock.
+// Options configure a server. The zero value is a Forgejo 15 that uses the real clock.
 type Options struct {
 	// Clock of the server. Nil: the real one.
 	Clock clock.PassiveClock
-	// Version that it says. Empty: [DefaultVersion]. Before 15 it has no runners in its API, before 14 no jobs without labels.
-	// From 16 on its jobs name their runs.
+	// Version is the reported version. Default: [DefaultVersion]. Before 15 the API has no runners, and before 14 it lists no jobs without
+	// labels. From 16 on, jobs refer to their runs.
 	Version string
 	// Timeouts of tasks and jobs.
 	Timeouts Timeouts
-	// MaxResponseItems is the most that a page has. 0: 50.
+	// MaxResponseItems is the maximum page size. Default: 50.
 	MaxResponseItems int
 }
 
-// A Server is a Forgejo. It is safe for many goroutines.
+// A Server is a fake Forgejo. It is safe for concurrent use.
 type Server struct {
 	mux   *http.ServeMux
 	clock clock.PassiveClock
@@ -51,7 +51,7 @@ type Server struct {
 	timeouts Timeouts
 	perPage  int
 
-	lastID  int64 // Of everything that has an id.
+	lastID  int64 // Shared by all objects with an ID.
 	again   int64 // An id that is given out a second time.
 	owners  map[string]*owner
 	repos   map[string]*repo
@@ -87,14 +87,14 @@ func New(o Options) *Server {
 // ServeHTTP answers as Forgejo does.
 func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.mux.ServeHTTP(w, r) }
 
-// lock the state, after what time alone does to it.
+// lock locks the state and applies the effects of elapsed time. It returns the unlock function.
 func (s *Server) lock() func() {
 	s.mu.Lock()
 	s.expire()
 	return s.mu.Unlock
 }
 
-// now, in whole seconds as Forgejo keeps it.
+// now returns the time in whole seconds, as Forgejo stores it.
 func (s *Server) now() time.Time { return s.clock.Now().Truncate(time.Second) }
 
 func (s *Server) nextID() int64 {
@@ -106,13 +106,13 @@ func (s *Server) nextID() int64 {
 	return s.lastID
 }
 
-// SetVersion has the server be another version from now on.
+// SetVersion changes the server's version.
 func (s *Server) SetVersion(version string) {
 	defer s.lock()()
 	s.version = version
 }
 
-// SetMaxResponseItems has pages hold at most so many entries.
+// SetMaxResponseItems sets the maximum page size.
 func (s *Server) SetMaxResponseItems(n int) {
 	defer s.lock()()
 	s.perPage = n

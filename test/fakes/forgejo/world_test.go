@@ -22,7 +22,7 @@ type world struct {
 	t     *testing.T
 	url   string
 	clock *clocktesting.FakeClock
-	token string // Of root, for everything.
+	token string // Root's token, with all scopes.
 }
 
 func newWorld(t *testing.T) *world {
@@ -71,7 +71,7 @@ type reply struct {
 	body   string
 }
 
-// ask with a token, or none.
+// ask sends a request with a token, which may be empty.
 func (w *world) ask(token, method, path, body string, header ...string) reply {
 	w.t.Helper()
 	r, err := w.try(token, method, path, body, header...)
@@ -100,7 +100,7 @@ func (w *world) try(token, method, path, body string, header ...string) (reply, 
 	return reply{status: res.StatusCode, header: res.Header, body: string(raw)}, err
 }
 
-// A runner that a test plays.
+// A runner is a runner that a test simulates.
 type runner struct {
 	w     *world
 	ID    int64  `json:"id"`
@@ -161,7 +161,7 @@ func (r *runner) report(t *wire.Task, result wire.Result) wire.Result {
 	return res.State.Result
 }
 
-// status as the API has it, or gone.
+// status returns the runner's status in the API, or gone.
 func (r *runner) status() string {
 	r.w.t.Helper()
 	answer := r.w.ask(r.w.token, "GET", instance+"/"+itoa(r.ID), "")

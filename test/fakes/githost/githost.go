@@ -27,7 +27,7 @@ type Host struct {
 	Dir string
 }
 
-// Start a host on an address of this machine, until the test ends.
+// Start runs a host on a local IP address until the test ends.
 func Start(t *testing.T, address string) *Host {
 	t.Helper()
 	root := t.TempDir()
@@ -56,7 +56,7 @@ func Start(t *testing.T, address string) *Host {
 	return &Host{URL: s.URL + "/shop", CA: string(ca.PEM()), Dir: filepath.Join(root, "shop")}
 }
 
-// Write a file, and the folders above it.
+// Write writes a file, and creates its parent directories.
 func Write(t *testing.T, dir, file, content string) {
 	t.Helper()
 	file = filepath.Join(dir, file)
@@ -64,7 +64,7 @@ func Write(t *testing.T, dir, file, content string) {
 	must(t, os.WriteFile(file, []byte(content), 0o600))
 }
 
-// Commit a file and all other changes in a working tree, and return the commit.
+// Commit commits a file and all other changes in a working tree, and returns the commit.
 func Commit(t *testing.T, dir, file, content string) string {
 	t.Helper()
 	Write(t, dir, file, content)

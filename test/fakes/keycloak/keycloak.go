@@ -1,7 +1,7 @@
-// Package keycloak stands in for the part of Keycloak's admin API that exports and imports one realm.
+// Package keycloak is a fake of the part of Keycloak's admin API that exports and imports one realm.
 //
-// Like the real one, it masks secrets in an export and would import a mask as the secret, gives out no passwords, lists in pages,
-// lets tokens expire, and gives new IDs to users of a partial import.
+// Like the real Keycloak, it masks secrets in an export and would import a mask as the secret, returns no passwords, paginates lists, lets
+// tokens expire, and assigns new IDs to the users of a partial import.
 package keycloak
 
 import (
@@ -56,7 +56,7 @@ type Server struct {
 	Password string
 	// Realm has no name until it exists.
 	Realm Realm
-	// Failing is the end of the paths that answer 500.
+	// Failing is the suffix of the paths that return 500.
 	Failing string
 
 	mu    sync.Mutex
@@ -64,7 +64,7 @@ type Server struct {
 	uses  int
 }
 
-// tokenUses stands for a token's lifetime.
+// tokenUses is the number of uses that simulates a token's lifetime.
 const tokenUses = 50
 
 type object = map[string]any

@@ -21,20 +21,20 @@ import (
 // module of KubeVirt, pinned to the version of kubevirt.io/api in go.mod.
 var module = gomodule.Module{Path: "kubevirt.io/kubevirt@v1.6.0", Sum: "h1:xk7NgCHB3PVedEbuR7J+ehfR6ihmoDrjpl8tG3on3VE="}
 
-// sources are the files of the module that make definitions. They need nothing of it but one another, and kubevirt.io/api.
+// sources are the module's files that generate the CRDs. They depend only on each other and on kubevirt.io/api.
 var sources = []string{
 	"pkg/pointer/pointer.go",
 	"pkg/virt-operator/resource/generate/components/crds.go",
 	"pkg/virt-operator/resource/generate/components/validations_generated.go",
 }
 
-// printer is a program that prints what they make.
+// printer is the source of a command that prints the generated CRDs.
 //
 //go:embed printer.go.txt
 var printer []byte
 
-// Definitions are the CustomResourceDefinitions of VirtualMachine and VirtualMachineInstance as KubeVirt's operator installs
-// them: they are made by its own code, from Go's module cache, with the requirements of the module that the caller is in.
+// Definitions returns the CustomResourceDefinitions of VirtualMachine and VirtualMachineInstance as KubeVirt's operator installs them.
+// KubeVirt's own code generates them, built from Go's module cache with the requirements of the caller's module.
 func Definitions(ctx context.Context) ([]*unstructured.Unstructured, error) {
 	all, err := definitions(ctx)
 	if err != nil {
@@ -67,7 +67,7 @@ func definitions(ctx context.Context) ([]*unstructured.Unstructured, error) {
 // moduleLine of a go.mod.
 var moduleLine = regexp.MustCompile(`(?m)^module .*$`)
 
-// assemble a module in a folder that is KubeVirt's by its name, and has those of its files that are needed.
+// assemble creates a module in dir that has KubeVirt's module path and only the necessary files.
 func assemble(ctx context.Context, from, dir string) error {
 	out, err := goCommand(ctx, "", "env", "GOMOD")
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-// TestDefinitionsAreKubeVirts: they refuse what KubeVirt does not know, have its columns, and only machines have a status of
-// their own to write.
+// TestDefinitionsAreKubeVirts checks that the CRDs reject unknown fields, have KubeVirt's columns, and have a status subresource only for
+// machines.
 func TestDefinitionsAreKubeVirts(t *testing.T) {
 	t.Parallel()
 	all, err := Definitions(t.Context())

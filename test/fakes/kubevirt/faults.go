@@ -17,28 +17,28 @@ const (
 	FaultImagePull FaultKind = "image-pull"
 	// FaultClaimMissing keeps the instance pending: a PersistentVolumeClaim that it has a volume of is not there.
 	FaultClaimMissing FaultKind = "claim-missing"
-	// FaultDataVolume has no instance made: the import of a DataVolume failed.
+	// FaultDataVolume prevents the creation of an instance, because the import of a DataVolume has failed.
 	FaultDataVolume FaultKind = "data-volume"
-	// FaultCrashes has the launcher end before the guest runs. By some run strategies it is started again, and crashes again.
+	// FaultCrashes makes the launcher exit before the guest runs. With some run strategies it is restarted, and crashes again.
 	FaultCrashes FaultKind = "crashes"
-	// FaultSilent has the guest run for ever, and never say a word to Forgejo.
+	// FaultSilent makes the guest run forever without contacting Forgejo.
 	FaultSilent FaultKind = "silent"
-	// FaultPowersOff has the guest power off before it has said a word.
+	// FaultPowersOff makes the guest power off before it has contacted Forgejo.
 	FaultPowersOff FaultKind = "powers-off"
 	// FaultPanics has the guest's kernel panic once its runner has reported that its job runs.
 	FaultPanics FaultKind = "panics"
-	// FaultStaysOn has the guest run on when its job is over.
+	// FaultStaysOn keeps the guest running after its job has finished.
 	FaultStaysOn FaultKind = "stays-on"
 	// FaultHolds keeps an instance that is deleted, as when its node does not answer, for as long as the fault is set.
 	FaultHolds FaultKind = "holds"
 )
 
-// A Fault happens to machines that are seen first when it is set.
+// A Fault affects the machines that are first observed while it is set.
 type Fault struct {
 	Kind FaultKind
-	// Machines that it happens to, by their labels. Nil: all.
+	// Machines selects the affected machines by label. Nil selects all.
 	Machines labels.Selector
-	// Times that it happens. 0: until it is unset.
+	// Times is how often the fault occurs. Zero means until it is unset.
 	Times int
 }
 
@@ -47,7 +47,7 @@ type fault struct {
 	left int
 }
 
-// SetFault from the next machine on, until unset is called. Of several that fit, the one that was set first happens.
+// SetFault sets a fault, from the next machine on until unset is called. If several faults match, the one that was set first applies.
 func (k *KubeVirt) SetFault(f Fault) (unset func()) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -60,7 +60,7 @@ func (k *KubeVirt) SetFault(f Fault) (unset func()) {
 	}
 }
 
-// strike a machine with its fault, if it has one. It stays the machine's.
+// strike returns a machine's fault, if any. Once assigned, the fault stays with the machine.
 func (k *KubeVirt) strike(vm *kubevirtv1.VirtualMachine) FaultKind {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -81,7 +81,7 @@ func (k *KubeVirt) strike(vm *kubevirtv1.VirtualMachine) FaultKind {
 	return k.struck[vm.UID]
 }
 
-// faultOf an instance, which is its machine's.
+// faultOf returns the fault of an instance's machine.
 func (k *KubeVirt) faultOf(vmi *kubevirtv1.VirtualMachineInstance) FaultKind {
 	k.mu.Lock()
 	defer k.mu.Unlock()

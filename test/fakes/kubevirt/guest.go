@@ -15,13 +15,13 @@ import (
 )
 
 const (
-	// defaultGrace is how long KubeVirt waits for a guest to power off, in seconds, where an instance does not say.
+	// defaultGrace is how long KubeVirt waits for a guest to power off, in seconds, unless the instance specifies it.
 	defaultGrace = int64(180)
-	// callTimeout is the stock runner's, of one call.
+	// callTimeout is the real runner's timeout for one call.
 	callTimeout = time.Minute
 )
 
-// An ending of a guest.
+// An ending is the way in which a guest terminated.
 type ending int
 
 const (
@@ -36,11 +36,11 @@ const (
 // A guest of an instance: an image for runners that runs one job and powers off.
 type guest struct {
 	name string
-	// asked is closed when the guest is asked to power off, and done when it is over.
+	// asked is closed when the guest is requested to power off, and done when it has terminated.
 	asked, done chan struct{}
 	ask         sync.Once
 	kill        context.CancelFunc
-	// ending is to be read when it is over.
+	// ending is valid once done is closed.
 	ending ending
 }
 
@@ -51,14 +51,14 @@ func (k *KubeVirt) guest(vmi *kubevirtv1.VirtualMachineInstance) *guest {
 	return k.guests[vmi.UID]
 }
 
-// forget the guest of an instance that is over.
+// forget removes the guest of a finished instance.
 func (k *KubeVirt) forget(vmi *kubevirtv1.VirtualMachineInstance) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	delete(k.guests, vmi.UID)
 }
 
-// start the guest of an instance with a disc in its drive, unless it runs.
+// start starts an instance's guest with a disc in its drive, unless it is already running.
 func (k *KubeVirt) start(vmi *kubevirtv1.VirtualMachineInstance, disc map[string]string) {
 	fault := k.faultOf(vmi)
 	k.mu.Lock()
@@ -80,7 +80,7 @@ func (k *KubeVirt) start(vmi *kubevirtv1.VirtualMachineInstance, disc map[string
 	}()
 }
 
-// live the guest's life.
+// live runs the guest until it terminates.
 func (k *KubeVirt) live(ctx context.Context, g *guest, disc map[string]string, fault FaultKind) ending {
 	switch fault { //nolint:exhaustive // The others strike elsewhere.
 	case FaultPowersOff:
@@ -96,7 +96,7 @@ func (k *KubeVirt) live(ctx context.Context, g *guest, disc map[string]string, f
 	if fault == FaultPanics {
 		o.Client.Transport = mortal{k.transport, func() { panics(errPanic) }}
 	}
-	// Whatever came of the job, the guest powers off.
+	// The guest powers off regardless of the job's result.
 	_ = onejob.Run(ctx, o)
 	switch {
 	case errors.Is(context.Cause(ctx), errPanic):
@@ -120,7 +120,8 @@ func (g *guest) idle(ctx context.Context) ending {
 	}
 }
 
-// leave because the instance is deleted. Without grace it is destroyed at once; with grace it is asked first.
+// leave stops the guest because its instance is being deleted. Without a grace period the guest is destroyed immediately. Otherwise it is
+// first requested to power off.
 func (g *guest) leave(grace time.Duration) {
 	if grace == 0 {
 		g.kill()
@@ -142,7 +143,8 @@ func (g *guest) over() bool {
 	}
 }
 
-// runnerOf the files on a disc, as the contract for guest images has them. One of an empty disc has no settings, and fails.
+// runnerOf returns the runner options from the files on a disc, following the contract for guest images. With an empty disc the runner has
+// no settings, and fails.
 func runnerOf(disc map[string]string) onejob.Options {
 	o := onejob.Options{URL: disc["url"], UUID: disc["uuid"], Token: disc["token"], Handle: disc["handle"], Wait: true}
 	if disc["label"] != "" {
@@ -154,13 +156,13 @@ func runnerOf(disc map[string]string) onejob.Options {
 // errPanic is what a guest's kernel panics with.
 var errPanic = errors.New("kernel panic")
 
-// A mortal is a guest's way to Forgejo that has it panic after its runner's first report on a task.
+// A mortal is a transport to Forgejo that makes the guest panic after its runner's first report on a task.
 type mortal struct {
 	http.RoundTripper
 	panics func()
 }
 
-// RoundTrip sends the request. A report is the last.
+// RoundTrip sends the request. After a report, the guest panics.
 func (m mortal) RoundTrip(r *http.Request) (*http.Response, error) {
 	res, err := m.RoundTripper.RoundTrip(r)
 	if err == nil && strings.HasSuffix(r.URL.Path, "/UpdateTask") {

@@ -21,7 +21,7 @@ import (
 const (
 	// node that all guests run on. There is no such Node.
 	node = "kubevirt-0"
-	// remount is how long after a volume could not be mounted, or a pod not be made, it is tried again.
+	// remount is the delay before retrying a failed volume mount or pod creation.
 	remount = 300 * time.Millisecond
 
 	podScheduled = kubevirtv1.VirtualMachineInstanceConditionType(corev1.PodScheduled)
@@ -31,13 +31,13 @@ const (
 	reasonErrImagePull  = "ErrImagePull"
 )
 
-// errNotMounted is of a Secret that is not there yet.
+// errNotMounted means that a Secret does not exist yet.
 var errNotMounted = errors.New("cannot mount the volume")
 
-// instances is virt-controller and virt-handler, of VirtualMachineInstances.
+// instances simulates virt-controller and virt-handler for VirtualMachineInstances.
 type instances struct{ *KubeVirt }
 
-// Reconcile an instance: one step of its life.
+// Reconcile advances an instance by one step of its lifecycle.
 func (i *instances) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	vmi := &kubevirtv1.VirtualMachineInstance{}
 	if err := i.reader.Get(ctx, req.NamespacedName, vmi); err != nil {
@@ -54,7 +54,7 @@ func (i *instances) Reconcile(ctx context.Context, req reconcile.Request) (recon
 		})
 	}
 	if !equality.Semantic.DeepEqual(before, vmi) {
-		// It has no status that could be written by itself.
+		// An instance has no status subresource.
 		if err := i.client.Update(ctx, vmi); err != nil {
 			return reconcile.Result{}, client.IgnoreNotFound(err)
 		}
@@ -62,7 +62,7 @@ func (i *instances) Reconcile(ctx context.Context, req reconcile.Request) (recon
 	return reconcile.Result{RequeueAfter: after}, nil
 }
 
-// step an instance on. What it waits for without being told is looked at again after a while.
+// step advances an instance. It returns a requeue delay if it waits for something that is not watched.
 func (i *instances) step(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (time.Duration, error) {
 	goes := vmi.DeletionTimestamp != nil
 	switch phase := vmi.Status.Phase; {
@@ -112,7 +112,7 @@ func (i *instances) launch(ctx context.Context, vmi *kubevirtv1.VirtualMachineIn
 func (i *instances) schedule(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (time.Duration, error) {
 	pod := launcher(vmi)
 	if err := i.reader.Get(ctx, client.ObjectKeyFromObject(pod), pod); kerrors.IsNotFound(err) || err == nil && pod.DeletionTimestamp != nil {
-		vmi.Status.Phase = kubevirtv1.Failed // Somebody else deleted it.
+		vmi.Status.Phase = kubevirtv1.Failed // Something else deleted the pod.
 		return 0, nil
 	} else if err != nil {
 		return 0, err
@@ -144,7 +144,7 @@ func (i *instances) schedule(ctx context.Context, vmi *kubevirtv1.VirtualMachine
 	return 0, nil
 }
 
-// boot the guest. What is on the CDROM then stays on it.
+// boot starts the guest. The CD-ROM's content is fixed at that time.
 func (i *instances) boot(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (time.Duration, error) {
 	disc, err := i.cdrom(ctx, vmi)
 	if errors.Is(err, errNotMounted) {
@@ -159,7 +159,7 @@ func (i *instances) boot(ctx context.Context, vmi *kubevirtv1.VirtualMachineInst
 	return 0, nil
 }
 
-// live as long as the guest does. Then its pod has ended, too, and counts against no quota.
+// live keeps the instance running as long as the guest runs. Afterwards its pod terminates too, and no longer counts against a quota.
 func (i *instances) live(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) error {
 	g := i.guest(vmi)
 	if g == nil { // It ran in a process that is gone.
@@ -173,7 +173,7 @@ func (i *instances) live(ctx context.Context, vmi *kubevirtv1.VirtualMachineInst
 		return nil
 	}
 	vmi.Status.Phase = kubevirtv1.Succeeded
-	// One that was not asked to power off, because it had no time to, is destroyed well; one that did not in time is not.
+	// A guest that was destroyed without a grace period has succeeded. One that did not power off within its grace period has failed.
 	if g.ending == crashed || g.ending == destroyed && ptr.Deref(vmi.Spec.TerminationGracePeriodSeconds, defaultGrace) > 0 {
 		vmi.Status.Phase = kubevirtv1.Failed
 	}
@@ -186,7 +186,7 @@ func (i *instances) live(ctx context.Context, vmi *kubevirtv1.VirtualMachineInst
 	return client.IgnoreNotFound(i.tell(ctx, pod, corev1.PodSucceeded))
 }
 
-// leave when the instance is deleted and over: its pod goes, then its finalizer.
+// leave cleans up an instance that is deleted and finished: it deletes the pod, and then removes the finalizer.
 func (i *instances) leave(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (time.Duration, error) {
 	if i.holds(vmi) {
 		return remount, nil
@@ -204,7 +204,7 @@ func (i *instances) leave(ctx context.Context, vmi *kubevirtv1.VirtualMachineIns
 	return 0, nil
 }
 
-// tell what became of a pod.
+// tell sets a pod's phase.
 func (i *instances) tell(ctx context.Context, pod *corev1.Pod, phase corev1.PodPhase) error {
 	if pod.Status.Phase == phase {
 		return nil
@@ -220,7 +220,7 @@ func (i *instances) tell(ctx context.Context, pod *corev1.Pod, phase corev1.PodP
 	return i.client.Status().Update(ctx, pod)
 }
 
-// claimOf the first volume that has one.
+// claimOf returns the claim of the first volume that has one.
 func claimOf(vmi *kubevirtv1.VirtualMachineInstance) string {
 	for _, v := range vmi.Spec.Volumes {
 		switch {
@@ -233,7 +233,7 @@ func claimOf(vmi *kubevirtv1.VirtualMachineInstance) string {
 	return ""
 }
 
-// imageOf the first disk that has one.
+// imageOf returns the image of the first disk that has one.
 func imageOf(vmi *kubevirtv1.VirtualMachineInstance) string {
 	for _, v := range vmi.Spec.Volumes {
 		if v.ContainerDisk != nil {
@@ -256,7 +256,7 @@ func has(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMachineI
 	return false
 }
 
-// say a condition of an instance.
+// say sets a condition of an instance.
 func say(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMachineInstanceConditionType, status corev1.ConditionStatus, reason, message string) {
 	for n, c := range vmi.Status.Conditions {
 		if c.Type == kind {
@@ -271,7 +271,7 @@ func say(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMachineI
 	})
 }
 
-// unsay a condition.
+// unsay removes a condition.
 func unsay(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMachineInstanceConditionType) {
 	var rest []kubevirtv1.VirtualMachineInstanceCondition
 	for _, c := range vmi.Status.Conditions {
@@ -282,8 +282,8 @@ func unsay(vmi *kubevirtv1.VirtualMachineInstance, kind kubevirtv1.VirtualMachin
 	vmi.Status.Conditions = rest
 }
 
-// cdrom is what is on the disc that the guest has: the files of the Secret that the first CDROM of one is of. A machine
-// without such has none.
+// cdrom returns the files on the guest's disc: those of the first CD-ROM that is backed by a Secret. It returns none if there is no such
+// CD-ROM.
 func (i *instances) cdrom(ctx context.Context, vmi *kubevirtv1.VirtualMachineInstance) (map[string]string, error) {
 	drives := map[string]bool{}
 	for _, d := range vmi.Spec.Domain.Devices.Disks {

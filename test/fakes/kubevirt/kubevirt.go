@@ -28,17 +28,17 @@ import (
 
 // Options of a KubeVirt.
 type Options struct {
-	// FetchInterval and ReportInterval of the guests' runners. 0: as the stock runner has them, 2 s and 1 s.
+	// FetchInterval and ReportInterval configure the guests' runners. Zero selects the real runner's defaults, 2 s and 1 s.
 	FetchInterval, ReportInterval time.Duration
 }
 
-// A KubeVirt plays the machines of a control plane. It is safe for many goroutines.
+// A KubeVirt simulates the machines of a control plane. It is safe for concurrent use.
 type KubeVirt struct {
 	options   Options
 	client    client.Client
 	reader    client.Reader     // uncached
 	transport http.RoundTripper // Of all guests.
-	// ended is told of the instances whose guest ended.
+	// ended receives the instances whose guest has terminated.
 	ended chan event.GenericEvent
 
 	mu     sync.Mutex
@@ -48,14 +48,14 @@ type KubeVirt struct {
 	boots  map[string]int          // By the name of the machine.
 }
 
-// Start KubeVirt on a control plane that has its [Definitions], until ctx is done. Then it is as one whose nodes failed: the
-// guests end, and nobody says so.
+// Start runs KubeVirt on a control plane that has its [Definitions], until ctx is done. It then behaves as if its nodes had failed: the
+// guests terminate, and no status is updated.
 func Start(ctx context.Context, cfg *rest.Config, o Options) (*KubeVirt, error) {
 	k, mgr, err := assembled(cfg, o)
 	if err != nil {
 		return nil, fmt.Errorf("cannot start KubeVirt: %w", err)
 	}
-	go func() { _ = mgr.Start(ctx) }() // What it fails with nobody could do anything about.
+	go func() { _ = mgr.Start(ctx) }() // The caller could not handle an error.
 	if !mgr.GetCache().WaitForCacheSync(ctx) {
 		return nil, fmt.Errorf("cannot start KubeVirt: its caches are not filled: %w", ctx.Err())
 	}

@@ -35,7 +35,7 @@ import (
 
 var key = client.ObjectKey{Namespace: "acme-ci", Name: "acme-bsd-4kx9vb2m"}
 
-// A world is a control plane with KubeVirt, whose controllers run when they are told to, and a Forgejo.
+// A world is a control plane with KubeVirt, whose controllers run only on request, and a Forgejo.
 type world struct {
 	t *testing.T
 	client.Client
@@ -76,7 +76,8 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-// byJSON converts objects by what they are in JSON. The fake API server's own way knows no unsigned numbers, which instances have.
+// byJSON converts objects through their JSON form. The fake API server's own converter does not support unsigned numbers, which instances
+// have.
 type byJSON struct{ managedfields.TypeConverter }
 
 func (c byJSON) ObjectToTyped(o runtime.Object, opts ...typed.ValidationOptions) (*typed.TypedValue, error) {
@@ -119,7 +120,7 @@ func (w *world) queue(payload string) {
 	must(w.t, err)
 }
 
-// make a machine.
+// make creates a machine.
 func (w *world) make(strategy kubevirtv1.VirtualMachineRunStrategy, edit ...func(*kubevirtv1.VirtualMachineInstanceSpec)) {
 	w.t.Helper()
 	vm := &kubevirtv1.VirtualMachine{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
@@ -135,7 +136,7 @@ func (w *world) make(strategy kubevirtv1.VirtualMachineRunStrategy, edit ...func
 	must(w.t, w.Create(w.t.Context(), vm))
 }
 
-// vm and its instance as they are, nil if they are not.
+// vm returns the current machine, or nil if it does not exist.
 func (w *world) vm() *kubevirtv1.VirtualMachine { return read[kubevirtv1.VirtualMachine](w) }
 
 func (w *world) vmi() *kubevirtv1.VirtualMachineInstance {
@@ -156,13 +157,13 @@ func read[T any, P interface {
 	return o
 }
 
-// until has the controllers run until something holds.
+// until runs the controllers until holds returns true.
 func (w *world) until(what string, holds func() bool) {
 	w.t.Helper()
 	deadline := time.After(timeout.Call)
 	for !holds() {
 		for _, r := range []reconcile.Reconciler{&machines{w.KubeVirt}, &instances{w.KubeVirt}} {
-			// What it lost against another is tried again.
+			// Conflicts are retried.
 			if _, err := r.Reconcile(w.t.Context(), reconcile.Request{NamespacedName: key}); !kerrors.IsConflict(err) {
 				must(w.t, err)
 			}
@@ -189,8 +190,8 @@ func (w *world) ended(phase kubevirtv1.VirtualMachineInstancePhase) func() bool 
 	}
 }
 
-// TestOnce: a machine that is to run once goes through KubeVirt's phases, its guest runs the job that the files on its CDROM
-// lead to, powers off, and is not started again; and when the machine is deleted nothing is left.
+// TestOnce checks that a machine with the run strategy Once goes through KubeVirt's phases, that its guest runs the job specified on its
+// CD-ROM and powers off, that it is not restarted, and that deleting it leaves nothing behind.
 func TestOnce(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -225,7 +226,7 @@ func TestOnce(t *testing.T) {
 	}
 }
 
-// TestRunStrategies: what becomes of a machine whose guest powered off or crashed, by its strategy.
+// TestRunStrategies checks how each run strategy handles a guest that powered off or crashed.
 func TestRunStrategies(t *testing.T) {
 	t.Parallel()
 	cases := map[string]struct {
@@ -252,7 +253,7 @@ func TestRunStrategies(t *testing.T) {
 			w.make(tc.strategy)
 			w.until("it was booted as often", func() bool { return w.Boots(key.Name) >= tc.boots && w.vm().Status.PrintableStatus != "" })
 			if tc.boots > 1 {
-				return // And again and again.
+				return // It keeps restarting.
 			}
 			w.until("it is over", func() bool {
 				return len(w.Running()) == 0 && w.vm().Status.PrintableStatus == kubevirtv1.VirtualMachineStatusStopped && (w.vmi() != nil) == tc.stays
@@ -264,7 +265,7 @@ func TestRunStrategies(t *testing.T) {
 	}
 }
 
-// TestADeletedInstanceIsStartedAgain, by the strategy Once, too, which is KubeVirt's way.
+// TestADeletedInstanceIsStartedAgain checks that a deleted instance is recreated even with the strategy Once, as in KubeVirt.
 func TestADeletedInstanceIsStartedAgain(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -278,13 +279,13 @@ func TestADeletedInstanceIsStartedAgain(t *testing.T) {
 	if n := w.Boots(key.Name); n != 2 {
 		t.Errorf("%d boots", n)
 	}
-	// One that is destroyed without having been asked is said to have ended well.
+	// A guest that is destroyed without a grace period is reported as succeeded.
 	if !slices.Contains(w.phases, kubevirtv1.Succeeded) || slices.Contains(w.phases, kubevirtv1.Failed) {
 		t.Errorf("phases %v", w.phases)
 	}
 }
 
-// TestFaultsOfMachines are said in KubeVirt's words.
+// TestFaultsOfMachines checks that faults are reported with KubeVirt's own messages.
 func TestFaultsOfMachines(t *testing.T) {
 	t.Parallel()
 	cases := map[FaultKind]struct {
@@ -318,7 +319,7 @@ func TestFaultsOfMachines(t *testing.T) {
 	}
 }
 
-// TestAHeldInstanceKeepsItsMachine, until the fault is over.
+// TestAHeldInstanceKeepsItsMachine checks that a held instance blocks its machine's deletion until the fault is unset.
 func TestAHeldInstanceKeepsItsMachine(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
@@ -337,7 +338,7 @@ func TestAHeldInstanceKeepsItsMachine(t *testing.T) {
 	w.until("it is gone", func() bool { return w.vm() == nil && w.vmi() == nil })
 }
 
-// TestAGraceLetsAGuestPowerOff, and so end well.
+// TestAGraceLetsAGuestPowerOff checks that a grace period lets a guest power off, and so succeed.
 func TestAGraceLetsAGuestPowerOff(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

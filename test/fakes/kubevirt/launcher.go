@@ -10,7 +10,7 @@ import (
 	kubevirtv1 "kubevirt.io/api/core/v1"
 )
 
-// scheduler that no launcher pod waits for in vain: there is none of the name, and none is needed.
+// scheduler is the scheduler name of launcher pods. No such scheduler exists, and the pods need none.
 const scheduler = "kubevirt-stand-in"
 
 // launchers are the pods that guests run in.

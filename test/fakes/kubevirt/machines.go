@@ -17,10 +17,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// startBackoff is how long after a machine failed to start it is started again, at first. KubeVirt doubles it.
+// startBackoff is the initial delay before a machine that failed to start is started again. KubeVirt doubles it.
 const startBackoff = 10 * time.Second
 
-// machines is virt-controller, of VirtualMachines.
+// machines simulates virt-controller for VirtualMachines.
 type machines struct{ *KubeVirt }
 
 // Reconcile a machine and its instance.
@@ -53,7 +53,7 @@ func (m *machines) Reconcile(ctx context.Context, req reconcile.Request) (reconc
 	return reconcile.Result{RequeueAfter: after}, failed
 }
 
-// run the machine as its run strategy says. It is looked at again after a while, if that is not zero.
+// run applies the machine's run strategy. It returns a requeue delay, which may be zero.
 func (m *machines) run(ctx context.Context, vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance, fault FaultKind) (time.Duration, error) {
 	strategy, err := vm.RunStrategy()
 	final := vmi != nil && vmi.IsFinal()
@@ -75,7 +75,7 @@ func (m *machines) run(ctx context.Context, vm *kubevirtv1.VirtualMachine, vmi *
 	case fault == FaultDataVolume:
 		return 0, nil
 	case strategy == kubevirtv1.RunStrategyRerunOnFailure && vm.Status.RunStrategy == strategy && len(vm.Status.StateChangeRequests) == 0:
-		// It ended well: its instance is taken away, and no other is made.
+		// The guest succeeded: its instance is deleted, and not replaced.
 		return 0, nil
 	}
 	if f := vm.Status.StartFailure; f != nil && f.RetryAfterTimestamp != nil && strategy != kubevirtv1.RunStrategyOnce {
@@ -83,11 +83,11 @@ func (m *machines) run(ctx context.Context, vm *kubevirtv1.VirtualMachine, vmi *
 			return left, nil
 		}
 	}
-	// By the strategy Once, too, one whose instance somebody deleted is started again.
+	// A machine whose instance was deleted is restarted, even with the strategy Once.
 	return 0, m.start(ctx, vm)
 }
 
-// start the machine by making its instance.
+// start starts the machine by creating its instance.
 func (m *machines) start(ctx context.Context, vm *kubevirtv1.VirtualMachine) error {
 	vmi := &kubevirtv1.VirtualMachineInstance{ObjectMeta: *vm.Spec.Template.ObjectMeta.DeepCopy(), Spec: *vm.Spec.Template.Spec.DeepCopy()}
 	vmi.Namespace, vmi.Name, vmi.GenerateName = vm.Namespace, vm.Name, ""
@@ -103,7 +103,7 @@ func (m *machines) stop(ctx context.Context, vmi *kubevirtv1.VirtualMachineInsta
 	return client.IgnoreNotFound(m.client.Delete(ctx, vmi, client.Preconditions{UID: &vmi.UID}))
 }
 
-// report on the machine, and let go of an instance that is over.
+// report updates the machine's status, and releases a finished instance.
 func (m *machines) report(ctx context.Context, vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineInstance, fault FaultKind, failed error) error {
 	before := vm.Status.DeepCopy()
 	s := &vm.Status
@@ -172,7 +172,7 @@ func conditions(vm *kubevirtv1.VirtualMachine, vmi *kubevirtv1.VirtualMachineIns
 	return all
 }
 
-// transition is when a condition came to be what it is.
+// transition returns a condition's last transition time.
 func transition(before []kubevirtv1.VirtualMachineCondition, c kubevirtv1.VirtualMachineCondition) metav1.Time {
 	for _, b := range before {
 		if b.Type == c.Type && b.Status == c.Status && b.Reason == c.Reason {

@@ -1,8 +1,7 @@
-// Package runnernode is a stand-in for a node that runs the pods of runners, for a control plane without containers. It
-// registers a Node, which the scheduler binds the pods to whose template was given to [Place], and plays them as a kubelet
-// does: a pod waits until the Secrets that it mounts are there, then its runner runs, in this process, by package onejob with
-// the pod's own command line and the token in its volume, and its exit code is the pod's. A pod that is deleted takes its
-// runner with it, after its grace period.
+// Package runnernode is a fake node that runs runner pods, for a control plane without containers. It registers a Node, to which the
+// scheduler binds the pods whose template was passed to [Place], and simulates them as a kubelet would. A pod waits until the Secrets that
+// it mounts exist. Its runner then runs in this process, with package onejob, the pod's own command line and the token from its volume, and
+// the runner's exit code becomes the pod's. Deleting a pod terminates its runner after the grace period.
 //
-// The runner is the container whose arguments begin with one-job. All other containers start and end with it.
+// The runner is the container whose arguments begin with one-job. All other containers start and terminate with it.
 package runnernode

@@ -15,10 +15,10 @@ type FaultKind string
 const (
 	// FaultImagePull keeps the pod pending: the image of its runner's container is not there.
 	FaultImagePull FaultKind = "image-pull"
-	// FaultExits ends the runner with 1 before it has said a word to Forgejo.
+	// FaultExits makes the runner exit with code 1 before it has contacted Forgejo.
 	FaultExits FaultKind = "exits"
-	// FaultDies kills the runner once it has reported that its job runs, which is a report interval after it took it. A job
-	// that is over with that report is reported all the same.
+	// FaultDies kills the runner once it has reported that its job is running, which is one report interval after it took the job. A job
+	// that has finished by then is still reported.
 	FaultDies FaultKind = "dies"
 	// FaultIgnoresStop has the runner go on when its pod is deleted, as on a node that is cut off from the control plane.
 	FaultIgnoresStop FaultKind = "ignores-stop"
@@ -27,9 +27,9 @@ const (
 // A Fault happens to pods when they start.
 type Fault struct {
 	Kind FaultKind
-	// Pods that it happens to, by their labels. Nil: all.
+	// Pods selects the affected pods by label. Nil selects all.
 	Pods labels.Selector
-	// Times that it happens. 0: until the faults are unset.
+	// Times is how often the fault occurs. Zero means until the faults are unset.
 	Times int
 }
 
@@ -38,21 +38,21 @@ type fault struct {
 	left int
 }
 
-// SetFault from the next pod on. Of several that fit, the one that was set first happens.
+// SetFault sets a fault, starting with the next pod. If several faults match, the one that was set first applies.
 func (n *Node) SetFault(f Fault) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.faults = append(n.faults, &fault{Fault: f, left: f.Times})
 }
 
-// UnsetFaults for pods that start from now on.
+// UnsetFaults removes all faults for the pods that start from now on.
 func (n *Node) UnsetFaults() {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	n.faults = nil
 }
 
-// strike a pod with its fault, if it has one.
+// strike returns a pod's fault, if any.
 func (n *Node) strike(pod *corev1.Pod) FaultKind {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -68,13 +68,13 @@ func (n *Node) strike(pod *corev1.Pod) FaultKind {
 	return ""
 }
 
-// A mortal is a runner's way to Forgejo that kills it after its first report on a task.
+// A mortal is a transport to Forgejo that kills the runner after its first report on a task.
 type mortal struct {
 	http.RoundTripper
 	kill func()
 }
 
-// RoundTrip sends the request. A report is the last.
+// RoundTrip sends the request. After a report, it kills the runner.
 func (m mortal) RoundTrip(r *http.Request) (*http.Response, error) {
 	res, err := m.RoundTripper.RoundTrip(r)
 	if err == nil && strings.HasSuffix(r.URL.Path, "/UpdateTask") {

@@ -31,11 +31,11 @@ import (
 const (
 	// DefaultName of a node.
 	DefaultName = "runners-0"
-	// Role is the label of the nodes of this package, which nothing but what was placed is scheduled to.
+	// Role is the label of this package's nodes. Only pods that were passed to [Place] are scheduled to them.
 	Role = "steading.test/runners"
 	// heartbeat is how often a kubelet renews its lease, of which four may be missed.
 	heartbeat = 10 * time.Second
-	// retry is how long after a request that failed it is sent again.
+	// retry is the delay before a failed request is retried.
 	retry = 200 * time.Millisecond
 )
 
@@ -43,11 +43,11 @@ const (
 type Options struct {
 	// Name of the node. Default [DefaultName].
 	Name string
-	// FetchInterval and ReportInterval of its runners. 0: as the stock runner has them, 2 s and 1 s.
+	// FetchInterval and ReportInterval configure the node's runners. Zero selects the real runner's defaults, 2 s and 1 s.
 	FetchInterval, ReportInterval time.Duration
 }
 
-// A Node plays the pods that are bound to it. It is safe for many goroutines.
+// A Node simulates the pods that are bound to it. It is safe for concurrent use.
 type Node struct {
 	name      string
 	options   Options
@@ -55,12 +55,12 @@ type Node struct {
 	transport http.RoundTripper // Of all its runners.
 
 	mu      sync.Mutex
-	runs    map[types.UID]*run // Of the pods that there are.
+	runs    map[types.UID]*run // One for each existing pod.
 	running map[string]int     // Runners, by their pods' names.
 	faults  []*fault
 }
 
-// Place a pod on the nodes of this package.
+// Place changes a pod spec so that it is scheduled to this package's nodes.
 func Place(s *corev1.PodSpec) {
 	if s.NodeSelector == nil {
 		s.NodeSelector = map[string]string{}
@@ -69,7 +69,8 @@ func Place(s *corev1.PodSpec) {
 	s.Tolerations = append(s.Tolerations, corev1.Toleration{Key: Role, Operator: corev1.TolerationOpExists})
 }
 
-// Start a node on a control plane. When ctx is done it is as one whose power failed: its runners end, and nobody says so.
+// Start runs a node on a control plane. When ctx is done, the node behaves as after a power failure: its runners terminate, and no status
+// is updated.
 func Start(ctx context.Context, cfg *rest.Config, o Options) (*Node, error) {
 	cfg = rest.CopyConfig(cfg)
 	cfg.QPS, cfg.Burst = -1, -1
@@ -100,7 +101,7 @@ func (n *Node) Running() []string {
 	return all
 }
 
-// register the Node, big enough for anything, or take the one that is there.
+// register creates the Node with ample capacity, or reuses an existing one.
 func (n *Node) register(ctx context.Context) error {
 	node := &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: n.name, Labels: map[string]string{
@@ -129,7 +130,7 @@ func (n *Node) register(ctx context.Context) error {
 	return err
 }
 
-// beat until ctx is done, or the node's pods are taken from it.
+// beat renews the node's lease until ctx is done. Without that, the node's pods would be evicted.
 func (n *Node) beat(ctx context.Context) {
 	ticks := time.NewTicker(heartbeat)
 	defer ticks.Stop()
@@ -138,7 +139,7 @@ func (n *Node) beat(ctx context.Context) {
 		case <-ctx.Done():
 			return
 		case <-ticks.C:
-			_ = n.renew(ctx) // What is missed now is made up for by the next.
+			_ = n.renew(ctx) // The next renewal makes up for a failure.
 		}
 	}
 }
@@ -192,7 +193,7 @@ func (n *Node) watch(ctx context.Context) error {
 	return nil
 }
 
-// seen is a pod as it is now. One that has not run yet is played.
+// seen handles a pod's current state, and starts the pod if it has not run yet.
 func (n *Node) seen(ctx context.Context, o any) {
 	pod, ok := o.(*corev1.Pod)
 	if !ok {
@@ -214,7 +215,7 @@ func (n *Node) seen(ctx context.Context, o any) {
 	}
 }
 
-// gone is a pod, and its runner with it.
+// gone handles a pod's deletion, and terminates its runner.
 func (n *Node) gone(o any) {
 	if last, ok := o.(cache.DeletedFinalStateUnknown); ok {
 		o = last.Obj

@@ -75,7 +75,7 @@ type runner struct {
 	job    *batchv1.Job
 }
 
-// runner that is registered, and will have a Job of a template with the grace period.
+// runner returns a registered runner, whose Job will have the given grace period.
 func (w *world) runner(t *testing.T, name, label string, grace int64) *runner {
 	t.Helper()
 	spec := corev1.PodSpec{Containers: []corev1.Container{{Name: "job", Image: "example.com/job:1"}}, TerminationGracePeriodSeconds: &grace}
@@ -153,7 +153,7 @@ func (r *runner) state() corev1.ContainerState {
 	return p.Status.ContainerStatuses[0].State
 }
 
-// runs reports whether the program of the runner runs.
+// runs reports whether the runner is running.
 func (r *runner) runs() bool {
 	return slices.ContainsFunc(r.node.Running(), func(pod string) bool { return strings.HasPrefix(pod, r.mg.Name+"-") })
 }
@@ -185,8 +185,8 @@ func (w *world) job(t *testing.T, id int64) forgejo.Job {
 	return j
 }
 
-// One plane for all: starting one takes longer than what is looked at. Each has a label of its own, so that none takes
-// another's job.
+// All subtests share one control plane, because starting one takes longer than the tests. Each subtest has its own label, so that none
+// takes another's job.
 func TestNode(t *testing.T) {
 	w := newWorld(t)
 	t.Run("behaviour", func(t *testing.T) {
@@ -378,12 +378,12 @@ func beats(t *testing.T, w *world) {
 	})
 }
 
-// fault of the pod of one runner.
+// fault sets a fault for the pod of one runner.
 func (w *world) fault(kind FaultKind, runner string) {
 	w.node.SetFault(Fault{Kind: kind, Pods: labels.SelectorFromSet(labels.Set{names.LabelRunner: runner}), Times: 1})
 }
 
-// TestFaultsHappenAsOftenAsTheySay, to the pods that they are for.
+// TestFaultsHappenAsOftenAsTheySay checks that a fault occurs the configured number of times, and only for the selected pods.
 func TestFaultsHappenAsOftenAsTheySay(t *testing.T) {
 	pod := func(pool string) *corev1.Pod {
 		return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{names.LabelPool: pool}}}

@@ -21,9 +21,9 @@ import (
 )
 
 const (
-	// callTimeout is the stock runner's, of one call.
+	// callTimeout is the real runner's timeout for one call.
 	callTimeout = time.Minute
-	// remount is how long after a volume could not be mounted it is tried again.
+	// remount is the delay before retrying a failed volume mount.
 	remount = 500 * time.Millisecond
 	// minGrace is what a kubelet leaves a container after SIGTERM, even with a grace period of 0.
 	minGrace = 2 * time.Second
@@ -57,13 +57,13 @@ func newRun(ctx context.Context, pod *corev1.Pod) *run {
 	return &run{pod: pod, leaving: make(chan struct{}), killed: ctx.Done(), kill: kill}
 }
 
-// stop the runner: it is asked to end, and killed after a while if it has not.
+// stop requests the runner to exit, and kills it after the grace period.
 func (r *run) stop(grace time.Duration) {
 	r.leave.Do(func() { close(r.leaving) })
 	time.AfterFunc(max(grace, minGrace), r.kill)
 }
 
-// play a pod to its end. A pod that is being deleted goes with it.
+// play runs a pod to completion, and removes it if it is being deleted.
 func (n *Node) play(ctx context.Context, r *run) {
 	defer r.kill()
 	e := n.live(ctx, r)
@@ -75,9 +75,9 @@ func (n *Node) play(ctx context.Context, r *run) {
 	}
 }
 
-// live as long as the runner does.
+// live blocks until the runner has terminated.
 func (n *Node) live(ctx context.Context, r *run) ending {
-	if r.pod.Status.Phase == corev1.PodRunning { // Somebody else's node of this name ended.
+	if r.pod.Status.Phase == corev1.PodRunning { // An earlier node with this name has stopped.
 		return ending{killed, "ContainerStatusUnknown", "The container could not be located when the pod was terminated"}
 	}
 	kind := n.strike(r.pod)
@@ -98,9 +98,9 @@ func (n *Node) live(ctx context.Context, r *run) ending {
 	return e
 }
 
-// run the runner, and say that it runs.
+// run runs the runner, and reports the pod as running.
 func (n *Node) run(ctx context.Context, r *run, o onejob.Options, kind FaultKind) ending {
-	defer n.counted(r.pod.Name)() // Before anybody reads that it runs.
+	defer n.counted(r.pod.Name)() // Count it before it is reported as running.
 	n.report(ctx, r.pod, running(r.pod))
 	if kind == FaultExits {
 		return ending{code: 1, reason: "Error"}
@@ -134,7 +134,7 @@ func (n *Node) execute(ctx context.Context, r *run, o onejob.Options, kind Fault
 	}
 }
 
-// counted as running, until the function that it returns is called.
+// counted counts a runner as running until the returned function is called.
 func (n *Node) counted(name string) func() {
 	n.count(name, 1)
 	return func() { n.count(name, -1) }
@@ -148,7 +148,7 @@ func (n *Node) count(name string, more int) {
 	}
 }
 
-// prepare a runner: its command line, and the token from its volume, which may not be there yet.
+// prepare returns a runner's options from its command line, and the token from its volume, which may not exist yet.
 func (n *Node) prepare(ctx context.Context, r *run) (onejob.Options, error) {
 	i := slices.IndexFunc(r.pod.Spec.Containers, isRunner)
 	if i < 0 {
@@ -184,10 +184,10 @@ func (n *Node) prepare(ctx context.Context, r *run) (onejob.Options, error) {
 
 func isRunner(c corev1.Container) bool { return len(c.Args) > 0 && c.Args[0] == "one-job" }
 
-// errNotMounted is of a volume that is not there yet.
+// errNotMounted means that a volume does not exist yet.
 var errNotMounted = errors.New("cannot mount the volume")
 
-// mounted is what a container finds in a file of one of its Secrets.
+// mounted returns the content of a file that a container mounts from a Secret.
 func (n *Node) mounted(ctx context.Context, pod *corev1.Pod, c *corev1.Container, fileURL string) ([]byte, error) {
 	u, err := url.Parse(fileURL)
 	if err != nil || u.Scheme != "file" {
@@ -213,7 +213,7 @@ func (n *Node) mounted(ctx context.Context, pod *corev1.Pod, c *corev1.Container
 	return nil, fmt.Errorf("cannot read the token: no Secret is mounted at %s", u.Path)
 }
 
-// keyOf a file in a Secret that is a volume.
+// keyOf returns the Secret key of a file in a Secret volume.
 func keyOf(v *corev1.SecretVolumeSource, file string) string {
 	if len(v.Items) == 0 {
 		return file
@@ -235,7 +235,7 @@ func (n *Node) remove(ctx context.Context, pod *corev1.Pod) {
 	})
 }
 
-// again and again, until it is done or there is nothing left to do.
+// again retries do until it succeeds or is no longer needed.
 func (n *Node) again(ctx context.Context, do func() error) {
 	for {
 		err := do()

@@ -10,11 +10,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// report the status of a pod, for as long as it takes.
+// report writes a pod's status, retrying as long as necessary.
 func (n *Node) report(ctx context.Context, pod *corev1.Pod, s corev1.PodStatus) {
 	patch, err := json.Marshal(map[string]any{"metadata": map[string]any{"uid": pod.UID}, "status": s})
 	if err != nil {
-		panic(err) // Of our own making.
+		panic(err) // The value is always valid.
 	}
 	n.again(ctx, func() error {
 		_, err := n.client.CoreV1().Pods(pod.Namespace).Patch(ctx, pod.Name, types.StrategicMergePatchType, patch, metav1.PatchOptions{}, "status")
@@ -22,7 +22,7 @@ func (n *Node) report(ctx context.Context, pod *corev1.Pod, s corev1.PodStatus) 
 	})
 }
 
-// creating is a pod whose volumes are not there yet.
+// creating returns the status of a pod whose volumes do not exist yet.
 func creating(pod *corev1.Pod) corev1.PodStatus {
 	s := status(corev1.PodPending, corev1.ConditionFalse, corev1.ConditionFalse)
 	s.InitContainerStatuses = each(pod.Spec.InitContainers, waiting("PodInitializing", ""))
@@ -30,7 +30,7 @@ func creating(pod *corev1.Pod) corev1.PodStatus {
 	return s
 }
 
-// unpulled is a pod whose runner's image is not there.
+// unpulled returns the status of a pod whose runner image cannot be pulled.
 func unpulled(pod *corev1.Pod) corev1.PodStatus {
 	s := status(corev1.PodPending, corev1.ConditionTrue, corev1.ConditionFalse)
 	s.InitContainerStatuses = each(pod.Spec.InitContainers, exited(ending{reason: "Completed"}))
@@ -43,7 +43,7 @@ func unpulled(pod *corev1.Pod) corev1.PodStatus {
 	return s
 }
 
-// running is a pod that runs.
+// running returns the status of a running pod.
 func running(pod *corev1.Pod) corev1.PodStatus {
 	s := status(corev1.PodRunning, corev1.ConditionTrue, corev1.ConditionTrue)
 	now := metav1.Now()
@@ -56,7 +56,8 @@ func running(pod *corev1.Pod) corev1.PodStatus {
 	return s
 }
 
-// exiting is a pod whose runner ended a moment ago: a kubelet says so of the containers, and of the pod once it took it down.
+// exiting returns the status of a pod whose runner has just exited. A kubelet reports the containers' exit first, and the pod's phase only
+// after tearing the pod down.
 func exiting(pod *corev1.Pod, e ending) corev1.PodStatus {
 	s := status(corev1.PodRunning, corev1.ConditionTrue, corev1.ConditionFalse)
 	s.InitContainerStatuses = each(pod.Spec.InitContainers, exited(ending{reason: "Completed"}))
@@ -64,7 +65,7 @@ func exiting(pod *corev1.Pod, e ending) corev1.PodStatus {
 	return s
 }
 
-// terminated is a pod whose runner ended.
+// terminated returns the status of a pod whose runner has exited.
 func terminated(pod *corev1.Pod, e ending) corev1.PodStatus {
 	phase := corev1.PodSucceeded
 	if e.code != 0 {
@@ -85,7 +86,7 @@ func status(phase corev1.PodPhase, initialized, ready corev1.ConditionStatus) co
 	return s
 }
 
-// each container is in the same state.
+// each returns a status with the same state for every container.
 func each(all []corev1.Container, state corev1.ContainerState) []corev1.ContainerStatus {
 	s := make([]corev1.ContainerStatus, len(all))
 	for i, c := range all {

@@ -40,7 +40,7 @@ type upload struct {
 // Writes decides whether a write is applied, and fails it by returning an error.
 type Writes func(what string, apply func() error) error
 
-// Start serves a bucket until the test ends. Writes, which may be nil, gets all that do not come by a presigned URL.
+// Start serves a bucket until the test ends. The argument writes, which may be nil, intercepts all writes that do not use a presigned URL.
 func Start(t *testing.T, writes Writes) *Bucket {
 	t.Helper()
 	b := &Bucket{objects: map[string][]byte{}, uploads: map[string]upload{}, writes: writes}
@@ -71,7 +71,7 @@ func (b *Bucket) Remove(matches func(key string) bool) {
 	maps.DeleteFunc(b.objects, func(key string, _ []byte) bool { return matches(key) })
 }
 
-// Fill makes the bucket refuse all further data, as Ceph does at a quota.
+// Fill makes the bucket reject all further data, as Ceph does at a quota.
 func (b *Bucket) Fill() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -1,5 +1,5 @@
-// Package s3rules is a proxy in front of a real S3 server. It refuses what AWS and Scaleway refuse, and what the servers that run
-// here let pass. The requests must have the bucket in their path.
+// Package s3rules is a proxy in front of a real S3 server. It rejects the requests that AWS and Scaleway reject, but that the local test
+// servers accept. Requests must have the bucket in their path.
 package s3rules
 
 import (
@@ -14,11 +14,11 @@ import (
 	"sync"
 )
 
-// Rules are those of one bucket. The zero value is AWS with all rights and no lock.
+// Rules are the rules of one bucket. The zero value is AWS with all permissions and no lock.
 type Rules struct {
 	// Allowed are the actions of the credential's policy, such as s3:GetObject. Nil allows all.
 	Allowed []string
-	// ListsPrefixOnly is a policy whose s3:ListBucket has a condition on the prefix. A missing object is then refused.
+	// ListsPrefixOnly simulates a policy whose s3:ListBucket has a condition on the prefix. A request for a missing object is then denied.
 	ListsPrefixOnly bool
 	// MaxParts of an upload. The default is 10,000.
 	MaxParts int
@@ -49,7 +49,7 @@ func New(server *url.URL, rules Rules) *Proxy {
 	return p
 }
 
-// Expire ends a temporary credential, and with it the URLs that it has signed.
+// Expire expires a temporary credential, and with it the URLs that it has signed.
 func (p *Proxy) Expire(accessKeyID string) { p.ended.Store(accessKeyID, true) }
 
 func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {

@@ -21,7 +21,7 @@ func running(m *machine) error {
 	return nil
 }
 
-// ExecuteGuest plays the commands of the conformance suite. One that fails is an error that holds its output.
+// ExecuteGuest simulates the commands of the conformance suite. A failing command returns an error that contains its output.
 func (s *server) ExecuteGuest(ctx context.Context, c *yavirt.Command) (*yavirt.Output, error) {
 	if err := s.with(c.GetId(), running); err != nil {
 		return nil, err
@@ -33,7 +33,7 @@ func (s *server) ExecuteGuest(ctx context.Context, c *yavirt.Command) (*yavirt.O
 	return &yavirt.Output{Data: append(stdout.Bytes(), stderr.Bytes()...)}, nil
 }
 
-// CopyToGuest keeps whatever arrives, and reports a failure in its answer.
+// CopyToGuest stores all received data, and reports a failure in its response.
 func (s *server) CopyToGuest(stream grpc.ClientStreamingServer[yavirt.GuestFile, yavirt.Copied]) error {
 	first, err := stream.Recv()
 	var content []byte

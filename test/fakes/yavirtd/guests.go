@@ -19,7 +19,7 @@ type machine struct {
 	files map[string][]byte
 }
 
-// transitions say which states an operation leads from, unless it is forced, and where to.
+// transitions lists the states from which each operation is allowed, unless it is forced, and the resulting state.
 var transitions = map[string]struct {
 	from []string
 	to   string

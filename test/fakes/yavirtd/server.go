@@ -1,5 +1,5 @@
-// Package yavirtd is a server that speaks yavirtd's protocol, with the states, errors and habits read from that program's source.
-// The real one needs libvirt with KVM, etcd and an image hub. Guests here run nothing.
+// Package yavirtd is a fake server for yavirtd's protocol, with the states, errors and quirks taken from yavirtd's source. The real server
+// needs libvirt with KVM, etcd and an image hub. The fake's guests run nothing.
 package yavirtd
 
 import (

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 )
 
-// Client returns a client whose writes pass the line.
+// Client returns a client whose writes go through the Line.
 func (l *Line) Client(to client.WithWatch) client.Client {
 	return interceptor.NewClient(to, interceptor.Funcs{
 		Create: func(ctx context.Context, c client.WithWatch, obj client.Object, opts ...client.CreateOption) error {
@@ -40,7 +40,7 @@ func (l *Line) Client(to client.WithWatch) client.Client {
 	})
 }
 
-// send writes a copy, so that obj learns nothing from an answer that is lost.
+// send writes a copy, so that a lost response does not update obj.
 func (l *Line) send(verb string, obj client.Object, write func(client.Object) error) error {
 	sent, _ := obj.DeepCopyObject().(client.Object)
 	err := l.Write(fmt.Sprintf("%s %T %s", verb, obj, obj.GetName()), func() error { return write(sent) })

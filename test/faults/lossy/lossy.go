@@ -14,7 +14,7 @@ var errLost = errors.New("the connection was lost")
 type loss struct {
 	// at is the number of the write, the first being 1.
 	at int
-	// arrives applies the write, and loses only its answer.
+	// arrives applies the write, and loses only its response.
 	arrives bool
 	// survives lets the writer finish its reconcile. Otherwise it dies, and no further write of it arrives.
 	survives bool
@@ -39,12 +39,12 @@ type Line struct {
 	writes []string
 	// broken lasts from the loss until the restart.
 	broken bool
-	// triedMore says that the writer went on writing after the loss.
+	// triedMore is true if the writer attempted more writes after the loss.
 	triedMore bool
 }
 
-// EachWrite runs a story without a loss, which counts its writes, and then with each kind of loss for each of them. The story checks
-// its own end. After every reconcile it has to ask [Line.Restart].
+// EachWrite runs a scenario once without a loss to count its writes, and then with each kind of loss for each write. The scenario must
+// check its own end state, and call [Line.Restart] after every reconcile.
 func EachWrite(t *testing.T, story func(*testing.T, *Line)) {
 	t.Helper()
 	clean := &Line{}
@@ -76,7 +76,7 @@ func EachWrite(t *testing.T, story func(*testing.T, *Line)) {
 	}
 }
 
-// Write applies a write unless it is lost. What describes it, in the same words in each run.
+// Write applies a write unless it is lost. The argument what describes the write, and must be the same in each run.
 func (l *Line) Write(what string, apply func() error) error {
 	arrives, answered := l.pass(what)
 	if !arrives {

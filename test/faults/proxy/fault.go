@@ -10,21 +10,22 @@ import (
 
 // A Fault happens once, at one request.
 type Fault struct {
-	// Match says which requests count. Nil: all that change something.
+	// Match selects the requests that count. Nil selects all mutating requests.
 	Match func(Request) bool
 	// At is the number of the request that it happens at, the first being 1.
 	At int
-	// Before the API server gets to see the request, or else after it has answered and before the client hears of it.
+	// Before triggers the fault before the API server receives the request. Otherwise the fault triggers after the server has responded,
+	// and before the client receives the response.
 	Before bool
-	// Do is what happens; the request waits until it returns. Nil: nothing.
+	// Do is called when the fault triggers, and blocks the request until it returns. It may be nil.
 	Do func(Request)
-	// Cut drops the connection: before, the request is never passed on; after, its answer is not.
+	// Cut drops the connection. With Before the request is never forwarded, and otherwise its response is not.
 	Cut bool
 
 	count int
 }
 
-// strike does what the fault is, and drops the request, or its answer, if the fault cuts it.
+// strike calls Do, and drops the request or its response if Cut is set.
 func (f *Fault) strike(q Request) {
 	if f.Do != nil {
 		f.Do(q)
@@ -34,9 +35,9 @@ func (f *Fault) strike(q Request) {
 	}
 }
 
-// A Request that changes something.
+// A Request is a mutating request.
 type Request struct {
-	// User by the token's own word: system:serviceaccount:<namespace>:<name>. Empty without a token that says.
+	// User is the unverified subject of the token: system:serviceaccount:<namespace>:<name>. It is empty without such a token.
 	User string
 	// Method of HTTP.
 	Method string
@@ -56,7 +57,7 @@ func (r Request) About(word string) bool {
 	return strings.Contains(r.Path, word) || bytes.Contains(r.body, []byte(word))
 }
 
-// user is whom the token is for. It is not verified: that is the API server's part.
+// user returns the token's subject. It does not verify the token, which the API server does.
 func user(r *http.Request) string {
 	token, ok := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
 	if !ok {

@@ -1,6 +1,6 @@
-// Package proxy stands between the processes of a platform and their API server. It passes everything on as it is, tokens
-// and watches included, counts the requests that change something, and lets a test step in at any one of them: to kill the
-// process that asks, before the API server hears of it or after it has done it, to cut the answer, or to make it wait.
+// Package proxy is a proxy between a platform's processes and their API server. It forwards everything unchanged, including tokens and
+// watches, and counts the mutating requests. A test can intercept any of those requests: to kill the sender before or after the API server
+// processes it, to drop the response, or to delay it.
 package proxy
 
 import (
@@ -23,13 +23,13 @@ import (
 	"github.com/steading-dev/steading/test/authority"
 )
 
-// Proxy is a front of one API server for one client.
+// Proxy is a proxy in front of one API server, for one client.
 type Proxy struct {
 	server   *http.Server
 	address  string
 	ca       []byte
 	upstream *httputil.ReverseProxy
-	ended    chan struct{} // closed when the front serves no more
+	ended    chan struct{} // closed when the proxy stops serving
 
 	mu    sync.Mutex
 	fault *Fault
@@ -37,7 +37,7 @@ type Proxy struct {
 	log   bool
 }
 
-// Start a front of the API server at a URL, whose certificate is signed by ca.
+// Start starts a proxy for the API server at a URL, whose certificate is signed by ca.
 func Start(server string, ca []byte) (*Proxy, error) {
 	target, err := url.Parse(server)
 	if err != nil {
@@ -60,7 +60,7 @@ func Start(server string, ca []byte) (*Proxy, error) {
 		return nil, fmt.Errorf("cannot listen: %w", err)
 	}
 	p := &Proxy{address: listener.Addr().String(), ca: own.PEM(), ended: make(chan struct{})}
-	silent := log.New(io.Discard, "", 0) // Clients that die are what this is for.
+	silent := log.New(io.Discard, "", 0) // Dying clients are expected here.
 	p.upstream = &httputil.ReverseProxy{
 		Rewrite:        func(r *httputil.ProxyRequest) { r.SetURL(target) },
 		Transport:      &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, MinVersion: tls.VersionTLS12}, ForceAttemptHTTP2: true},
@@ -80,20 +80,20 @@ func Start(server string, ca []byte) (*Proxy, error) {
 	return p, nil
 }
 
-// URL of the front, for a kubeconfig.
+// URL returns the proxy's URL, for a kubeconfig.
 func (p *Proxy) URL() string { return "https://" + p.address }
 
-// CA is the PEM certificate that the front's own is verified by.
+// CA returns the PEM certificate that verifies the proxy's own.
 func (p *Proxy) CA() []byte { return p.ca }
 
-// Close the front and all its connections.
+// Close closes the proxy and all its connections.
 func (p *Proxy) Close() error {
 	err := p.server.Close()
 	<-p.ended
 	return err
 }
 
-// Record the requests that change something from now on, and return those recorded until now.
+// Record starts a new recording of mutating requests, and returns the previous one.
 func (p *Proxy) Record() []Request {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -102,14 +102,14 @@ func (p *Proxy) Record() []Request {
 	return seen
 }
 
-// Arm a fault, in place of the one before. Nil disarms.
+// Arm sets a fault, replacing the previous one. Nil disarms.
 func (p *Proxy) Arm(f *Fault) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.fault = f
 }
 
-// ServeHTTP passes a request on. It is what the front's server calls.
+// ServeHTTP forwards a request.
 func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if !mutates(r) {
 		p.upstream.ServeHTTP(w, r)
@@ -127,13 +127,13 @@ func (p *Proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case f.Before:
 		f.strike(q)
 	default:
-		// What was asked for is done, whatever becomes of who asked.
+		// Complete the request even if its sender dies.
 		r = r.WithContext(context.WithValue(context.WithoutCancel(r.Context()), struckKey{}, struck{f, q}))
 	}
 	p.upstream.ServeHTTP(w, r)
 }
 
-// struck is a request that a fault happens to once it is answered.
+// struck is a request whose fault triggers after the response.
 type struck struct {
 	fault   *Fault
 	request Request
@@ -141,7 +141,7 @@ type struck struct {
 
 type struckKey struct{}
 
-// take the fault if this is the request that it waits for.
+// take returns the armed fault if this request triggers it.
 func (p *Proxy) take(q Request) *Fault {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -160,7 +160,7 @@ func (p *Proxy) take(q Request) *Fault {
 	return f
 }
 
-// answered steps in after the API server has answered.
+// answered triggers a pending fault after the API server has responded.
 func (p *Proxy) answered(res *http.Response) error {
 	if s, ok := res.Request.Context().Value(struckKey{}).(struck); ok {
 		defer func() {
@@ -174,8 +174,8 @@ func (p *Proxy) answered(res *http.Response) error {
 	return nil
 }
 
-// mutates reports whether a request changes anything that counts: leases are renewed and events written whatever is
-// going on, and reviews and tokens change nothing.
+// mutates reports whether a request makes a relevant change. Leases and events are excluded because they are written constantly, and
+// reviews and tokens change nothing.
 func mutates(r *http.Request) bool {
 	switch r.Method {
 	case http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete:

@@ -19,7 +19,7 @@ import (
 
 const account = "system:serviceaccount:steading-system:provider-runtime"
 
-// server stands for an API server: it notes what reaches it, and its watches send a line when they are told to.
+// server is a fake API server. It records the requests that it receives, and its watches send a line on demand.
 type server struct {
 	mu      sync.Mutex
 	reached []string
@@ -46,7 +46,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	w.Header().Set("Authorization-Was", r.Header.Get("Authorization"))
 }
 
-// start a server, a proxy before it, and a client that knows the proxy only.
+// start starts a server, a proxy in front of it, and a client that uses only the proxy.
 func start(t *testing.T) (*server, *Proxy, *http.Client) {
 	t.Helper()
 	s := &server{news: make(chan string)}
@@ -72,7 +72,7 @@ func token() string {
 	return part([]byte(`{"alg":"none"}`)) + "." + part([]byte(`{"sub":"`+account+`"}`)) + ".signature"
 }
 
-// do a request, and return the token that it reached the server with.
+// do sends a request, and returns the token that the server received.
 func do(t *testing.T, c *http.Client, p *Proxy, method, path, body string) (string, error) {
 	t.Helper()
 	req, err := http.NewRequest(method, p.URL()+path, strings.NewReader(body))
@@ -147,7 +147,7 @@ func TestFaultHappensOnce(t *testing.T) {
 		// fails is which of four requests fail, and reached how many the server gets.
 		fails   []bool
 		reached int
-		// before is how many had reached the server when it happened.
+		// before is the number of requests that had reached the server when the fault triggered.
 		before int
 	}{
 		"Before":    {"The server never hears of it.", Fault{At: 2, Before: true, Cut: true}, []bool{false, true, false, false}, 3, 1},

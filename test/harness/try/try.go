@@ -18,7 +18,7 @@ import (
 // A Deed is a request to attempt.
 type Deed = func(context.Context, client.Client) error
 
-// Create an object from YAML.
+// Create returns a request that creates an object from YAML.
 func Create(manifest string) Deed {
 	return func(ctx context.Context, c client.Client) error {
 		o, err := parse(manifest)
@@ -74,7 +74,7 @@ func Replace(id string, edit func(*unstructured.Unstructured)) Deed {
 	}
 }
 
-// Remove an object.
+// Remove returns a request that deletes an object.
 func Remove(id string) Deed {
 	return func(ctx context.Context, c client.Client) error { return c.Delete(ctx, Object(id)) }
 }

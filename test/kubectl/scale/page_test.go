@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/test/browser"
 )
 
-// TestPage times the way from the command's start to the list on a running browser's screen. It judges the command's memory, but only
-// logs the times, since other tests share the machine.
+// TestPage measures the time from the command's start until a running browser shows the list. It checks the command's memory, but only logs
+// the times, because other tests share the machine.
 func TestPage(t *testing.T) {
 	b := browser.Start(t)
 	b.Screen(t, 1280, 800, "light")

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// TestStatus logs the times. It does not judge them, since other tests share the machine.
+// TestStatus only logs the times and does not check them, because other tests share the machine.
 func TestStatus(t *testing.T) {
 	for line, want := range map[string]string{
 		"status":              "and 980 Running",

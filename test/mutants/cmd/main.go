@@ -1,4 +1,4 @@
-// Command cmd hunts the mutants in test/mutants: each has to be killed by every test it names.
+// Command cmd runs the mutation tests in test/mutants. Each mutant must be killed by every test that it names.
 package main
 
 import (
@@ -58,7 +58,7 @@ func hunt(ctx context.Context, only string) error {
 	return each(ctx, tree, all)
 }
 
-// each mutant is hunted, and a line of the table printed as soon as it is known.
+// each tests every mutant, and prints its row of the table as soon as the result is known.
 func each(ctx context.Context, tree mutants.Tree, all []mutants.Mutant) error {
 	var left []mutants.Result
 	for _, m := range all {
@@ -78,7 +78,7 @@ func each(ctx context.Context, tree mutants.Tree, all []mutants.Mutant) error {
 	return nil
 }
 
-// killers of a mutant, in a line.
+// killers returns the names of a mutant's tests on one line.
 func killers(m mutants.Mutant) string {
 	names := make([]string, 0, len(m.Killers))
 	for _, t := range m.Killers {

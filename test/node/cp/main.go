@@ -1,4 +1,4 @@
-// Command cp copies a file, for the init container of runners: the image of the stand-in has nothing else that could.
+// Command cp copies a file, for the runners' init container. The fake runner's image has no other tool for that.
 package main
 
 import (

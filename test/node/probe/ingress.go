@@ -11,7 +11,7 @@ import (
 	"k8s.io/client-go/rest"
 )
 
-// makeIngress asks the API server, by its Service, for a route of every path of a host.
+// makeIngress requests an Ingress for all paths of a host from the API server, through the server's Service.
 func makeIngress(host string) error {
 	config, err := rest.InClusterConfig()
 	if err != nil {

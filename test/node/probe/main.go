@@ -1,11 +1,11 @@
-// Command probe tries what a pod may try, and writes one line for each argument into its pod's termination message:
+// Command probe tests what a pod is able to do, and writes one line for each argument to its pod's termination message:
 //
 //	open=HOST:PORT     connect until it works
 //	closed=IP:PORT     connect until it fails twice in a row
 //	ingress=HOST       create a route for a host in the pod's namespace, as the pod's account, in a dry run
 //
-// Connections are repeated because the enforcer of network policies learns of a new pod late, and drops the packets in its queue
-// whenever any pod comes or goes.
+// Connections are repeated because the network policy enforcer detects a new pod with a delay, and drops its queued packets whenever any
+// pod is created or deleted.
 package main
 
 import (
@@ -17,9 +17,9 @@ import (
 )
 
 const (
-	// dialTimeout ends one attempt: what drops packets never answers.
+	// dialTimeout limits one attempt, because dropped packets get no response.
 	dialTimeout = 3 * time.Second
-	// timeout ends all attempts at one address.
+	// timeout limits all attempts for one address.
 	timeout = time.Minute
 )
 

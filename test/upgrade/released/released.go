@@ -14,7 +14,7 @@ import (
 // A Release is a version whose users and stored data every later version has to keep working.
 type Release struct{ Version, Commit string }
 
-// All releases, the oldest first.
+// All lists the releases, oldest first.
 var All = []Release{
 	{"v0.1.0", "5527fdfe392eda7b22ac7d2b9ff32aa7a8d6db1d"},
 	{"v0.2.0", "c53b7c0699a17bf228f6a430f1715f73060aee1e"},

@@ -34,7 +34,7 @@ func goAPI(t *testing.T, tree string) (lines []string) {
 	return lines
 }
 
-// A speller writes types as one package sees them.
+// A speller formats types relative to one package.
 type speller struct{ from *types.Package }
 
 func (s speller) spell(t types.Type) string {
@@ -66,7 +66,7 @@ func withoutNames(t types.Type) types.Type {
 	return types.NewSignatureType(nil, nil, nil, unnamed(f.Params()), unnamed(f.Results()), f.Variadic())
 }
 
-// describe returns what a program may rely on. Each fact follows the object's name.
+// describe returns the facts about an object that importing code may rely on. Each fact follows the object's name.
 func describe(o types.Object) []string {
 	s := speller{o.Pkg()}
 	switch o := o.(type) {
@@ -98,7 +98,7 @@ func (s speller) shape(t types.Type) []string {
 		}
 		return facts
 	case *types.Interface:
-		// In one line, since a further method breaks those who implement it.
+		// Use one line, because adding a method breaks the interface's implementations.
 		var methods []string
 		for m := range u.Methods() {
 			methods = append(methods, m.Name()+" "+s.spell(m.Type()))

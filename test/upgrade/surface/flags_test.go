@@ -14,7 +14,8 @@ import (
 	"github.com/steading-dev/steading/package/build"
 )
 
-// programs that people run. Of several paths the first that a tree has counts, because other tests link that one too.
+// programs lists the binaries that users run. If there are several paths, the first that exists in a tree is used, because other tests link
+// that one too.
 var programs = map[string][]string{
 	"function-steading": {"functions/cmd"},
 	"provider-runtime":  {"providers/runtime/cmd"},
@@ -28,7 +29,7 @@ var programs = map[string][]string{
 	"kubectl-steading":  {"kubectl/cmd/kubectl-steading", "cluster/cmd/kubectl-steading"},
 }
 
-// flags has a line for each command and flag that a program's help shows, and for a flag's letter, default and variable.
+// flags returns a line for each command and flag in a binary's help, and for each flag's shorthand, default and environment variable.
 func flags(t *testing.T, tree string) (lines []string) {
 	t.Helper()
 	if testing.Short() {
@@ -66,7 +67,7 @@ type program struct {
 func (p program) run(args ...string) string {
 	p.t.Helper()
 	cmd := exec.CommandContext(p.t.Context(), p.file, args...)
-	// Some defaults begin at the home. With this width, kong gives each flag one line.
+	// Some defaults start with the home directory. At this width, kong prints each flag on one line.
 	cmd.Env = []string{"HOME=/HOME", "COLUMNS=1000"}
 	out, err := cmd.CombinedOutput()
 	if err != nil {
@@ -89,7 +90,7 @@ var (
 	cobraDefault = regexp.MustCompile(`\(default ("[^"]*"|\S+)\)$`)
 )
 
-// offered reads the help as the library that parses the program's flags writes it.
+// offered parses the help in the format of the binary's flag library.
 func (p program) offered() []string {
 	if strings.Contains(p.run("--help"), "Show context-sensitive help.") {
 		return p.kong()
@@ -130,7 +131,7 @@ func (p program) cobra(command ...string) []string {
 	for _, m := range cobraFlag.FindAllStringSubmatch(help, -1) {
 		lines = append(lines, flagLines(prefix+" "+m[2], m[1], submatch(cobraDefault, m[3]))...)
 	}
-	// The completion of help lists subcommands. That of the command itself would ask a cluster for names.
+	// Completing the command help lists the subcommands. Completing the command itself would query a cluster for names.
 	for _, m := range cobraCommand.FindAllStringSubmatch(p.run(slices.Concat([]string{"__complete", "help"}, command, []string{""})...), -1) {
 		lines = append(lines, p.cobra(slices.Concat(command, m[1:])...)...)
 	}

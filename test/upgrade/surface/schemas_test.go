@@ -97,7 +97,8 @@ func flatten(t *testing.T, field string, root, s schema) []string {
 	return lines
 }
 
-// narrowed lists where a schema refuses, drops or defaults otherwise what the old one took. It cannot judge CEL rules.
+// narrowed lists the places where a schema rejects, drops or defaults differently a value that the old schema accepted. It cannot evaluate
+// CEL rules.
 func narrowed(t *testing.T, old, now []string) (found []string) {
 	t.Helper()
 	offered := map[string]string{}

@@ -21,7 +21,7 @@ var parts = []struct {
 	name string
 	// offered describes a source tree in lines.
 	offered func(t *testing.T, tree string) []string
-	// broken says which of a release's lines no longer hold.
+	// broken returns the lines of a release that no longer hold.
 	broken func(t *testing.T, old, now []string) []string
 }{
 	{"fields", fields, narrowed},

@@ -7,7 +7,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestProviderHasTheGuard: what the provider embeds is what the manifests say.
+// TestProviderHasTheGuard checks that the provider's embedded copy matches the manifests.
 func TestProviderHasTheGuard(t *testing.T) {
 	want, err := generate()
 	if err != nil {

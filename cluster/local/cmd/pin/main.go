@@ -1,4 +1,4 @@
-// Command pin is local/cmd/pin, at the path that scripts may know.
+// Command pin is an alias of local/cmd/pin, for scripts that use this path.
 package main
 
 import "github.com/steading-dev/steading/local/toolchain/pin"

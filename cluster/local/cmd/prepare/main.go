@@ -1,4 +1,4 @@
-// Command prepare is local/cmd/prepare, at the path that scripts may know.
+// Command prepare is an alias of local/cmd/prepare, for scripts that use this path.
 package main
 
 import "github.com/steading-dev/steading/local/prepare"

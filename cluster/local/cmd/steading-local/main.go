@@ -1,4 +1,4 @@
-// Command steading-local is local/cmd/steading-local, at the path that scripts may know.
+// Command steading-local is an alias of local/cmd/steading-local, for scripts that use this path.
 package main
 
 import "github.com/steading-dev/steading/local/cli"

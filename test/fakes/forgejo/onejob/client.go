@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// call a procedure. The error is a [wire.Error] when the server gave it.
+// call calls a procedure. An error from the server is a [wire.Error].
 func call[Req, Res any](ctx context.Context, r *runner, name string, req Req) (Res, error) {
 	var res Res
 	raw, err := json.Marshal(req)

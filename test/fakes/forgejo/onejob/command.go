@@ -20,7 +20,7 @@ type commandLine struct {
 	Version kong.VersionFlag `help:"Say the version." short:"v"`
 }
 
-// Parse the command line of forgejo-runner. The token and the config file are still to be read.
+// Parse parses the command line of forgejo-runner. It does not read the token or the config file.
 func Parse(args []string) (o Options, tokenURL string, err error) {
 	var c commandLine
 	k, err := kong.New(&c, kong.Name("forgejo-runner"), kong.Vars{"version": "forgejo-runner version " + Version})

@@ -20,7 +20,7 @@ import (
 // Version that the runner declares.
 const Version = "v12.8.0-fake"
 
-// Intervals and limits of the stock runner.
+// Intervals and limits of the real runner.
 const (
 	FetchInterval  = 2 * time.Second
 	ReportInterval = time.Second
@@ -38,37 +38,37 @@ type Options struct {
 	URL string
 	// UUID and Token of the registration.
 	UUID, Token string
-	// Labels as on the command line, name:host each.
+	// Labels are in the format of the command line: name:host.
 	Labels []string
-	// Handle of the only attempt of a job to take. Empty: any job.
+	// Handle selects one attempt of one job. Empty means any job.
 	Handle string
-	// Wait for a task, for ever. Otherwise it is asked for once.
+	// Wait polls for a task indefinitely. Otherwise the runner fetches only once.
 	Wait bool
-	// ConfigFile that the command line names. Whoever can read it calls [Options.Configure].
+	// ConfigFile is the file that the command line names. The caller reads it, and calls [Options.Configure].
 	ConfigFile string
 	// Timeout after which the runner cancels a job that sleeps. 0: three hours.
 	Timeout time.Duration
-	// FetchInterval between two questions for a task. 0: [FetchInterval].
+	// FetchInterval is the time between two fetches. Default: [FetchInterval].
 	FetchInterval time.Duration
 	// ReportInterval between two reports on a task. 0: [ReportInterval].
 	ReportInterval time.Duration
-	// RetryDelay before the last report is made again, which doubles each time. 0: [RetryDelay].
+	// RetryDelay is the delay before the final report is retried. It doubles each time. Default: [RetryDelay].
 	RetryDelay time.Duration
-	// MaxRetryDelay bounds that delay. 0: nothing does.
+	// MaxRetryDelay limits that delay. Zero means no limit.
 	MaxRetryDelay time.Duration
-	// MaxReports is how often the last report is made in all. 0: ten times.
+	// MaxReports is the total number of attempts to send the final report. Default: ten.
 	MaxReports int
-	// Clock that intervals and sleeps go by. Nil: the real one.
+	// Clock measures intervals and sleeps. Default: the real clock.
 	Clock clock.WithTicker
 	// Log of the runner itself. Nil: none.
 	Log io.Writer
-	// Stop is what SIGTERM is to the command: when it is closed, polling ends well, and a task ends as failed. Nil: never.
+	// Stop is the equivalent of SIGTERM. When it is closed, polling ends successfully, and a running task ends as failed. It may be nil.
 	Stop <-chan struct{}
-	// Client for HTTP. Nil: one with the stock runner's timeout of a minute.
+	// Client is the HTTP client. Default: a client with the real runner's timeout of one minute.
 	Client *http.Client
 }
 
-// Configure applies a config file. Of its settings the stand-in knows runner.timeout and runner.report_retry.
+// Configure applies a config file. The fake supports only the settings runner.timeout and runner.report_retry.
 func (o *Options) Configure(file []byte) error {
 	var c struct {
 		Runner struct {
@@ -105,7 +105,7 @@ func (o *Options) setDefaults() {
 
 var uuidForm = regexp.MustCompile(`^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`)
 
-// valid options, and the names of the labels.
+// valid validates the options, and returns the names of the labels.
 func (o *Options) valid() ([]string, error) {
 	u, err := url.Parse(o.URL)
 	if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Host == "" {
@@ -126,7 +126,7 @@ func (o *Options) valid() ([]string, error) {
 	return names, nil
 }
 
-// label is name:host. The stock runner demands a docker socket for all others but lxc.
+// label parses a label of the form name:host. The real runner requires a docker socket for all other types except lxc.
 func label(l string) (string, error) {
 	l, _, _ = strings.Cut(l, "?")
 	name, schema, _ := strings.Cut(l, ":")
@@ -139,7 +139,7 @@ func label(l string) (string, error) {
 	return name, nil
 }
 
-// TokenFrom a file: URL, in which $CREDENTIALS_DIRECTORY is what systemd sets it to.
+// TokenFrom reads a token from a file: URL, expanding $CREDENTIALS_DIRECTORY to the value that systemd sets.
 func TokenFrom(tokenURL string) (string, error) {
 	const credentials = "$CREDENTIALS_DIRECTORY"
 	tokenURL = strings.ReplaceAll(tokenURL, credentials, os.Getenv(strings.TrimPrefix(credentials, "$")))

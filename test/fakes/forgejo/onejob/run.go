@@ -10,18 +10,19 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// What [Run] may end with besides other errors.
+// Specific errors that [Run] may return.
 var (
-	// ErrNoTask is when it was not to wait, and there was nothing.
+	// ErrNoTask means that there was no task, and Wait was not set.
 	ErrNoTask = errors.New("no task received")
-	// ErrCrashed is when the payload said so.
+	// ErrCrashed means that the payload requested a crash.
 	ErrCrashed = errors.New("crashed")
 )
 
-// errStopped is when polling was stopped, which is well.
+// errStopped means that polling was stopped, which is not a failure.
 var errStopped = errors.New("stopped")
 
-// ExitCode of the command for what [Run] ended with: 0 when a task was run, whatever came of it, or polling was stopped.
+// ExitCode returns the command's exit code for the result of [Run]. It is 0 if a task was run, regardless of its result, or if polling was
+// stopped.
 func ExitCode(err error) int {
 	switch {
 	case err == nil:
@@ -35,11 +36,11 @@ func ExitCode(err error) int {
 
 type runner struct {
 	Options
-	// key of the fetches until one succeeds.
+	// key is the request key of the fetches, until one succeeds.
 	key string
 }
 
-// Run one job. When ctx is done the runner is as one that was killed: it says no more to anybody.
+// Run runs one job. When ctx is done, the runner behaves as if it were killed, and sends no more requests.
 func Run(ctx context.Context, o Options) error {
 	o.setDefaults()
 	labels, err := o.valid()

@@ -51,7 +51,7 @@ func (w *world) queue(payload string) int64 {
 	return id
 }
 
-// register an ephemeral runner, and return how it is run: fast.
+// register registers an ephemeral runner, and returns options with short intervals.
 func (w *world) register() onejob.Options {
 	w.t.Helper()
 	req, err := http.NewRequestWithContext(w.t.Context(), http.MethodPost, w.url+"/api/v1/admin/actions/runners", strings.NewReader(`{"name":"one","ephemeral":true}`))
@@ -75,14 +75,14 @@ func (w *world) job(id int64) forgejo.Job {
 	return j
 }
 
-// start a runner, and return what it ends with.
+// start starts a runner, and returns a channel for its result.
 func start(ctx context.Context, o onejob.Options) <-chan error {
 	done := make(chan error, 1)
 	go func() { done <- onejob.Run(ctx, o) }()
 	return done
 }
 
-// await a condition.
+// await waits for a condition.
 func (w *world) await(what string, is func() bool) {
 	w.t.Helper()
 	for deadline := time.Now().Add(time.Minute); !is(); time.Sleep(time.Millisecond) {
@@ -171,7 +171,7 @@ func TestHandleIsTaken(t *testing.T) {
 	}
 }
 
-// TestRunnerWithAJobLooksIdleUntilItReports is what a pool must not take for a spare.
+// TestRunnerWithAJobLooksIdleUntilItReports covers the state that a pool must not mistake for a spare runner.
 func TestRunnerWithAJobLooksIdleUntilItReports(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("result: hang")
@@ -184,7 +184,7 @@ func TestRunnerWithAJobLooksIdleUntilItReports(t *testing.T) {
 	}
 }
 
-// TestRunnerOfACancelledJobIsNotTold that it was deleted, and keeps trying.
+// TestRunnerOfACancelledJobIsNotTold checks that the runner is not notified of its deletion, and keeps retrying.
 func TestRunnerOfACancelledJobIsNotTold(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("result: hang")
@@ -220,7 +220,7 @@ func TestRunnerOfACancelledJobRunsItsLaterSteps(t *testing.T) {
 	must(t, err)
 }
 
-// TestRunnerThatIsKeptIsTold where it is not ephemeral, and so not deleted.
+// TestRunnerThatIsKeptIsTold checks that a runner is notified if it is not ephemeral, and so is not deleted.
 func TestRunnerThatIsKeptIsTold(t *testing.T) {
 	w := newWorld(t)
 	must(t, w.SetFault(forgejo.Fault{Route: forgejo.RouteRegister, Kind: forgejo.FaultIgnoreEphemeral}))
@@ -306,7 +306,7 @@ func TestLastReportIsMadeAgain(t *testing.T) {
 	}
 }
 
-// TestLostTaskIsFetchedAgain by the key of the request that got no answer.
+// TestLostTaskIsFetchedAgain checks that the runner retries with the key of the request whose response was lost.
 func TestLostTaskIsFetchedAgain(t *testing.T) {
 	w := newWorld(t)
 	id := w.queue("")
@@ -327,7 +327,7 @@ func TestDeletedRunnerDoesNotStart(t *testing.T) {
 	}
 }
 
-// TestManyRunnersRunManyJobs each one, and none twice.
+// TestManyRunnersRunManyJobs checks that each runner runs one job, and that no job runs twice.
 func TestManyRunnersRunManyJobs(t *testing.T) {
 	const many = 40
 	w := newWorld(t)

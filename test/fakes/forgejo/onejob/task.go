@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/internal/wire"
 )
 
-// A payload is what a job of the stand-in says that is to be done.
+// A payload describes what a fake job does.
 type payload struct {
 	Sleep  string   `json:"sleep"`
 	Log    []string `json:"log"`
@@ -32,7 +32,7 @@ const (
 	silent  = "silent"
 )
 
-// parse a payload. One that is none fails, and its log says why.
+// parse parses a payload. An invalid payload becomes a failing job, whose log explains the error.
 func parse(raw []byte) payload {
 	p := payload{Result: success, Sleep: "0s"}
 	err := yaml.UnmarshalStrict(raw, &p)
@@ -52,7 +52,7 @@ func parse(raw []byte) payload {
 	return p
 }
 
-// A report is what is said of a task, and how much of it was taken.
+// A report holds the data to report for a task, and how much of it the server has acknowledged.
 type report struct {
 	*runner
 	state wire.TaskState
@@ -60,7 +60,7 @@ type report struct {
 	acked int64
 }
 
-// run a task, which ends by itself, by the server's word, or because the runner is stopped.
+// run runs a task until it finishes, the server cancels it, or the runner is stopped.
 func (r *runner) run(ctx context.Context, t *wire.Task) error {
 	p := parse(t.WorkflowPayload)
 	now := r.Clock.Now()
@@ -92,7 +92,7 @@ func (r *runner) run(ctx context.Context, t *wire.Task) error {
 			if p.Result == silent {
 				continue
 			}
-			// A deleted runner is not told to stop: it only gets errors, and tries again.
+			// A deleted runner is not notified: it only gets errors, and retries.
 			told, err := rep.update(ctx, wire.Unspecified)
 			if err != nil {
 				r.say("failed to report: %v", err)
@@ -103,7 +103,7 @@ func (r *runner) run(ctx context.Context, t *wire.Task) error {
 	}
 }
 
-// lastStep follows the sleep, whatever the server has made of the task meanwhile.
+// lastStep runs after the sleep, regardless of the task's state on the server.
 func (r *report) lastStep(ctx context.Context, p payload) error {
 	if p.Touch != "" && os.WriteFile(p.Touch, nil, 0o600) != nil {
 		p.Result = failure
@@ -118,7 +118,7 @@ func (r *report) lastStep(ctx context.Context, p payload) error {
 	}
 }
 
-// dial says whether the job reaches a TCP address.
+// dial returns a log line that reports whether the job can reach a TCP address.
 func dial(ctx context.Context, address string) string {
 	c, err := (&net.Dialer{Timeout: fetchTimeout}).DialContext(ctx, "tcp", address)
 	if err != nil {
@@ -128,7 +128,7 @@ func dial(ctx context.Context, address string) string {
 	return address + " open"
 }
 
-// update the log, then the state. What the server makes of the task is the answer.
+// update sends the log and then the state. It returns the task's result according to the server.
 func (r *report) update(ctx context.Context, result wire.Result) (wire.Result, error) {
 	if r.acked < int64(len(r.rows)) {
 		res, err := call[wire.UpdateLogRequest, wire.UpdateLogResponse](ctx, r.runner, "UpdateLog", wire.UpdateLogRequest{
@@ -148,8 +148,8 @@ func (r *report) update(ctx context.Context, result wire.Result) (wire.Result, e
 	return res.State.Result, err
 }
 
-// finish a task: the last of the log, then the result, together and again until they are taken. Whether they were does not
-// change how the runner ends.
+// finish sends the rest of the log and then the result, retrying both until the server accepts them. Whether it does has no effect on how
+// the runner exits.
 func (r *report) finish(ctx context.Context, result wire.Result) error {
 	delay := r.RetryDelay
 	for n := 1; ; n++ {

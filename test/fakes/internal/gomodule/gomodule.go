@@ -19,8 +19,8 @@ type Module struct {
 	Sum string
 }
 
-// Dir is the folder of the module, which has to be what was pinned. It is downloaded unless the cache has it, outside of any
-// module, whose requirements it must not change.
+// Dir returns the module's directory, and verifies it against the pinned checksum. If the module is not cached, Dir downloads it from
+// outside any module, so that no go.mod is changed.
 func (m Module) Dir(ctx context.Context) (string, error) {
 	cmd := exec.CommandContext(ctx, "go", "mod", "download", "-json", m.Path) //nolint:gosec // A pinned module.
 	cmd.Dir = os.TempDir()

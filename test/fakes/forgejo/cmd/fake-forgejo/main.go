@@ -1,4 +1,4 @@
-// Command fake-forgejo serves a stand-in for Forgejo, with a world to start from. Everything else is done below /fake/.
+// Command fake-forgejo serves a fake Forgejo with initial data. Further changes are made through the endpoints below /fake/.
 package main
 
 import (
@@ -40,7 +40,7 @@ func main() {
 	k.FatalIfErrorf(err)
 }
 
-// run until the context is done.
+// run serves until ctx is done.
 func run(ctx context.Context, o options) error {
 	s, err := world(o)
 	if err != nil {
@@ -63,7 +63,7 @@ func serve(ctx context.Context, l net.Listener, s *forgejo.Server) error {
 	return nil
 }
 
-// world to start from.
+// world returns a server with the initial data.
 func world(o options) (*forgejo.Server, error) {
 	s := forgejo.New(forgejo.Options{
 		Version: o.Version, Timeouts: forgejo.Timeouts{Zombie: o.Zombie, Endless: o.Endless, Abandoned: o.Abandoned},

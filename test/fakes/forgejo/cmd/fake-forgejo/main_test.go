@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// TestWorldIsServed with what the command line asked for, until it is told to stop.
+// TestWorldIsServed checks that the data from the command line is served until the server is stopped.
 func TestWorldIsServed(t *testing.T) {
 	s, err := world(options{Admin: "root", Token: "secret", Organizations: []string{"acme"}, Repositories: []string{"acme/web", "root/dots"}})
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package wire has the messages between Forgejo and its runners, as the Connect protocol says them in JSON.
+// Package wire defines the messages between Forgejo and its runners, in the JSON encoding of the Connect protocol.
 package wire
 
 import (
@@ -9,14 +9,14 @@ import (
 	"time"
 )
 
-// Base of the procedures, below the address of the server.
+// Base is the path prefix of the procedures, relative to the server's URL.
 const Base = "/api/actions/runner.v1.RunnerService/"
 
 // Headers of every call but Register.
 const (
 	HeaderUUID  = "X-Runner-Uuid"
 	HeaderToken = "X-Runner-Token"
-	// HeaderRequestKey is the same until a fetch succeeds, so that a task whose answer was lost is told again.
+	// HeaderRequestKey stays the same until a fetch succeeds, so that a task is sent again if its response was lost.
 	HeaderRequestKey = "X-Runner-Request-Key"
 )
 
@@ -70,18 +70,18 @@ const (
 	Unimplemented   = "unimplemented"
 )
 
-// The messages. Fields that nobody here reads are left out.
+// The messages. Fields that the fakes do not read are omitted.
 type (
-	// DeclareRequest says what a runner is.
+	// DeclareRequest describes a runner.
 	DeclareRequest struct {
 		Version string   `json:"version,omitempty"`
 		Labels  []string `json:"labels,omitempty"`
 	}
-	// DeclareResponse says what the server knows of the runner.
+	// DeclareResponse contains the server's record of the runner.
 	DeclareResponse struct {
 		Runner Runner `json:"runner"`
 	}
-	// Runner as the server knows it.
+	// Runner is the server's record of a runner.
 	Runner struct {
 		ID        Int64    `json:"id,omitempty"`
 		UUID      string   `json:"uuid,omitempty"`
@@ -90,7 +90,7 @@ type (
 		Labels    []string `json:"labels,omitempty"`
 		Ephemeral bool     `json:"ephemeral,omitempty"`
 	}
-	// FetchTaskRequest asks for any task. No search is made when the version is the server's.
+	// FetchTaskRequest requests any task. The server skips the search if TasksVersion equals its own.
 	FetchTaskRequest struct {
 		TasksVersion Int64 `json:"tasksVersion,omitempty"`
 		TaskCapacity Int64 `json:"taskCapacity,omitempty"`
@@ -100,7 +100,7 @@ type (
 		Task         *Task `json:"task,omitempty"`
 		TasksVersion Int64 `json:"tasksVersion,omitempty"`
 	}
-	// FetchSingleTaskRequest asks for one attempt of one job.
+	// FetchSingleTaskRequest requests one attempt of one job.
 	FetchSingleTaskRequest struct {
 		TasksVersion Int64  `json:"tasksVersion,omitempty"`
 		Handle       string `json:"handle,omitempty"`
@@ -137,7 +137,7 @@ type (
 		State   TaskState         `json:"state"`
 		Outputs map[string]string `json:"outputs,omitempty"`
 	}
-	// UpdateTaskResponse has what the server makes of the task: it may have been cancelled.
+	// UpdateTaskResponse contains the server's state of the task, which may have been canceled.
 	UpdateTaskResponse struct {
 		State       TaskState `json:"state"`
 		SentOutputs []string  `json:"sentOutputs,omitempty"`
@@ -160,7 +160,7 @@ type (
 	}
 )
 
-// Decode a message. No body is a message without fields.
+// Decode decodes a message. An empty body is a message without fields.
 func Decode(raw []byte, into any) error {
 	if len(raw) == 0 {
 		return nil

@@ -23,7 +23,7 @@ func main() {
 	os.Exit(run(context.Background(), os.Args[1:], os.Stderr, stop))
 }
 
-// run the command, and return its exit code.
+// run runs the command, and returns its exit code.
 func run(ctx context.Context, args []string, log io.Writer, stop <-chan struct{}) int {
 	err := oneJob(ctx, args, log, stop)
 	if err != nil {

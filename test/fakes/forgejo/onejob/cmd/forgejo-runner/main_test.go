@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/test/fakes/forgejo/onejob"
 )
 
-// TestExitCodes are the stock runner's: 0 for a job that was run, 2 for none, 1 for all else.
+// TestExitCodes checks that the exit codes match the real runner's: 0 if a job was run, 2 if there was none, and 1 otherwise.
 func TestExitCodes(t *testing.T) {
 	s := forgejo.New(forgejo.Options{})
 	srv := httptest.NewServer(s)
