@@ -13,18 +13,19 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// A Kind as this build knows it.
+// A Kind is the definition of a kind that this build was compiled with.
 type Kind struct {
 	schema.GroupVersionKind
 	// Definition is the name of its CustomResourceDefinition.
 	Definition string
-	// XRD that Crossplane makes the definition of; empty for one that a package brings.
+	// XRD names the XRD from which Crossplane generates the definition. It is empty for a CRD that a package installs.
 	XRD string
 	// Schema of its spec and status.
 	Schema extv1.JSONSchemaProps
 }
 
-// File is what a file beside this one holds: a CustomResourceDefinition, or both that Crossplane makes of an XRD.
+// File is the content of an embedded YAML file. It describes one CustomResourceDefinition, or the two that Crossplane generates from an
+// XRD.
 type File struct {
 	Group   string                `json:"group"`
 	Version string                `json:"version"`
@@ -42,11 +43,11 @@ type Names struct {
 //go:embed *.yaml
 var files embed.FS
 
-// All kinds, by group and kind.
+// All returns all kinds, sorted by group and kind.
 var All = sync.OnceValue(func() []Kind {
 	all, err := read()
 	if err != nil {
-		panic(fmt.Sprintf("cannot read the definitions that this was built with: %v", err)) // A test reads them.
+		panic(fmt.Sprintf("cannot read the definitions that this was built with: %v", err)) // A test ensures that the files are valid.
 	}
 	return all
 })
@@ -77,8 +78,8 @@ func read() ([]Kind, error) {
 	return all, nil
 }
 
-// Of a group, the kinds with these names, in this order. It panics when there is no such kind: who asks knows them when he is
-// built.
+// Of returns the kinds of a group with the given names, in that order. It panics if a kind does not exist, because callers pass names that
+// are fixed at compile time.
 func Of(gv schema.GroupVersion, kinds ...string) []Kind {
 	all := All()
 	found := make([]Kind, 0, len(kinds))

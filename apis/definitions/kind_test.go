@@ -24,7 +24,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// TestEveryKindIsCarried that the types have.
+// TestEveryKindIsCarried checks that every kind among the Go types has an embedded definition.
 func TestEveryKindIsCarried(t *testing.T) {
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{steading.AddToScheme, runtimev1.AddToScheme, forgejov1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme} {
@@ -51,7 +51,8 @@ func TestEveryKindIsCarried(t *testing.T) {
 	}
 }
 
-// TestTheSameBuildIsCurrent, and each field that is taken out of what is served is told.
+// TestTheSameBuildIsCurrent checks that the definitions of this source tree are current, and that each field removed from a served schema
+// is reported.
 func TestTheSameBuildIsCurrent(t *testing.T) {
 	served := fromTree(t)
 	for _, k := range All() {
@@ -72,7 +73,7 @@ func TestTheSameBuildIsCurrent(t *testing.T) {
 	}
 }
 
-// TestRunnersAreListedByPhaseAndReason: what kubectl get says of runners, unless it is asked for more.
+// TestRunnersAreListedByPhaseAndReason checks the columns that kubectl get prints for runners by default.
 func TestRunnersAreListedByPhaseAndReason(t *testing.T) {
 	want := []string{"PHASE .status.atProvider.phase", "REASON .status.atProvider.reason", "AGE .metadata.creationTimestamp"}
 	var have []string
@@ -86,7 +87,7 @@ func TestRunnersAreListedByPhaseAndReason(t *testing.T) {
 	}
 }
 
-// without calls check with each field of built taken out of served in its turn.
+// without removes each field of built from served in turn, and calls check each time.
 func without(built, served extv1.JSONSchemaProps, path string, check func(path string)) {
 	for _, name := range slices.Sorted(maps.Keys(built.Properties)) {
 		if path == "" && name != "spec" && name != "status" {
@@ -107,7 +108,7 @@ func without(built, served extv1.JSONSchemaProps, path string, check func(path s
 	}
 }
 
-// fromTree are the definitions that this source tree brings, as an API server has them.
+// fromTree returns the definitions in this source tree, as an API server would serve them.
 func fromTree(t *testing.T) map[string]*extv1.CustomResourceDefinition {
 	t.Helper()
 	all := map[string]*extv1.CustomResourceDefinition{}

@@ -10,12 +10,11 @@ import (
 	extv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 )
 
-// Missing lists what this build knows of the kind and the served schema does not take: fields, values of enums, amounts that it
-// allows and the served one does not. A part that is missing is named once, as a path: spec.a, spec.list[].b, spec.map{}.c. What
-// the served schema has beyond is no matter.
+// Missing returns the fields, enum values and value ranges that this build supports for the kind but the served schema does not accept.
+// Each missing part is listed once, as a path: spec.a, spec.list[].b, spec.map{}.c. Anything that only the served schema has is ignored.
 //
-// Patterns, rules and defaults are left aside: of two of them nobody can tell which is the older, and the API server refuses
-// aloud what does not keep to them.
+// Patterns, rules and defaults are not compared. There is no way to determine which of two versions is older, and the API server rejects a
+// violation with an error.
 func (k Kind) Missing(served extv1.JSONSchemaProps) []string {
 	c := comparison{}
 	if takesAnything(served) {
@@ -35,7 +34,7 @@ func (c *comparison) lacks(format string, args ...any) {
 	c.missing = append(c.missing, fmt.Sprintf(format, args...))
 }
 
-// property of what is at a path.
+// property compares one property of the object at the parent path.
 func (c *comparison) property(parent, name string, built, of extv1.JSONSchemaProps) {
 	path := strings.TrimPrefix(parent+"."+name, ".")
 	served, ok := of.Properties[name]
@@ -46,7 +45,7 @@ func (c *comparison) property(parent, name string, built, of extv1.JSONSchemaPro
 	c.schema(path, built, served)
 }
 
-// schema of what is at a path.
+// schema compares the built and the served schema at a path.
 func (c *comparison) schema(path string, built, served extv1.JSONSchemaProps) {
 	if takesAnything(served) {
 		return
@@ -70,7 +69,7 @@ func (c *comparison) schema(path string, built, served extv1.JSONSchemaProps) {
 	c.entries(path, built, served)
 }
 
-// entries of a map.
+// entries compares the value schemas of a map.
 func (c *comparison) entries(path string, built, served extv1.JSONSchemaProps) {
 	b, s := built.AdditionalProperties, served.AdditionalProperties
 	switch {
@@ -82,7 +81,7 @@ func (c *comparison) entries(path string, built, served extv1.JSONSchemaProps) {
 	}
 }
 
-// values of an enum.
+// values records the enum values that the served schema does not accept.
 func (c *comparison) values(path string, built, served extv1.JSONSchemaProps) {
 	if len(served.Enum) == 0 {
 		return
@@ -94,7 +93,8 @@ func (c *comparison) values(path string, built, served extv1.JSONSchemaProps) {
 	}
 }
 
-// limits that are narrower than those this build has. One that it does not have at all may be newer than it.
+// limits records the served limits that are narrower than this build's. A limit that this build does not have at all is ignored, because it
+// may come from a newer version.
 func (c *comparison) limits(path string, built, served extv1.JSONSchemaProps) {
 	most(c, path, built.Maximum, served.Maximum)
 	most(c, path+" (length)", built.MaxLength, served.MaxLength)
@@ -118,7 +118,7 @@ func least[N int64 | float64](c *comparison, path string, built, served *N) {
 	}
 }
 
-// takesAnything reports whether every field is kept.
+// takesAnything reports whether the schema preserves unknown fields.
 func takesAnything(s extv1.JSONSchemaProps) bool {
 	return s.XPreserveUnknownFields != nil && *s.XPreserveUnknownFields
 }

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// spec is a schema with this spec, in YAML.
+// spec returns a schema whose spec is the given YAML.
 func spec(t *testing.T, y string) extv1.JSONSchemaProps {
 	t.Helper()
 	s := extv1.JSONSchemaProps{}

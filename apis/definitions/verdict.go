@@ -11,19 +11,19 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Finding is what was found of one kind. Neither missing nor absent, it is current.
+// A Finding is the result of comparing one kind with its served definition. The kind is current if it is served and nothing is missing.
 type Finding struct {
 	Kind
-	// Missing of it in what is served: see [Kind.Missing].
+	// Missing lists the parts that the served schema does not accept. See [Kind.Missing].
 	Missing []string
-	// Absent is whether the API server does not serve it.
+	// Absent is true if the API server does not serve the kind.
 	Absent bool
 }
 
-// Current reports whether nothing would be lost.
+// Current reports whether the served definition accepts everything that this build writes.
 func (f Finding) Current() bool { return len(f.Missing) == 0 && !f.Absent }
 
-// Find holds the kind against its definition on an API server, nil when there is none.
+// Find compares the kind with its definition on an API server. served is nil if there is no such definition.
 func (k Kind) Find(served *extv1.CustomResourceDefinition) Finding {
 	if served == nil || served.DeletionTimestamp != nil || !established(served) {
 		return Finding{Kind: k, Absent: true}
@@ -49,18 +49,18 @@ func schemaOf(v extv1.CustomResourceDefinitionVersion) extv1.JSONSchemaProps {
 	return *v.Schema.OpenAPIV3Schema
 }
 
-// A Verdict on all that some software writes. The zero value: it may.
+// A Verdict is the result of checking all kinds that a component writes. The zero value means that the component may write.
 type Verdict struct {
-	// Reason of the condition DefinitionsCurrent; empty while it may.
+	// Reason of the condition DefinitionsCurrent. It is empty if the component may write.
 	Reason xpv2.ConditionReason
 	// Message names kinds, fields and what to do.
 	Message string
 }
 
-// Holds reports whether nothing may be written.
+// Holds reports whether writes are blocked.
 func (v Verdict) Holds() bool { return v.Reason != "" }
 
-// Condition that says the verdict.
+// Condition returns the result as a DefinitionsCurrent condition.
 func (v Verdict) Condition() xpv2.Condition {
 	if !v.Holds() {
 		return xpv2.Condition{Type: steading.ConditionDefinitionsCurrent, Status: "True", Reason: steading.ReasonCurrent}
@@ -68,8 +68,8 @@ func (v Verdict) Condition() xpv2.Condition {
 	return xpv2.Condition{Type: steading.ConditionDefinitionsCurrent, Status: "False", Reason: v.Reason, Message: v.Message}
 }
 
-// Judge sums up what was found, for the software of a name. What is older comes before what is not there, since only that loses
-// anything.
+// Judge combines the findings into one result for the named software. Outdated definitions take precedence over absent ones, because only
+// outdated definitions lose data.
 func Judge(software string, found ...Finding) Verdict {
 	var older, absent []string
 	for _, f := range group(found) {
@@ -90,13 +90,13 @@ func Judge(software string, found ...Finding) Verdict {
 	}
 }
 
-// What a message names at most.
+// The maximum numbers of fields and kinds that a message lists.
 const (
 	fewFields = 4
 	fewKinds  = 2
 )
 
-// grouped are findings that say the same of a claim and its composite.
+// grouped combines the identical findings of a claim and its composite.
 type grouped struct {
 	names   []string
 	finding Finding
@@ -119,7 +119,7 @@ func group(found []Finding) []grouped {
 	return all
 }
 
-// remedy says what to do.
+// remedy returns the instruction that resolves the finding.
 func (f Finding) remedy(software string) string {
 	do, to := "update", "to"
 	if f.Absent {

@@ -6,27 +6,28 @@ import (
 	"strings"
 )
 
-// Names by which people without a login of the cluster's own reach its API server.
+// Names through which users without the cluster's own credentials access its API server.
 const (
-	// AccountPrefix begins the name of every user and group that the platform issues. So none of them has what a cluster has bound to
-	// the same name at an identity provider.
+	// AccountPrefix is the prefix of every user and group name that the platform issues. It prevents them from receiving permissions that a
+	// cluster has bound to the same name from an identity provider.
 	AccountPrefix = "login:"
-	// AccountsNamespace holds the ServiceAccounts that may act as those users.
+	// AccountsNamespace contains the ServiceAccounts that may impersonate those users.
 	AccountsNamespace = "steading-accounts"
 	// AccountRolePrefix begins the names of their ClusterRoles and bindings. The ServiceAccount's name follows.
 	AccountRolePrefix = "steading:account:"
-	// Registrar is the ServiceAccount in steading-system as which provider-runtime writes all three.
+	// Registrar is the ServiceAccount in steading-system that provider-runtime uses to write those ServiceAccounts, ClusterRoles and
+	// bindings.
 	Registrar = "steading-registrar"
 )
 
-// AccountUser returns a name with [AccountPrefix], which it may have already.
+// AccountUser returns the name with [AccountPrefix], adding the prefix if it is missing.
 func AccountUser(name string) string { return AccountPrefix + strings.TrimPrefix(name, AccountPrefix) }
 
-// Account names the Account of a user, so that no user has two.
+// Account returns the name of a user's Account. The name is derived from the user, so that no user has two Accounts.
 func Account(user string) string { return accountLabel(user, user) }
 
-// AccountServiceAccount names the ServiceAccount that may act as an Account's user with exactly these groups, which are sorted. A
-// token thus keeps working when another session brings other groups.
+// AccountServiceAccount names the ServiceAccount that may impersonate an Account's user with exactly these groups, which must be sorted. A
+// token therefore remains valid when another session has different groups.
 func AccountServiceAccount(user, accountUID string, groups []string) string {
 	return accountLabel(user, accountUID+"\n"+strings.Join(groups, "\n"))
 }

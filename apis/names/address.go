@@ -5,11 +5,11 @@ import (
 	"strings"
 )
 
-// Variables with the first address of an environment. [AddressVariable] names those of each exposed service.
+// Variables that contain the first URL of an environment. [AddressVariable] names the variables of each exposed service.
 const (
-	// VariableURL has the scheme, the host and any port, without a final slash.
+	// VariableURL contains the scheme, the hostname and any port, without a trailing slash.
 	VariableURL = "STEADING_URL"
-	// VariableHostname has the host name alone.
+	// VariableHostname contains only the hostname.
 	VariableHostname = "STEADING_HOSTNAME"
 )
 
@@ -18,7 +18,7 @@ func AddressVariable(variable, service string) string {
 	return variable + "_" + strings.ToUpper(strings.ReplaceAll(service, "-", "_"))
 }
 
-// AddressReference is how a claim's variables, commands and files refer to such a variable.
+// AddressReference returns the syntax by which a claim's variables, commands and files refer to a URL or hostname variable.
 func AddressReference(variable string) string { return "$(" + variable + ")" }
 
 var addressReference = regexp.MustCompile(`[$][(](STEADING_(?:URL|HOSTNAME)(?:_[A-Z0-9_]+)?)[)]`)
@@ -31,5 +31,5 @@ func AddressesIn(text string) (variables []string) {
 	return variables
 }
 
-// Addresses names the ConfigMap, in an environment's namespace, from which containers take those variables.
+// Addresses names the ConfigMap, in an environment's namespace, from which containers read the URL and hostname variables.
 func Addresses(tenant string) string { return Release(tenant) + "-addresses" }

@@ -14,55 +14,57 @@ const (
 	BackupSecretsRole = "steading:backup-secrets"
 	// OrderType is the type of an [Order].
 	OrderType = "steading.dev/task-order"
-	// OrderKey is its entry that the mover reads.
+	// OrderKey is the key in an [Order] that the mover reads.
 	OrderKey = "order"
 	// ChartSecretsType is the type of [FoundSecrets], [SavedSecrets] and [OriginSecrets].
 	ChartSecretsType = "steading.dev/chart-secrets" //nolint:gosec // A type, not a secret.
-	// StepVolume is where a step's pod has the volume that it copies.
+	// StepVolume is the path at which a step's pod mounts the volume that it copies.
 	StepVolume = "/volume"
-	// LabelRehearsal on a scratch Environment names the environment whose bundle it tries.
+	// LabelRehearsal on a scratch Environment names the environment whose bundle is being test-restored.
 	LabelRehearsal = "steading.dev/rehearsal"
-	// LabelStep on the Job, pod and Secret of a step has its ID.
+	// LabelStep on the Job, pod and Secret of a step contains the step's ID.
 	LabelStep = "steading.dev/step"
-	// AnnotationBeforeHold on a workload has what a hold replaced, as JSON: its replicas, or whether it was suspended.
+	// AnnotationBeforeHold on a workload records, as JSON, the setting that a hold replaced: its replicas, or whether it was suspended.
 	AnnotationBeforeHold = "steading.dev/before-hold"
-	// AnnotationSizeAccepted on a TenantExport says that its bundle is smaller than those before it on purpose.
+	// AnnotationSizeAccepted on a TenantExport confirms that its bundle is intentionally smaller than earlier bundles.
 	AnnotationSizeAccepted = "steading.dev/size-accepted"
-	// AnnotationReplaces on a volume claim is the UID of the lost one whose data a restore has put into it.
+	// AnnotationReplaces on a volume claim is the UID of the lost volume claim whose data was restored into it.
 	AnnotationReplaces = "steading.dev/replaces"
 	// AnnotationRestoredFrom on a home's volume claim names the bundle that the environment was restored from.
 	AnnotationRestoredFrom = "steading.dev/restored-from"
 	// AnnotationSkipFinalExport on an Environment, set to true, lets it be deleted, expire or lose components without an export.
 	AnnotationSkipFinalExport = "steading.dev/skip-final-export"
-	// AnnotationProtected on an Environment, set to true, makes the API server refuse its deletion.
+	// AnnotationProtected on an Environment, set to true, causes the API server to reject its deletion.
 	AnnotationProtected = "steading.dev/protected"
 	// AnnotationPurgeVolumes on an Environment lists the UIDs of kept volumes to delete, separated by commas.
 	AnnotationPurgeVolumes = "steading.dev/purge-volumes"
-	// LabelKept marks the volume claims and Secrets that a removed component has left.
+	// LabelKept marks the volume claims and Secrets that are retained after their component was removed.
 	LabelKept = "steading.dev/kept"
-	// LabelFinalExport on a TenantExport has the UID and generation of the FinalExport that it serves.
+	// LabelFinalExport on a TenantExport contains the UID and generation of the FinalExport that it serves.
 	LabelFinalExport = "steading.dev/final-export"
-	// AnnotationAcceptRestore on an Environment starts it on the data of a restore that has failed. The claim's message names the value.
+	// AnnotationAcceptRestore on an Environment starts it with the data of a failed restore. The claim's message shows the value to set.
 	AnnotationAcceptRestore = "steading.dev/accept-restore"
-	// HookLog is the ConfigMap, in an environment's namespace, with the end of the output of the last hook that has failed. The output
-	// is under [FailedLogKey].
+	// HookLog is the ConfigMap, in an environment's namespace, that contains the tail of the output of the last failed hook. The output is
+	// under the key [FailedLogKey].
 	HookLog = "steading.hook-log"
-	// KitSecrets is the RoleBinding in a tenant's namespace by which provider-backup reads what goes into a recovery kit. No
-	// environment has a dot in its name, so it is no [BackupSecrets].
+	// KitSecrets is the RoleBinding in a tenant's namespace that lets provider-backup read the objects for a recovery kit. Environment
+	// names contain no dot, so it cannot collide with a [BackupSecrets].
 	KitSecrets = "steading-backup-recovery.kit"
-	// Kits is the folder in the bucket with the recovery kits. No tenant has an underscore in its name.
+	// Kits is the folder in the bucket that contains the recovery kits. Tenant names contain no underscore, so it cannot collide with a
+	// tenant's folder.
 	Kits = "recovery_kits"
 	// IdentityKey is the entry with age private keys in the Secret of a keySecretRef.
 	IdentityKey = "identity"
 )
 
-// BackupSecrets is the RoleBinding in a tenant's namespace by which provider-backup reads and restores what a claim names.
+// BackupSecrets names the RoleBinding in a tenant's namespace that lets provider-backup read and restore the objects that a claim
+// references.
 func BackupSecrets(environment string) string { return "steading-backup-" + environment }
 
-// Order is the Secret in steading-system with the order of a step.
+// Order names the Secret in steading-system that contains the mover's instructions for a step.
 func Order(task, step string) string { return task + ".order-" + step }
 
-// RevisedOrder is the Secret with a later revision of that order. Revision 0 is the [Order] itself.
+// RevisedOrder names the Secret that contains a later revision of a step's instructions. Revision 0 is the [Order] itself.
 func RevisedOrder(task, step string, revision int32) string {
 	if revision == 0 {
 		return Order(task, step)
@@ -70,19 +72,21 @@ func RevisedOrder(task, step string, revision int32) string {
 	return fmt.Sprintf("%s-%d", Order(task, step), revision)
 }
 
-// FoundSecrets is the Secret in steading-system with the Secrets of an environment's components, as the Task with this UID found them.
+// FoundSecrets names the Secret in steading-system that contains the Secrets of an environment's components, as collected by the Task with
+// this UID.
 func FoundSecrets(task, uid string) string { return fmt.Sprintf("%s.found-%.8s", task, uid) }
 
-// SavedSecrets is the Secret in steading-system with those of a bundle, for the Task with this UID to put back.
+// SavedSecrets names the Secret in steading-system that contains a bundle's component Secrets, for the Task with this UID to restore.
 func SavedSecrets(task, uid string) string { return fmt.Sprintf("%s.saved-%.8s", task, uid) }
 
-// OriginSecrets is the Secret in steading-system with those of a bundle, for the new environment whose composite has this UID.
+// OriginSecrets names the Secret in steading-system that contains a bundle's component Secrets, for the new environment whose composite has
+// this UID.
 func OriginSecrets(uid string) string { return "origin-secrets." + uid }
 
 // Step is the Job and the Secret of a step in an environment.
 func Step(tenant, step string) string { return Release(tenant) + "-step-" + step }
 
-// StepEgress is the NetworkPolicy that lets a step out of an isolated environment.
+// StepEgress names the NetworkPolicy that allows a step's egress from an isolated environment.
 func StepEgress(step string) string { return "steading-step-" + step }
 
 // DockerClaim is the volume claim of a runtime's docker daemon.
@@ -114,12 +118,13 @@ func FinalExport(environment string, at time.Time) string {
 	return environment + at.UTC().Format("-final-20060102-150405")
 }
 
-// RequestedExport is a TenantExport that an owner asks for without naming it.
+// RequestedExport returns the default name of a TenantExport that an owner requests.
 func RequestedExport(environment string, at time.Time) string {
 	return environment + at.UTC().Format("-20060102-150405")
 }
 
-// Downloads is the folder in the bucket with the files that a tenant's owners have asked for. No tenant has an underscore in its name.
+// Downloads returns the folder in the bucket for the files that a tenant's owners have requested. Tenant names contain no underscore, so it
+// cannot collide with a tenant's folder.
 func Downloads(tenant string) string { return "owners_downloads/" + tenant }
 
 const kitLayout = Kits + "/kit-20060102T150405Z.age"
@@ -127,18 +132,18 @@ const kitLayout = Kits + "/kit-20060102T150405Z.age"
 // Kit is the key of the recovery kit that was written at a time. Keys sort by time.
 func Kit(at time.Time) string { return at.UTC().Format(kitLayout) }
 
-// KitOf returns the time in a [Kit]. It is false for any other key.
+// KitOf returns the time in a [Kit] key. It returns false for any other key.
 func KitOf(key string) (time.Time, bool) {
 	at, err := time.Parse(kitLayout, key)
 	return at, err == nil
 }
 
-// Bundle is the folder of a bundle. The UID of what writes it keeps exports of the same name apart.
+// Bundle returns the folder of a bundle. The UID of the object that writes the bundle distinguishes exports of the same name.
 func Bundle(tenant, export, environment string, at time.Time, uid string) string {
 	return fmt.Sprintf("%s/%s/%s.%s-%.8s", tenant, export, environment, at.UTC().Format("20060102T150405Z"), uid)
 }
 
-// BundleOf splits the folder of a bundle. Stamps sort by time.
+// BundleOf splits the folder of a bundle into its parts. Stamps sort by time.
 func BundleOf(id string) (export, environment, stamp string) {
 	environment, stamp, _ = strings.Cut(path.Base(id), ".")
 	return path.Base(path.Dir(id)), environment, stamp

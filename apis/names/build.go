@@ -20,12 +20,12 @@ func ServiceImage(project, service string) string {
 	return strings.Trim(notInRepository.ReplaceAllString(strings.ToLower(project+"-"+service), "-"), "-")
 }
 
-// Builder names the Environment that builds for a person in a scope, which may be empty.
+// Builder names the Environment that builds images for a user in a scope, which may be empty.
 func Builder(person, scope string) string {
 	return labelFor("builder-"+shortName(person)+"-"+scope, 35, false) + "-" + shortDigest(person+"\n"+scope, 3)
 }
 
-// BuilderScope makes a builder's scope of any words. Empty words are left out.
+// BuilderScope converts arbitrary words to a valid builder scope. Empty words are omitted.
 func BuilderScope(words ...string) string {
 	text := strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), "-")
 	if text == "" || len(text) <= 63 && text == ServiceImage(text, "") {
@@ -34,14 +34,15 @@ func BuilderScope(words ...string) string {
 	return labelFor(ServiceImage(text, ""), 54, false) + "-" + shortDigest(text, 4)
 }
 
-// BuilderRepository is where the platform pushes a builder's image. No part has two hyphens in a row, so no choice of scope and image
-// leads to another person's repository, or to one of [BuiltImage]. The name has no further slash, which some registries refuse.
+// BuilderRepository returns the repository to which the platform pushes a builder's image. No part contains two consecutive hyphens, so no
+// choice of scope and image results in another user's repository, or in one of [BuiltImage]. The name contains no additional slash, because
+// some registries reject that.
 func BuilderRepository(prefix, tenant, person, scope, image string) string {
 	parts := []string{ServiceImage(tenant, labelFor(shortName(person), 20, false)) + "-" + shortDigest(person, 6), scope, image}
 	return prefix + "/" + strings.Join(slices.DeleteFunc(parts, func(p string) bool { return p == "" }), "--")
 }
 
-// shortName is a user's name without its issuer and its domain.
+// shortName returns a user's name without its issuer and its domain.
 func shortName(user string) string {
 	short, _, _ := strings.Cut(user[strings.LastIndexAny(user, ":#/")+1:], "@")
 	return short

@@ -14,13 +14,13 @@ const (
 	AnnotationTolerations = "steading.dev/tolerations"
 	// AnnotationStorageClass names the StorageClass of every volume.
 	AnnotationStorageClass = "steading.dev/storage-class"
-	// AnnotationExtendedResources lists the extended resources that pods may ask for.
+	// AnnotationExtendedResources lists the extended resources that pods may request.
 	AnnotationExtendedResources = "steading.dev/extended-resources"
 	// AnnotationReservedTaints lists the taints that pods without a class may not tolerate, each as key=value:effect.
 	AnnotationReservedTaints = "steading.dev/reserved-taints"
 	// AnnotationReservedRuntimeClasses lists the RuntimeClasses that pods without a class may not name.
 	AnnotationReservedRuntimeClasses = "steading.dev/reserved-runtime-classes"
-	// AnnotationReservedResources lists the extended resources that pods without a class may not ask for.
+	// AnnotationReservedResources lists the extended resources that pods without a class may not request.
 	AnnotationReservedResources = "steading.dev/reserved-resources"
 	// AnnotationAllowedImages lists the registries, paths and repositories of the images that pods may run.
 	AnnotationAllowedImages = "steading.dev/allowed-images"

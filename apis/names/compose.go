@@ -31,10 +31,10 @@ func ComposeSecret(environment string) string { return environment + ".compose" 
 // ComposeRuntimeSecret names the Secret with the secret variables of its runtime.
 func ComposeRuntimeSecret(environment string) string { return environment + ".compose-runtime" }
 
-// ComposeEnvironment is the default name of a project's environment.
+// ComposeEnvironment returns the default name of a project's environment.
 func ComposeEnvironment(project string) string { return labelFor(project, 42, false) }
 
-// ComposeService is the name in the claim of a compose file's service. It differs from those that are taken.
+// ComposeService returns the name that a compose file's service has in the claim. The name differs from those that are already taken.
 func ComposeService(service string, taken func(string) bool) string {
 	text := service
 	if name := labelFor(text, 30, false); name[0] < 'a' {
@@ -43,9 +43,10 @@ func ComposeService(service string, taken func(string) bool) string {
 	return labelFor(text, 30, taken(labelFor(text, 30, false)))
 }
 
-// ComposeVolume is the name in the claim of a compose file's volume or folder. It depends on nothing else, so that the data is found again.
+// ComposeVolume returns the name that a compose file's volume or folder has in the claim. The name depends only on the source, so that
+// later deployments find the same data.
 func ComposeVolume(source string) string {
-	return labelFor(source, 40, !plainVolume.MatchString(source)) // Or db_data and db-data would be one volume.
+	return labelFor(source, 40, !plainVolume.MatchString(source)) // Otherwise db_data and db-data would collide.
 }
 
 // ComposePort names a port of the service that becomes the runtime.
@@ -57,7 +58,7 @@ func ComposeVariableKey(service, variable string) string { return "env." + servi
 // ComposeFileKey is the key in [ComposeSecret] of a file, by its path in the repository or its name in the compose file.
 func ComposeFileKey(source string) string { return "file." + labelFor(source, 100, true) }
 
-// ComposeRevision is the key of a later value. Revision 0 is the key itself.
+// ComposeRevision returns the key for a later revision of a value. Revision 0 is the key itself.
 func ComposeRevision(key string, revision int) string {
 	if revision == 0 {
 		return key
@@ -75,7 +76,7 @@ var (
 	plainVolume = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 )
 
-// labelFor makes a DNS label of any text. It ends in a hash of the text if it has to be unique, or would be too long or empty.
+// labelFor converts any text to a DNS label. The label ends in a hash of the text if it must be unique, or would be too long or empty.
 func labelFor(text string, most int, unique bool) string {
 	label := strings.Trim(notInLabel.ReplaceAllString(strings.ToLower(text), "-"), "-")
 	if !unique && label != "" && len(label) <= most {

@@ -6,19 +6,20 @@ import (
 	"strings"
 )
 
-// A flat host has one label below its zone, so that one certificate serves all environments: web--acme-shop.<zone>. No environment's part
-// has two hyphens in a row, so the last such pair ends the service's part.
+// A flat hostname has a single label below its zone, so that one certificate serves all environments: web--acme-shop.<zone>. The
+// environment's part never contains two consecutive hyphens, so the last such pair marks the end of the service's part.
 const flatSeparator = "--"
 
 // Lengths in a flat host's label.
 const (
 	longestLabel       = 63
 	longestEnvironment = 40
-	// A part that is too long ends in a digest. That of an environment has 80 bits, so that no tenant finds a name with another's.
+	// A part that is too long ends in a digest. An environment's digest has 80 bits, so that no tenant can find a name that collides with
+	// another tenant's.
 	environmentDigest, serviceDigest = 16, 6
 )
 
-// FlatHost is where an exposed service is reached in a zone that has a wildcard certificate.
+// FlatHost returns the hostname of an exposed service in a zone that has a wildcard certificate.
 func FlatHost(service, tenant, environment, zone string) string {
 	own := flatPart(Environment(tenant, environment))
 	// Browsers read a label that begins with xn-- as an international name.
@@ -28,7 +29,7 @@ func FlatHost(service, tenant, environment, zone string) string {
 	return service + flatSeparator + own + "." + zone
 }
 
-// FlatHostSuffix is what every flat host of an environment ends in.
+// FlatHostSuffix returns the suffix of all flat hostnames of an environment.
 func FlatHostSuffix(tenant, environment, zone string) string {
 	return flatSeparator + flatPart(Environment(tenant, environment)) + "." + zone
 }
@@ -39,7 +40,8 @@ func IsFlatHostOf(host, environment string) bool {
 	return strings.HasSuffix(label, flatSeparator+flatPart(environment))
 }
 
-// flatPart has no hyphen if it was shortened, and every other has one after the tenant. So the two kinds never meet.
+// flatPart returns the environment's part of a flat hostname. A shortened part has no hyphen, and every other part has one after the
+// tenant, so the two forms never collide.
 func flatPart(environment string) string {
 	if len(environment) <= longestEnvironment {
 		return environment

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
-// People keep links, so these never change.
+// Users save links, so these hostnames must never change.
 func TestFlatHosts(t *testing.T) {
 	long := "shop-" + strings.Repeat("x", 37)
 	for _, tc := range []struct{ service, environment, want string }{
@@ -25,7 +25,7 @@ func TestFlatHosts(t *testing.T) {
 
 func TestFlatHostsFitAndBelongToOneEnvironment(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	// Few letters make names that resemble each other.
+	// A small alphabet produces names that resemble each other.
 	word := func(most int, joints ...string) string {
 		name := "a"
 		for n := random.IntN(most); len(name) < n-2; {

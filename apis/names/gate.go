@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Names of what puts a login and waking in front of exposed services.
+// Names of the gate, the auth proxy that adds sign-in and wake-on-request to exposed services.
 const (
 	// Gate names the gate's Deployment, Service, ServiceAccount, Role and network policy.
 	Gate = "steading-gate"
@@ -13,7 +13,7 @@ const (
 	LabelBehindLogin = "steading.dev/behind-login"
 )
 
-// GateRouteOf is the HTTPRoute of one exposed service in the gate's namespace. The dot keeps environments apart.
+// GateRouteOf names the HTTPRoute of one exposed service in the gate's namespace. The dot prevents collisions between environments.
 func GateRouteOf(tenant, environment, service string) string {
 	return Environment(tenant, environment) + "." + service
 }

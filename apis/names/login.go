@@ -1,6 +1,6 @@
 package names
 
-// Names that the gate and the login share with provider-runtime.
+// Names that the gate and the login service share with provider-runtime.
 const (
 	// GateNamespace holds a cluster's gate and its routes.
 	GateNamespace = "steading-gate"
@@ -12,7 +12,7 @@ const (
 	SessionKey = "steading-session-key"
 	// GateOrigins is the ConfigMap in [GateNamespace] that lists the valid sessions and Accounts. No route has a dot in its name.
 	GateOrigins = "origins.steading.dev"
-	// KeyField is the entry of these Secrets. It has 32 random bytes.
+	// KeyField is the key in the [GateCookieKey], [TicketKey] and [SessionKey] Secrets. Its value is 32 random bytes.
 	KeyField = "key"
 	// LabelGateRoute marks the ConfigMaps that a gate reads. Its value is "true".
 	LabelGateRoute = "steading.dev/gate-route"

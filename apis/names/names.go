@@ -1,4 +1,4 @@
-// Package names derives every name that Steading gives. Nothing else concatenates names.
+// Package names derives the names of all objects that Steading creates. No other package builds such names.
 package names
 
 import "strings"
@@ -7,14 +7,15 @@ import "strings"
 const (
 	// SystemNamespace holds the tenants' claims and all managed resources.
 	SystemNamespace = "steading-system"
-	// ProviderRuntime and ProviderForgejo are providers' names: of their packages, accounts, leases, and as which they write.
+	// ProviderRuntime and ProviderForgejo are the names of providers. Each also names the provider's package, account and lease, and
+	// identifies the provider in its writes.
 	ProviderRuntime = "provider-runtime"
 	ProviderForgejo = "provider-forgejo"
-	// CrossplaneNamespace is where Crossplane runs, and what it runs as packages.
+	// CrossplaneNamespace is the namespace in which Crossplane and its packages run.
 	CrossplaneNamespace = "crossplane-system"
 	// EdgeNamespace holds DNS records and certificates of exposed services.
 	EdgeNamespace = "steading-edge"
-	// Deployer is the ServiceAccount of an environment's namespace as which Helm acts.
+	// Deployer is the ServiceAccount in an environment's namespace that Helm uses.
 	Deployer = "steading-deployer"
 	// Owners names the Role and RoleBinding of a tenant's owners, in its namespace and in its environments.
 	Owners = "steading-owners"
@@ -24,75 +25,76 @@ const (
 	EnvironmentOwnerRole = "steading:environment-owner"
 	// EnvironmentDeployerRole is the ClusterRole that an environment's [Deployer] has in it.
 	EnvironmentDeployerRole = "steading:environment-deployer"
-	// Quota names the ResourceQuota of a namespace that Steading makes.
+	// Quota names the ResourceQuota of a namespace that Steading creates.
 	Quota = "steading-quota"
-	// PriorityQuota names the ResourceQuota of an environment's namespace that lets in no pod of the cluster's own priority.
+	// PriorityQuota names the ResourceQuota of an environment's namespace that rejects pods with the cluster's system priority.
 	PriorityQuota = "steading-priority"
 	// Limits names the LimitRange of an environment's namespace.
 	Limits = "steading-limits"
 	// PullSecret names the copy of the tenant's image pull Secret in an environment's namespace.
 	PullSecret = "steading-pull"
-	// Finalizer of a managed resource is Crossplane's own for them. Composers desire it, so that none can go before its
-	// controller has seen it, and no controller has to write it.
+	// Finalizer is Crossplane's finalizer for managed resources. Composers include it in the desired state, so that no resource can be
+	// deleted before its controller has seen it, and no controller has to add it.
 	Finalizer = "finalizer.managedresource.crossplane.io"
 	// DefaultProviderConfig is the ClusterProviderConfig that Steading's managed resources use.
 	DefaultProviderConfig = "default"
 )
 
-// Labels and annotations that carry the identity of what Steading makes.
+// Labels and annotations that identify the objects that Steading creates.
 const (
 	// LabelTenant names the tenant.
 	LabelTenant = "steading.dev/tenant"
 	// LabelEnvironment names the environment.
 	LabelEnvironment = "steading.dev/environment"
-	// LabelComponent names the component, on what a component is made of. What is the runtime's does not have it.
+	// LabelComponent names the component, on a component's objects. The runtime's objects do not have it.
 	LabelComponent = "steading.dev/component"
-	// LabelContext names the context, on what serves a context.
+	// LabelContext names the context, on the objects that belong to a context.
 	LabelContext = "steading.dev/context"
 	// LabelComposite has the UID of the composite.
 	LabelComposite = "steading.dev/composite-uid"
-	// LabelManagedBy is Kubernetes' own; its value is ManagedBy on all that Steading makes outside.
+	// LabelManagedBy is the standard Kubernetes label. Its value is ManagedBy on all external objects that Steading creates.
 	LabelManagedBy = "app.kubernetes.io/managed-by"
 	// ManagedBy is the value of LabelManagedBy.
 	ManagedBy = "steading"
-	// AnnotationHostSuffix on a namespace says what the hosts of its Ingresses must end in.
+	// AnnotationHostSuffix on a namespace is the required suffix of the hostnames of its Ingresses.
 	AnnotationHostSuffix = "steading.dev/host-suffix"
-	// AnnotationAwakeUntil on an Environment keeps hours and idleness from stopping it until a time, in RFC 3339.
+	// AnnotationAwakeUntil on an Environment is a time, in RFC 3339, until which neither its hours nor idleness stop it.
 	AnnotationAwakeUntil = "steading.dev/awake-until"
-	// AnnotationRestart on an Environment has it stopped and started once for each new value.
+	// AnnotationRestart on an Environment restarts it once for each new value.
 	AnnotationRestart = "steading.dev/restart"
-	// LabelAgent on an Environment identifies the coding agent that made it through kubectl steading mcp.
+	// LabelAgent on an Environment identifies the coding agent that created it through kubectl steading mcp.
 	LabelAgent = "steading.dev/agent"
 	// AnnotationPlanFor on a new Environment in state Planned names the environment that its plan is for.
 	AnnotationPlanFor = "steading.dev/plan-for"
 	// AnnotationAcceptLoss on an Environment lets it start with empty volumes after its cluster or machine has lost them. The claim's
 	// message names the value, which differs for each loss.
 	AnnotationAcceptLoss = "steading.dev/accept-loss"
-	// AnnotationAdoptFrom on a claim lets its composite take over what carries the UID it names. Operators only.
+	// AnnotationAdoptFrom on a claim lets its composite adopt the resources that carry the UID in the annotation. Only operators may set
+	// it.
 	AnnotationAdoptFrom = "steading.dev/adopt-from"
-	// AnnotationAbandon on a claim gives up a target that is gone for good. Its value is the composite's UID.
-	// Operators only.
+	// AnnotationAbandon on a claim abandons a target that is permanently gone. Its value is the composite's UID. Only operators may set it.
 	AnnotationAbandon = "steading.dev/abandon"
-	// AnnotationBreakGlass on a managed resource lets it be deleted while its composite lives. Operators only.
+	// AnnotationBreakGlass on a managed resource allows its deletion while its composite exists. Only operators may set it.
 	AnnotationBreakGlass = "steading.dev/break-glass"
 )
 
 // tenantNamespacePrefix is reserved as a tenant's name, so that no environment's namespace has it.
 const tenantNamespacePrefix = "tenant-"
 
-// TenantNamespace is where a tenant's claims live.
+// TenantNamespace returns the namespace of a tenant's claims.
 func TenantNamespace(tenant string) string { return tenantNamespacePrefix + tenant }
 
-// TenantOf is the tenant whose claims live in namespace, if any.
+// TenantOf returns the tenant whose claims are in the namespace, if any.
 func TenantOf(namespace string) (tenant string, ok bool) {
 	tenant, ok = strings.CutPrefix(namespace, tenantNamespacePrefix)
 	return tenant, ok && tenant != ""
 }
 
-// Home is a tenant's Home, and its Ledger.
+// Home returns the name of a tenant's Home and Ledger.
 func Home(tenant string) string { return tenant }
 
-// EnvironmentNamespace is where an environment runs. Since a tenant's name has no hyphen, it splits one way only.
+// EnvironmentNamespace returns the namespace in which an environment runs. A tenant's name has no hyphen, so the result splits
+// unambiguously.
 func EnvironmentNamespace(tenant, environment string) string { return tenant + "-" + environment }
 
 // Environment is the name of an environment's Placement, Boundary, Edge and of the Release of its runtime.
@@ -113,31 +115,31 @@ func TrustBundle(tenant string) string { return Release(tenant) + "-trust" }
 // RuntimeContainer is the runtime's container. No component has this name, so it also stands for the runtime among components.
 const RuntimeContainer = "devops"
 
-// CloneContainer is the init container that clones the repository. Its termination message says why a ref was not checked out.
+// CloneContainer is the init container that clones the repository. Its termination message explains why a ref was not checked out.
 const CloneContainer = "clone"
 
-// Component is the name of the Release of a component. The dot keeps it apart from all environments: acme-dev-db is an
-// environment, acme-dev.db the component db of acme-dev. Neither name has a dot of its own.
+// Component returns the name of a component's Release. The dot prevents collisions with environments: acme-dev-db is an environment, and
+// acme-dev.db is the component db of acme-dev. Neither environment nor component names contain a dot.
 func Component(tenant, environment, component string) string {
 	return ComponentIn(EnvironmentNamespace(tenant, environment), component)
 }
 
-// ComponentIn is the same by the environment's namespace.
+// ComponentIn is like [Component], but takes the environment's namespace.
 func ComponentIn(namespace, component string) string { return namespace + "." + component }
 
-// ComponentRelease is the Helm release of a component. No component is called as what is [OfRuntime].
+// ComponentRelease returns the name of a component's Helm release. No component may have a name for which [OfRuntime] is true.
 func ComponentRelease(tenant, component string) string { return tenant + "-" + component }
 
-// OfRuntime reports whether an object of an environment has a name that the objects of its runtime, or the route to it,
-// have: no component may have one of them.
+// OfRuntime reports whether an object's name is reserved for an environment's runtime or for the route to it. No component may use such a
+// name.
 func OfRuntime(tenant, object string) bool {
 	return object == Release(tenant) || strings.HasPrefix(object, Release(tenant)+"-") || object == ServiceOf(tenant, "mcp") || object == Route(tenant)
 }
 
-// OfSteading reports whether an object in the namespace of an environment has a name that is kept for Steading's own.
+// OfSteading reports whether the name of an object in an environment's namespace is reserved for Steading's own objects.
 func OfSteading(object string) bool { return strings.HasPrefix(object, "steading-") }
 
-// ComponentChart is the repository of a component's chart in one that the operator allows.
+// ComponentChart returns the repository of a component's chart below a prefix that the operator allows.
 func ComponentChart(prefix, chart string) string {
 	return strings.TrimSuffix(prefix, "/") + "/" + chart
 }
@@ -150,18 +152,18 @@ func ValuesReader(environment, component string) string {
 // ComponentValuesReader is the ClusterRole that a [ValuesReader] binds.
 const ComponentValuesReader = "steading:component-values-reader"
 
-// ServiceOf is the Service in an environment that an exposed service is reached by.
+// ServiceOf names the Kubernetes Service behind an exposed service of an environment.
 func ServiceOf(tenant, service string) string { return tenant + "-" + service }
 
 // RuntimeImage is a tenant's own runtime image, without tag.
 func RuntimeImage(prefix, tenant string) string { return prefix + "/" + Release(tenant) }
 
-// HostSuffix is what every host of an environment ends in.
+// HostSuffix returns the suffix of all hostnames of an environment.
 func HostSuffix(tenant, environment, zone string) string {
 	return "." + EnvironmentNamespace(tenant, environment) + "." + zone
 }
 
-// Host is where an exposed service of an environment is reached.
+// Host returns the hostname of an exposed service of an environment.
 func Host(service, tenant, environment, zone string) string {
 	return service + HostSuffix(tenant, environment, zone)
 }
@@ -180,17 +182,17 @@ func Route(tenant string) string { return tenant + "-edge" }
 // RouteOf is the HTTPRoute of one exposed service, where there is a Gateway instead of an ingress class.
 func RouteOf(tenant, service string) string { return Route(tenant) + "-" + service }
 
-// Domain is what an environment's certificate is for, by an asterisk in front of it.
+// Domain returns the domain that an environment's wildcard certificate covers, without the leading asterisk.
 func Domain(tenant, environment, zone string) string {
 	return EnvironmentNamespace(tenant, environment) + "." + zone
 }
 
-// EdgeRemainder is what is left of the Edge of the composite with this UID.
+// EdgeRemainder names the object that records the leftovers of the Edge of the composite with this UID.
 func EdgeRemainder(tenant, environment, uid string) string {
 	return Environment(tenant, environment) + "-" + uid
 }
 
-// ContextCredential holds the last good credential of a context, in steading-system.
+// ContextCredential names the Secret in steading-system that stores the last working credential of a context.
 func ContextCredential(tenant, context string) string {
 	return Context(tenant, context) + "-credential"
 }
@@ -212,14 +214,14 @@ func ExternalCredential(context string) string { return "context-" + context + "
 // ContextCredentialReader is the ClusterRole that a [ContextReader] binds.
 const ContextCredentialReader = "steading:context-credential-reader"
 
-// AgeIdentity is the Secret in steading-system whose key identity.txt holds the identities that age ciphertext is made to.
+// AgeIdentity is the Secret in steading-system whose key identity.txt contains the identities that decrypt age ciphertext.
 const AgeIdentity = "steading-age-identity"
 
-// About is the ConfigMap in [SystemNamespace] that tells every user the platform's version and its feed of releases.
+// About is the ConfigMap in [SystemNamespace] from which every user can read the platform's version and its release feed.
 const About = "steading-about"
 
-// AnnotationGuards followed by a context's tenant and name, is on each guard object of a target, once for every context that
-// counts on it.
+// AnnotationGuards is an annotation prefix that is followed by a context's tenant and name. Each guard object on a target cluster has one
+// such annotation for every context that depends on it.
 const AnnotationGuards = "contexts.steading.dev/"
 
 // Runner is the name of the Runner of a pool.
@@ -229,7 +231,8 @@ func Runner(tenant, pool string) string { return tenant + "-" + pool }
 // registration. The suffix is eight characters.
 func RunnerInstance(runner, suffix string) string { return runner + "-" + suffix }
 
-// RunnerCredentials is the Secret beside a runner's Job or VirtualMachine with what it registered as.
+// RunnerCredentials names the Secret, in the namespace of a runner's Job or VirtualMachine, that contains the runner's registration
+// credentials.
 func RunnerCredentials(instance string) string { return instance + "-credentials" }
 
 // RunnerCache names the Deployment, volume and Service of a Runner's cache. A Service's name has to begin with a letter.
@@ -241,15 +244,15 @@ func RunnerCacheCredentials(runner string) string { return RunnerCredentials(Run
 // RunnerDisk is the DataVolume of a runner's VirtualMachine that its template calls disk. Every runner has one of its own.
 func RunnerDisk(instance, disk string) string { return instance + "-" + disk }
 
-// What runners have in common in their job namespace.
+// Names of the objects and labels that the runners in a job namespace share.
 const (
 	// RunnerAccount is the ServiceAccount of runners' pods. No token of it is mounted.
 	RunnerAccount = "steading-runner"
-	// RunnerGuard names the ResourceQuota of a job namespace, and the NetworkPolicy that lets nobody in to runners.
+	// RunnerGuard names the ResourceQuota of a job namespace, and the NetworkPolicy that denies all ingress to runners.
 	RunnerGuard = "steading-runners"
-	// RunnerEgress is the NetworkPolicy that says what pods of a job namespace may reach.
+	// RunnerEgress is the NetworkPolicy that restricts the egress of a job namespace's pods.
 	RunnerEgress = "steading-runners-egress"
-	// RunnerSpawner is the RoleBinding in a job namespace by which the provider makes runners there.
+	// RunnerSpawner is the RoleBinding in a job namespace that lets the provider create runners there.
 	RunnerSpawner = "steading-runners"
 	// RunnerSpawnerRole is the ClusterRole that a [RunnerSpawner] binds.
 	RunnerSpawnerRole = "steading:runner-spawner"
@@ -261,42 +264,44 @@ const (
 	TokenReaderRole = "steading:runner-token-reader"
 	// LabelRunnersFor on a namespace lets the tenant that it names run its runners there. Operators only.
 	LabelRunnersFor = "steading.dev/runners-for"
-	// LabelRunner on what belongs to a runner in its job namespace has the name of its RunnerInstance.
+	// LabelRunner on a runner's objects in its job namespace contains the name of its RunnerInstance.
 	LabelRunner = "steading.dev/runner"
-	// LabelRunnerCache on what belongs to a pool's cache has the name of its Runner.
+	// LabelRunnerCache on the objects of a pool's cache contains the name of the pool's Runner.
 	LabelRunnerCache = "steading.dev/runner-cache"
-	// LabelPool on a RunnerInstance, and on what belongs to one in its job namespace, has the name of its Runner.
+	// LabelPool on a RunnerInstance, and on its objects in the job namespace, contains the name of its Runner.
 	LabelPool = "steading.dev/pool"
 	// LabelPrefix begins all labels of Steading's own.
 	LabelPrefix = "steading.dev/"
-	// AnnotationRegistration and AnnotationRegistrationUUID on the credential of a runner say what it registered as.
+	// AnnotationRegistration and AnnotationRegistrationUUID on a runner's credential identify the runner's registration.
 	AnnotationRegistration     = "steading.dev/registration"
 	AnnotationRegistrationUUID = "steading.dev/registration-uuid"
 )
 
 const (
-	// AnnotationCacheInputs on an object of a pool's cache has the digest of the settings that it was made from.
+	// AnnotationCacheInputs on an object of a pool's cache contains the digest of the settings that the object was created from.
 	AnnotationCacheInputs = "steading.dev/cache-inputs"
-	// AnnotationCounted on a RunnerInstance says that its pool has counted its verdict, and what it counts since: verdicts,
-	// failures in a row, when the next try is, in seconds since 1970, and the verdicts that there were at the last failure.
+	// AnnotationCounted on a RunnerInstance records that its pool has counted its result. The value contains the pool's counters from then
+	// on: the number of results, the consecutive failures, the time of the next attempt in Unix seconds, and the number of results at the
+	// last failure.
 	AnnotationCounted = "forgejo.steading.dev/counted"
-	// AnnotationMadeAt on a RunnerInstance says how many verdicts its pool had counted when it was made.
+	// AnnotationMadeAt on a RunnerInstance is the number of results that its pool had counted when the instance was created.
 	AnnotationMadeAt = "forgejo.steading.dev/made-at"
 )
 
 // TokenReader is the RoleBinding in a tenant's namespace by which the provider reads a pool's token there.
 func TokenReader(pool string) string { return "steading-runners-" + pool }
 
-// registrationMark begins what a registration with Forgejo is described by.
+// registrationMark is the prefix of the description of a registration with Forgejo.
 const registrationMark = "steading.dev/pool="
 
-// RegistrationMark is the description of a runner's registration with Forgejo: by it the pool knows its own. The UID is
+// RegistrationMark returns the description of a runner's registration with Forgejo, by which a pool identifies its own runners. The UID is
 // that of the pool's composite.
 func RegistrationMark(uid, instance string) string {
 	return registrationMark + uid + " instance=" + instance
 }
 
-// RegistrationOf is the UID and the instance that a registration's description names, false when it is not one of a pool's.
+// RegistrationOf returns the UID and the instance in a registration's description. It returns false if the registration does not belong to
+// a pool.
 func RegistrationOf(description string) (uid, instance string, ok bool) {
 	rest, ok := strings.CutPrefix(description, registrationMark)
 	if !ok {
@@ -306,10 +311,12 @@ func RegistrationOf(description string) (uid, instance string, ok bool) {
 	return uid, instance, ok && uid != "" && instance != "" && !strings.Contains(instance, " ")
 }
 
-// RegistrationName is the name of a runner's registration with Gitea, which has no descriptions. It holds the whole mark.
+// RegistrationName returns the name of a runner's registration with Gitea. Gitea has no descriptions, so the name contains both the UID and
+// the instance.
 func RegistrationName(uid, instance string) string { return instance + " " + registrationMark + uid }
 
-// RegistrationNamed is the UID and the instance in a registration's name, false when it is not one of a pool's.
+// RegistrationNamed returns the UID and the instance in a registration's name. It returns false if the registration does not belong to a
+// pool.
 func RegistrationNamed(name string) (uid, instance string, ok bool) {
 	instance, uid, ok = strings.Cut(name, " "+registrationMark)
 	return uid, instance, ok && uid != "" && instance != "" && !strings.Contains(instance, " ")

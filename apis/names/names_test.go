@@ -5,8 +5,8 @@ import (
 	"testing"
 )
 
-// TestComponentsAndEnvironmentsShareNoName: the Releases of components live beside those of runtimes. Hyphens occur in the
-// names of both, so that they cannot keep them apart.
+// TestComponentsAndEnvironmentsShareNoName checks for collisions, because the Releases of components and of runtimes share a namespace.
+// Both kinds of names may contain hyphens, so a hyphen cannot separate them.
 func TestComponentsAndEnvironmentsShareNoName(t *testing.T) {
 	parts := []string{"a", "b", "a-b", "b-a", "a-b-a", "db", "dev", "dev-db", "db-dev"}
 	owner := map[string]string{}
@@ -26,7 +26,7 @@ func TestComponentsAndEnvironmentsShareNoName(t *testing.T) {
 	}
 }
 
-// TestLongestNamesFit: what the schemas and policies let be is let be by Kubernetes and Helm.
+// TestLongestNamesFit checks that Kubernetes and Helm accept the longest names that the schemas and policies allow.
 func TestLongestNamesFit(t *testing.T) {
 	tenant, environment, component := strings.Repeat("t", 20), strings.Repeat("e", 42), strings.Repeat("c", 30)
 	for what, tc := range map[string]struct {

@@ -16,7 +16,7 @@ const (
 	TenantMemberRole = "steading:tenant-member"
 	// TenantViewerRole is the ClusterRole that lets members and viewers read.
 	TenantViewerRole = "steading:tenant-viewer"
-	// Memberships is a resource that exists only in RBAC. Admission policies know members and viewers by the right to use it.
+	// Memberships is a resource that exists only in RBAC. Admission policies identify members and viewers by their permission to use it.
 	Memberships = "memberships"
 )
 
@@ -28,8 +28,8 @@ const (
 	AnnotationOverdrawn = "steading.dev/overdrawn"
 )
 
-// TeamPrefix begins the names of the Secrets and ConfigMaps that every member's claim may name. No environment has two hyphens in a
-// row, so no [ComposeSecret] begins with this or a [PersonalPrefix] by accident.
+// TeamPrefix is the name prefix of the Secrets and ConfigMaps that every member's claim may reference. No environment name contains two
+// consecutive hyphens, so no [ComposeSecret] accidentally begins with this prefix or a [PersonalPrefix].
 const TeamPrefix = "team--"
 
 const personalPrefix = "user--"
@@ -41,14 +41,15 @@ func IsPersonal(name string) bool {
 
 var escapedInPrefix = regexp.MustCompile(`[^a-z0-9]`)
 
-// PersonalPrefix begins the names of a member's Secrets and ConfigMaps. No user's prefix begins with another's. The admission
-// policies derive it too, and CEL has no hash function, so it escapes as URLs do, with a hyphen for the percent sign.
+// PersonalPrefix returns the name prefix of a member's Secrets and ConfigMaps. No user's prefix begins with another user's. The admission
+// policies also derive the prefix, and CEL has no hash function, so special characters are escaped as in URLs, with a hyphen instead of the
+// percent sign.
 func PersonalPrefix(user string) string {
 	return personalPrefix + escapedInPrefix.ReplaceAllStringFunc(user, func(c string) string { return "-" + hex.EncodeToString([]byte(c)) }) + "."
 }
 
-// NotOnePerson matches the user names that a role's session gets from the clients of AWS. Everybody who assumes the role has the
-// first, and the others change with each session. The admission policies repeat the expression.
+// NotOnePerson matches the user names that AWS clients give to the session of an assumed role. The first name is shared by all users who
+// assume the role, and the others change with each session. The admission policies repeat this expression.
 const NotOnePerson = `(^|[/:])(EKSGetTokenAuth|(botocore-session|aws-go-sdk|aws-sdk-js)-[0-9]+|[{][{]SessionName(Raw)?[}][}])$|:assumed-role/.+/[0-9]{13,}$`
 
 // PersonalEnvironment is the default name of a member's environment for a project.

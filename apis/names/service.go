@@ -1,6 +1,6 @@
 package names
 
-// Labels of what spec.services is made of.
+// Labels of the objects that implement spec.services.
 const (
 	// LabelService names the service, on its Deployment, its pods and its Services.
 	LabelService = "steading.dev/service"
@@ -8,12 +8,12 @@ const (
 	LabelVolume = "steading.dev/volume"
 )
 
-// ServiceContainer runs a service's command, and has the agent. For a service with once it is an init container.
+// ServiceContainer runs a service's command and the agent. For a service with once set, it is an init container.
 const ServiceContainer = "service"
 
-// Further parts of the pods of an environment with services.
+// Other containers, volumes and annotations of the pods of an environment with services.
 const (
-	// LinkContainer keeps a pod's aliases and local ports.
+	// LinkContainer maintains a pod's host aliases and local ports.
 	LinkContainer = "link"
 	// HostsVolume holds a pod's /etc/hosts.
 	HostsVolume = "hosts"
@@ -21,11 +21,11 @@ const (
 	RuntimeWaitContainer = "services"
 	// AnnotationNeeds on a service's Deployment lists the Deployments that have to run for it to start, separated by spaces.
 	AnnotationNeeds = "steading.dev/needs"
-	// AnnotationMemory on a service's pod is its memory limit, for those who see no pod's spec.
+	// AnnotationMemory on a service's pod is its memory limit, for readers that do not have the pod's spec.
 	AnnotationMemory = "steading.dev/memory"
 )
 
-// The pod that receives the files of a synced volume is deployed as a service is, under a name that no service can have.
+// The pod that receives the files of a synced volume is deployed like a service, under a name that no service can have.
 const (
 	SyncService   = "steading-sync"
 	SyncContainer = "sync"
@@ -39,15 +39,17 @@ const (
 	AnnotationEntrypoints = "steading.dev/entrypoints"
 	// AnnotationComposeSources on an Environment records, as JSON, from which compose files kubectl steading up has read each service.
 	AnnotationComposeSources = "steading.dev/compose-sources"
-	// AnnotationLeaders on a Deployment lists the containers whose new pod calls for a new pod of this one, separated by spaces.
+	// AnnotationLeaders on a Deployment lists the containers, separated by spaces, whose pod replacement also replaces this Deployment's
+	// pod.
 	AnnotationLeaders = "steading.dev/leaders"
-	// AnnotationRenewal on a Deployment is the UID of the last such pod that no deployment had brought.
+	// AnnotationRenewal on a Deployment is the UID of the last pod of one of its [AnnotationLeaders] that was not created by a deployment.
 	AnnotationRenewal = "steading.dev/renewal"
-	// AnnotationHeld on a pod repeats the Environment's [AnnotationHoldOf] its container.
+	// AnnotationHeld on a pod is a copy of the Environment's [AnnotationHoldOf] annotation for the pod's container.
 	AnnotationHeld = "steading.dev/held"
-	// AnnotationPreparation of a pod identifies what its init containers do in a full start. Pods of charts before 0.4.0 lack it.
+	// AnnotationPreparation on a pod identifies the work that its init containers do in a full start. Pods of charts before 0.4.0 do not
+	// have it.
 	AnnotationPreparation = "steading.dev/preparation"
-	// AnnotationImageFacts of a Deployment holds what is known of its image, as JSON.
+	// AnnotationImageFacts on a Deployment contains the known properties of its image, as JSON.
 	AnnotationImageFacts = "steading.dev/image-facts"
 )
 
@@ -60,7 +62,7 @@ func AnnotationHoldOf(service string) string { return "steading.dev/hold." + ser
 // AnnotationStopOf on an Environment is "true" to keep a service stopped while the others run.
 func AnnotationStopOf(service string) string { return "steading.dev/stop." + service }
 
-// ServiceStore is what a backup calls a service's store, among those of the runtime.
+// ServiceStore returns the name that a service's store has in a backup, where it is listed among the runtime's stores.
 func ServiceStore(service, store string) string {
 	if store == service {
 		return service
@@ -80,17 +82,17 @@ func RuntimeVariables(tenant string) string { return Release(tenant) + "-variabl
 // GitCredential is the Secret with the credential of the runtime's repository.
 func GitCredential(tenant string) string { return Release(tenant) + "-git" }
 
-// ServiceHost resolves to the pod of a service, or of the runtime, from the moment that it has an address.
+// ServiceHost returns a hostname that resolves to the pod of a service, or of the runtime, as soon as the pod has an IP address.
 func ServiceHost(service string) string { return service }
 
-// HealthyHost resolves only while the newest pod of a service, or of the runtime, is ready.
+// HealthyHost returns a hostname that resolves only while the newest pod of a service, or of the runtime, is ready.
 func HealthyHost(service string) string { return RuntimeContainer + "-healthy-" + service }
 
-// StartedHost resolves only to the newest pod of a service, from the moment that it has an address.
+// StartedHost returns a hostname that resolves only to the newest pod of a service, as soon as that pod has an IP address.
 func StartedHost(service string) string { return RuntimeContainer + "-started-" + service }
 
 // VolumeClaim is the volume claim of an entry of spec.volumes.
 func VolumeClaim(tenant, volume string) string { return Release(tenant) + "-" + PodVolume(volume) }
 
-// PodVolume is what pods and backups call that volume.
+// PodVolume returns the name that an entry of spec.volumes has in pods and backups.
 func PodVolume(volume string) string { return "volume-" + volume }

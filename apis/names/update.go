@@ -2,7 +2,7 @@ package names
 
 import "time"
 
-// AnnotationUpdate on an Environment has the registries asked, and the available updates made, once for each new value.
+// AnnotationUpdate on an Environment triggers one check of the registries for each new value, and applies the available updates.
 const AnnotationUpdate = "steading.dev/update"
 
 // UpdateExport is the TenantExport that precedes an update of an environment.

@@ -1,5 +1,5 @@
-// Package podstate says what a pod's status means. The providers and the plugin share it, so they agree on whether a pod has failed.
-// It needs no pod's spec, which caches drop, and no clock: how long a state may last is up to the caller.
+// Package podstate classifies a pod's status. The providers and the plugin share it, so that they agree on whether a pod has failed. It
+// uses neither the pod's spec, which caches drop, nor a clock. The caller decides how long a state may last.
 package podstate
 
 import (
@@ -9,16 +9,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// A State is how far a pod is.
+// A State is the classification of a pod's status.
 type State string
 
 // States of a pod.
 const (
 	// Terminating is a pod that is being deleted.
 	Terminating State = "Terminating"
-	// Ended is a pod that has succeeded, failed for good or been evicted. Its controller replaces it, or reports the failure.
+	// Ended is a pod that has succeeded, failed permanently or been evicted. Its controller replaces it, or reports the failure.
 	Ended State = "Ended"
-	// Unscheduled is a pod that no node has taken.
+	// Unscheduled is a pod that has not been scheduled to a node.
 	Unscheduled State = "Unscheduled"
 	// Starting is a pod that is not ready, and has no sign of trouble.
 	Starting State = "Starting"
@@ -40,16 +40,16 @@ const (
 	Ready State = "Ready"
 )
 
-// A Verdict is a pod's state with its cause.
+// A Verdict is a pod's state together with its cause.
 type Verdict struct {
 	State State
 	// Container is the cause of the state. In a pod that is starting or ready, it is the one with the most restarts, if any.
 	Container corev1.ContainerStatus
-	// Reason and Detail are Kubernetes' words for the state. They may be empty.
+	// Reason and Detail are the reason and the message that Kubernetes reports for the state. They may be empty.
 	Reason, Detail string
 }
 
-// Failing reports whether the pod is unlikely to get ready unless somebody changes something.
+// Failing reports whether the pod is unlikely to become ready without intervention.
 func (v Verdict) Failing() bool { return v.State == NotPulled || v.State == Crashing }
 
 // Exhausted reports whether the pod's command has failed and is not retried. The pod may be ready all the same, since its container idles.
@@ -70,7 +70,7 @@ func Judge(pod *corev1.Pod) Verdict {
 	}
 }
 
-// JudgeContainers is [Judge] by the containers alone. It tells why a pod has ended.
+// JudgeContainers is like [Judge], but considers only the container statuses. It can explain why a pod has terminated.
 func JudgeContainers(pod *corev1.Pod) Verdict {
 	containers := slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
 	for _, r := range rules {

@@ -9,14 +9,15 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// Message says what is wrong with the container of a pod that is failing, retrying or unprepared. It leaves out restart counts and
-// delays, so it stays the same while the kubelet tries again.
+// Message describes the problem with the container of a pod that is failing, retrying or unprepared. It omits restart counts and delays, so
+// that it stays the same while the kubelet retries.
 func (v Verdict) Message() string {
 	subject := "container " + v.Container.Name
 	return v.explain(subject, subject+": ")
 }
 
-// Problem is [Verdict.Message] for a line that names the service. It leaves out the name of a container that people know as their service.
+// Problem is like [Verdict.Message], for a line that already names the service. It omits the name of a container that users regard as the
+// service itself.
 func (v Verdict) Problem() string {
 	if v.Container.Name == names.ServiceContainer || v.Container.Name == prepareContainer {
 		return v.explain("it", "")
@@ -24,7 +25,7 @@ func (v Verdict) Problem() string {
 	return v.Message()
 }
 
-// explain begins a sentence with subject, and any other text with label.
+// explain describes the container's problem. It prefixes a full sentence with subject, and any other text with label.
 func (v Verdict) explain(subject, label string) string {
 	c := v.Container
 	switch last := c.LastTerminationState.Terminated; {
@@ -50,7 +51,8 @@ func joined(what, why string) string {
 // pullSteps matches the prefixes that the kubelet and containerd wrap around a pull error, which repeat the image's name.
 var pullSteps = regexp.MustCompile(`rpc error: code = \w+ desc = |[Ff]ailed to (pull and unpack image|pull image|resolve reference|resolve image) "[^"]*": `)
 
-// pullCause is the same for ErrImagePull and ImagePullBackOff, between which the kubelet alternates. It may be empty.
+// pullCause extracts the cause of a failed pull, which may be empty. The result is the same for ErrImagePull and ImagePullBackOff, between
+// which the kubelet alternates.
 func pullCause(message, image string) string {
 	if _, cause, ok := strings.Cut(message, ": ErrImagePull: "); ok {
 		message = cause

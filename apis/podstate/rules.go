@@ -11,13 +11,13 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// AnnotationReport of a pod without init containers holds what those of an earlier pod have reported.
+// AnnotationReport on a pod without init containers contains the report of an earlier pod's init containers.
 const AnnotationReport = "steading.dev/report"
 
 // IsQuick reports whether a pod was started without its init containers.
 func IsQuick(pod *corev1.Pod) bool { return pod.Annotations[AnnotationReport] != "" }
 
-// The agent's words in a pod's status. Released agents stay in running pods, so the words never change.
+// Strings with which the agent appears in a pod's status. Released agents remain in running pods, so these strings must never change.
 const (
 	prepareContainer  = "prepare"
 	finishedMessage   = "finished"
@@ -62,7 +62,7 @@ func cannotStart(c corev1.ContainerStatus) bool {
 	return slices.Contains(cannotRun, waitsFor(c)) && !strings.Contains(c.State.Waiting.Message, "cache: timed out waiting")
 }
 
-// endedWith reports whether this run of a container, or the one before, has ended in a certain way.
+// endedWith reports whether the current or the previous termination of a container matches the predicate.
 func endedWith(c corev1.ContainerStatus, is func(*corev1.ContainerStateTerminated) bool) bool {
 	now, before := c.State.Terminated, c.LastTerminationState.Terminated
 	return now != nil && is(now) || before != nil && is(before)
@@ -84,7 +84,7 @@ func isUnprepared(pod *corev1.Pod, c corev1.ContainerStatus) bool {
 		})
 }
 
-// hasFinished stays true while the container starts once more, and rests.
+// hasFinished reports whether the container's command has completed. It stays true while the container restarts once more and idles.
 func hasFinished(_ *corev1.Pod, c corev1.ContainerStatus) bool {
 	return endedWith(c, func(t *corev1.ContainerStateTerminated) bool { return t.ExitCode == 0 && t.Message == finishedMessage })
 }

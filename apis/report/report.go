@@ -1,5 +1,5 @@
-// Package report is the format of the report that a platform may send. provider-runtime posts it, and the plugin shows it beforehand.
-// docs/reference/report.openapi.yaml describes it for receivers.
+// Package report defines the format of the optional report that a platform sends. provider-runtime posts the report, and the plugin
+// previews it. docs/reference/report.openapi.yaml describes it for receivers.
 package report
 
 import (
@@ -28,7 +28,7 @@ const (
 // version of the format.
 const version = 1
 
-// A Report is the body of the request. It has no name that a tenant or a person chose.
+// A Report is the body of the request. It contains no name that a tenant or a user chose.
 type Report struct {
 	Version   int               `json:"version"`
 	Sequence  int64             `json:"sequence"`
@@ -38,13 +38,13 @@ type Report struct {
 	PublicKey ed25519.PublicKey `json:"publicKey"`
 }
 
-// Cluster is the platform's own.
+// Cluster identifies the platform's own cluster.
 type Cluster struct {
 	// ID is the UID of the namespace kube-system.
 	ID types.UID `json:"id"`
 }
 
-// A Tenant is known by its UID alone.
+// A Tenant describes one tenant, which is identified only by its UID.
 type Tenant struct {
 	UID types.UID `json:"uid"`
 	// Users counts the owners. It is nil if a group is among them, because its members are unknown.
@@ -60,7 +60,7 @@ type App struct {
 	Environments int    `json:"environments"`
 }
 
-// An Inventory is what a report is made from.
+// An Inventory is the input from which a report is generated.
 type Inventory struct {
 	ClusterID  types.UID
 	Config     v1alpha1.ProviderConfigSpec
@@ -113,7 +113,7 @@ func apps(config v1alpha1.ProviderConfigSpec, grants []*v1alpha1.Grant) []App {
 			has[appOf(*g.Chart)] = true
 		}
 		for _, c := range g.Components {
-			// A tenant's own chart has a name that the tenant chose.
+			// Skip a tenant's own charts, because the tenant chose their names.
 			if slices.ContainsFunc(config.Components, func(r v1alpha1.ComponentRepository) bool {
 				return names.ComponentChart(r.Prefix, c.ChartName) == c.Chart.Repository
 			}) {

@@ -1,8 +1,8 @@
-// Package seal makes and opens the ciphertext of a context's credential: age, armored, to the platform's recipient.
+// Package seal encrypts and decrypts a context's credential, as armored age ciphertext for the platform's recipient.
 //
-// The plaintext names the tenant, the context, the server and the CA that it is for. So a claim with ciphertext may be
-// committed to git: copied into another tenant's claim, or beside another server's address, it is refused. For a machine the
-// endpoint and host keys take the place of server and CA.
+// The plaintext names the tenant, the context, the server and the CA that the credential is for. A claim with ciphertext can therefore be
+// committed to git: the ciphertext is rejected if it is copied into another tenant's claim, or used with another server URL. For a machine,
+// the endpoint and the host keys replace the server and the CA.
 package seal
 
 import (
@@ -22,36 +22,36 @@ import (
 	"filippo.io/age/armor"
 )
 
-// longest plaintext, in bytes.
+// longest is the maximum size of the plaintext, in bytes.
 const longest = 64 << 10
 
-// A Binding says what a credential is for.
+// A Binding identifies the target that a credential may be used for.
 type Binding struct {
 	// Tenant by name.
 	Tenant string `json:"tenant"`
 	// Context by name.
 	Context string `json:"context"`
-	// Server is the API server's address or the machine's endpoint, as in the claim.
+	// Server is the API server's URL or the machine's endpoint, as in the claim.
 	Server string `json:"server"`
 	// CASHA256 is the hash of the CA bundle: see [CASHA256].
 	CASHA256 string `json:"caSHA256,omitempty"`
-	// HostKeysSHA256 takes its place for a machine: see [ForMachine].
+	// HostKeysSHA256 replaces CASHA256 for a machine. See [ForMachine].
 	HostKeysSHA256 string `json:"hostKeysSHA256,omitempty"`
 }
 
-// Plaintext is what is sealed: a binding, and a token or a client certificate with its key, PEM.
+// Plaintext is the data that is encrypted: a binding, and either a token or a PEM client certificate with its key.
 type Plaintext struct {
 	Binding
 	Token string `json:"token,omitempty"`
 	Cert  string `json:"cert,omitempty"`
 	Key   string `json:"key,omitempty"`
-	// CA of a docker daemon, beside Cert and Key.
+	// CA of a docker daemon, used together with Cert and Key.
 	CA string `json:"ca,omitempty"`
-	// SSHKey is the private key for a machine with systemd, in place of all others.
+	// SSHKey is the private key for a machine with systemd. It replaces all other credential fields.
 	SSHKey string `json:"sshKey,omitempty"`
 }
 
-// Data is the credential under the keys that a Secret would have.
+// Data returns the credential under the keys that a Secret would have.
 func (p Plaintext) Data() map[string][]byte {
 	data := map[string][]byte{}
 	for key, value := range map[string]string{"token": p.Token, "tls.crt": p.Cert, "tls.key": p.Key, "ca.crt": p.CA, "ssh-privatekey": p.SSHKey} {
@@ -62,7 +62,7 @@ func (p Plaintext) Data() map[string][]byte {
 	return data
 }
 
-// ForMachine is the binding of a machine's credential. The order of its host keys does not matter. A docker host has none.
+// ForMachine returns the binding of a machine's credential. The order of the host keys does not matter. A docker host has no host keys.
 func ForMachine(tenant, context, endpoint string, hostKeys []string) Binding {
 	keys := make([]string, len(hostKeys))
 	for i, k := range hostKeys {
@@ -89,7 +89,7 @@ func CASHA256(bundle []byte) (string, error) {
 	return hex.EncodeToString(h.Sum(nil)), nil
 }
 
-// NormalServer is a server's address as it is compared. An https address is in lower case, without a final slash or port 443.
+// NormalServer normalizes a server's URL for comparison. An https URL is converted to lower case, without a trailing slash or port 443.
 func NormalServer(server string) string {
 	server = strings.TrimSuffix(server, "/")
 	if lower := strings.ToLower(server); strings.HasPrefix(lower, "https://") {
@@ -98,7 +98,7 @@ func NormalServer(server string) string {
 	return server
 }
 
-// Seal writes armored ciphertext to the recipients.
+// Seal encrypts the plaintext to the recipients, and writes the armored ciphertext to dst.
 func Seal(dst io.Writer, p Plaintext, to ...age.Recipient) error {
 	if err := p.complete(); err != nil {
 		return err
@@ -122,8 +122,8 @@ func Seal(dst io.Writer, p Plaintext, to ...age.Recipient) error {
 	return nil
 }
 
-// Open decrypts armored ciphertext and holds it against what it is used for. Errors name what does not match, and never a
-// value out of the ciphertext.
+// Open decrypts armored ciphertext and verifies that its binding matches want. Errors name the field that does not match, and never include
+// a decrypted value.
 func Open(ciphertext string, want Binding, with ...age.Identity) (Plaintext, error) {
 	r, err := age.Decrypt(armor.NewReader(strings.NewReader(strings.TrimSpace(ciphertext)+"\n")), with...)
 	if err != nil {
@@ -146,7 +146,7 @@ func parse(b []byte, want Binding) (Plaintext, error) {
 	d := json.NewDecoder(bytes.NewReader(b))
 	d.DisallowUnknownFields()
 	var p Plaintext
-	// The decoder's errors quote what they are about.
+	// Do not return the decoder's errors, because they quote the plaintext.
 	if err := d.Decode(&p); err != nil || d.More() {
 		return Plaintext{}, errors.New("what is in it is not a JSON object of tenant, context, server, caSHA256 and token, or cert and key")
 	}
@@ -170,7 +170,7 @@ func parse(b []byte, want Binding) (Plaintext, error) {
 	return p, nil
 }
 
-// complete reports what is missing, by field.
+// complete returns an error that names the first missing field, if any.
 func (p Plaintext) complete() error {
 	for _, f := range []struct{ name, value string }{
 		{"tenant", p.Tenant}, {"context", p.Context}, {"server", p.Server}, {"caSHA256", cmp.Or(p.CASHA256, p.HostKeysSHA256)},

@@ -26,7 +26,7 @@ func binding() seal.Binding {
 	return seal.Binding{Tenant: "acme", Context: "edge", Server: "https://203.0.113.7:6443", CASHA256: strings.Repeat("ab", 32)}
 }
 
-// flipped is armored ciphertext with one character of its last line but one changed.
+// flipped returns armored ciphertext with one character of its second-to-last line changed.
 func flipped(s string) string {
 	b := []byte(s)
 	i := strings.LastIndex(strings.TrimSpace(s), "\n") - 20
@@ -97,7 +97,7 @@ func TestOpen(t *testing.T) {
 	}
 }
 
-// TestOpenWhatOthersSealed: plaintext that this package would not make.
+// TestOpenWhatOthersSealed tests plaintext that this package would not produce.
 func TestOpenWhatOthersSealed(t *testing.T) {
 	id := identity(t)
 	cases := map[string]struct{ plaintext, want string }{

@@ -1,8 +1,8 @@
-// Package usage does the arithmetic of what was used, without I/O. provider-runtime counts events and samples into UsageDays with a
-// [History], and the plugin adds them up with [Sum].
+// Package usage calculates resource usage, without I/O. provider-runtime aggregates events and samples into UsageDays with a [History], and
+// the plugin adds them up with [Sum].
 //
-// A day keeps the second of each change rather than one total. So a period may begin at midnight of any time zone, also after its
-// events were pruned.
+// A UsageDay stores the second of each change rather than one total. A period can therefore begin at midnight in any time zone, even after
+// its events were pruned.
 package usage
 
 import (
@@ -21,10 +21,10 @@ const (
 	quarter = int64(SampleInterval / time.Second)
 )
 
-// Since is the label selector of the UsageDays that tell about a time and all after it.
+// Since returns the label selector of the UsageDays that cover a time and everything after it.
 func Since(t time.Time) string { return names.LabelNextDay + ">" + names.Day(t) }
 
-// Between is the label selector of the UsageDays that tell about a period.
+// Between returns the label selector of the UsageDays that cover a period.
 func Between(from, to time.Time) string {
 	return Since(from) + "," + names.LabelDay + "<" + names.Day(to.Add(24*time.Hour))
 }

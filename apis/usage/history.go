@@ -14,20 +14,20 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A History is what the tenants of one name have held and used, from some day on. Counting something twice changes nothing, and what
-// the days have stays when its event is gone.
+// A History contains the reservations and the usage of all tenants that had one name, starting from some day. Counting is idempotent, and
+// recorded usage remains after its event is deleted.
 type History struct {
 	name    string
 	tenants map[types.UID]*tenant
-	// policy stands in for events that have none.
+	// policy is the default for events that have no policy.
 	policy steading.StoppedPolicy
 }
 
-// A tenant is one of those that had the name.
+// A tenant is one of the Tenants that have had the history's name.
 type tenant struct {
 	uid     types.UID
 	created *metav1.Time
-	// first is the start of the first day that was read. Zero: nothing came before the history.
+	// first is the start of the first day that was read. It is zero if the history includes the tenant's beginning.
 	first int64
 	// days that have an object, by their start.
 	days         map[int64]bool
@@ -36,7 +36,8 @@ type tenant struct {
 	pools map[int64]poolDays
 }
 
-// NewHistory begins with the days that [Since] selects for a time. Current is the Tenant that has the name now, or nil.
+// NewHistory returns a history that is initialized with the days that [Since] selects for a time. current is the Tenant that has the name
+// now, or nil.
 func NewHistory(name string, current *steading.Tenant, since time.Time, days []v1alpha1.UsageDay) *History {
 	h := &History{name: name, tenants: map[types.UID]*tenant{}}
 	if current != nil {
@@ -45,7 +46,7 @@ func NewHistory(name string, current *steading.Tenant, since time.Time, days []v
 	for _, d := range inOrder(days) {
 		t, start := h.tenant(d.TenantUID), d.Start.Unix()
 		t.created = cmp.Or(t.created, d.TenantCreated)
-		// If the first day is later than since, it is the tenant's first of all.
+		// If the first day is later than since, the tenant has no earlier day.
 		if len(t.days) == 0 && start <= since.Unix() {
 			t.first = start
 		}
@@ -63,7 +64,7 @@ func NewHistory(name string, current *steading.Tenant, since time.Time, days []v
 	return h
 }
 
-// PolicyOf returns what a tenant's stopped environments hold.
+// PolicyOf returns a tenant's policy for the resources of stopped environments.
 func PolicyOf(t *steading.Tenant) steading.StoppedPolicy {
 	if t.Spec.Environments == nil {
 		return steading.StoppedKeep
@@ -98,7 +99,7 @@ func (t *tenant) timeline(uid types.UID, name, context string) *timeline {
 	return l
 }
 
-// Count adds events, in any order. It skips those from before the first day, which that day begins with.
+// Count adds events, in any order. It skips events from before the first day, because that day's initial state already includes them.
 func (h *History) Count(events []v1alpha1.UsageEvent) {
 	byEnvironment := map[*timeline][]*v1alpha1.UsageEventSpec{}
 	for i := range events {
@@ -113,7 +114,7 @@ func (h *History) Count(events []v1alpha1.UsageEvent) {
 	}
 }
 
-// ownerOf returns the tenant that an event names, or else the one of its time.
+// ownerOf returns the tenant whose UID is in the event, or else the tenant that existed at the time of the event.
 func (h *History) ownerOf(e *v1alpha1.UsageEventSpec) *tenant {
 	if e.TenantUID != "" {
 		return h.tenant(e.TenantUID)
@@ -135,7 +136,7 @@ func (h *History) tenantAt(at metav1.Time) *tenant {
 	return last
 }
 
-// Sample adds a sample's figures of the environments that ran at its time.
+// Sample adds a sample's measurements for the environments that were running at its time.
 func (h *History) Sample(s v1alpha1.UsageSampleSpec) {
 	at := s.Time.Truncate(SampleInterval).Unix()
 	for _, t := range h.tenants {
@@ -147,7 +148,7 @@ func (h *History) Sample(s v1alpha1.UsageSampleSpec) {
 	}
 }
 
-// End ends the environments that are gone without an event, as after the recovery of a platform.
+// End closes the reservations of environments that disappeared without an event, as after the recovery of a platform.
 func (h *History) End(now time.Time, exists func(composite types.UID) bool) {
 	for _, t := range h.tenants {
 		for uid, l := range t.environments {

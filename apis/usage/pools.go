@@ -20,7 +20,8 @@ type Pool struct {
 // poolDays are the pools of one day, by UID.
 type poolDays map[types.UID]*v1alpha1.PoolDay
 
-// CountRunners adds the samples of runners. It needs all samples that exist, because the days forget the names of the others.
+// CountRunners adds the samples of runners. It must be given all existing samples, because the days drop the names of runners whose sample
+// is not given.
 func (h *History) CountRunners(samples []v1alpha1.UsageSample) {
 	exists := map[string]bool{}
 	for i := range samples {

@@ -15,22 +15,22 @@ import (
 // Gi is the unit of memory and storage in sums, in bytes.
 const Gi = 1 << 30
 
-// Tenant is what one tenant held in a period. A later tenant of the same name is another.
+// Tenant is the usage of one tenant in a period. A later tenant of the same name is counted separately.
 type Tenant struct {
 	Name string    `json:"name"`
 	UID  types.UID `json:"uid,omitempty"`
 	Hours
 	Environments []*Environment `json:"environments"`
-	// Pools are no part of Hours.
+	// Pools are not included in Hours.
 	Pools []*Pool `json:"pools,omitempty"`
 }
 
-// Environment is what one environment held and used in a period.
+// Environment is the reservations and the usage of one environment in a period.
 type Environment struct {
 	Name    string    `json:"name"`
 	UID     types.UID `json:"uid"`
 	Context string    `json:"context"`
-	// Person is whose it was at its last event, as far as the period's days know.
+	// Person is the user to whom the environment belonged at its last event, according to the period's days.
 	Person string `json:"person,omitempty"`
 	// Created and Deleted are set if that happened in the period.
 	Created time.Time `json:"created,omitzero"`
@@ -57,7 +57,7 @@ type Hours struct {
 	Extended map[string]float64 `json:"extendedHours,omitempty"`
 }
 
-// Used is what the samples say, in cores and Gi. Time without a sample does not lower it.
+// Used is the sampled usage, in cores and Gi. Time without a sample does not lower it.
 type Used struct {
 	Samples    int64   `json:"samples"`
 	MeanCPU    float64 `json:"meanCpu"`
@@ -66,7 +66,8 @@ type Used struct {
 	PeakMemory float64 `json:"peakMemoryGi"`
 }
 
-// Sum adds up the days for a period that ends just before to. What was last held counts until then, so to must not be in the future.
+// Sum adds up the days for the period from from up to, but not including, to. The last reservations are counted until to, which therefore
+// must not be in the future.
 func Sum(days []v1alpha1.UsageDay, from, to time.Time) []*Tenant {
 	tenants := []*Tenant{}
 	for specs := inOrder(days); len(specs) > 0; {
@@ -82,7 +83,7 @@ func Sum(days []v1alpha1.UsageDay, from, to time.Time) []*Tenant {
 	return tenants
 }
 
-// A span of Unix seconds, without its end.
+// A span is a half-open interval of Unix seconds.
 type span struct{ from, to int64 }
 
 func (s span) within(o span) span { return span{max(s.from, o.from), min(s.to, o.to)} }
@@ -128,8 +129,8 @@ func byNameAndAge(a, b *tally) int {
 	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.since, b.since), a.Created.Compare(b.Created), cmp.Compare(a.UID, b.UID))
 }
 
-// A tally is an environment while it is summed. Until finish, its Hours are in seconds, millicores and bytes. These are whole numbers,
-// which add up without rounding.
+// A tally accumulates the usage of an environment. Until finish is called, its Hours are in seconds, millicores and bytes. These are whole
+// numbers, which add up without rounding.
 type tally struct {
 	Environment
 	since       int64

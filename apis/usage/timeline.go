@@ -11,13 +11,14 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A timeline is what one environment has held and used. Times are Unix seconds, and a nil reservation means that it does not exist.
+// A timeline contains the reservations and the usage of one environment. Times are Unix seconds, and a nil reservation means that the
+// environment does not exist.
 type timeline struct {
 	uid           types.UID
 	name, context string
-	// person is whose it was at its last event.
+	// person is the user to whom the environment belonged at its last event.
 	person string
-	// before is what it held when the first day began.
+	// before is the reservation at the start of the first day.
 	before *v1alpha1.Reservation
 	// changes are in order, at most one a second.
 	changes []change
@@ -64,7 +65,7 @@ func (l *timeline) set(at int64, holds *v1alpha1.Reservation) {
 	}
 }
 
-// heldUntil returns what the environment held in the second before a time.
+// heldUntil returns the environment's reservation in the second before a time.
 func (l *timeline) heldUntil(at int64) *v1alpha1.Reservation {
 	if i, _ := l.find(at); i > 0 {
 		return l.changes[i-1].holds
@@ -83,13 +84,13 @@ func (l *timeline) count(events []*v1alpha1.UsageEventSpec, policy steading.Stop
 		for n < len(events) && events[n].Time.Unix() == at {
 			n++
 		}
-		// A stop that is counted keeps its policy, although the tenant's may have changed since.
+		// A stop that was already counted keeps its policy, even if the tenant's policy has changed since.
 		l.set(at, after(l.heldUntil(at), events[:n], cmp.Or(policyShown(l.heldUntil(at+1)), policy)))
 		events = events[n:]
 	}
 }
 
-// policyShown returns the policy under which a reservation is stopped, or nothing.
+// policyShown infers the policy from a stopped reservation. It returns "" for any other reservation.
 func policyShown(r *v1alpha1.Reservation) steading.StoppedPolicy {
 	switch {
 	case r == nil || !r.Stopped:
@@ -101,7 +102,7 @@ func policyShown(r *v1alpha1.Reservation) steading.StoppedPolicy {
 	}
 }
 
-// after returns what is held after the events of one second. Their order is unknown, but stops and starts alternate.
+// after returns the reservation that results from the events of one second. Their order is unknown, but stops and starts alternate.
 func after(before *v1alpha1.Reservation, events []*v1alpha1.UsageEventSpec, policy steading.StoppedPolicy) *v1alpha1.Reservation {
 	stops, sized := 0, events[0]
 	for _, e := range events {
@@ -168,7 +169,8 @@ func (l *timeline) end(now int64) {
 	}
 }
 
-// markDays drops the changes that change nothing, such as a new version, and marks the days of the others and of the samples.
+// markDays drops the changes that leave the reservation the same, such as a new version, and marks the days that have a remaining change or
+// a sample.
 func (l *timeline) markDays(days map[int64]bool) {
 	held := l.before
 	l.changes = slices.DeleteFunc(l.changes, func(c change) bool {

@@ -57,7 +57,7 @@ func daysOf(current *steading.Tenant, events ...v1alpha1.UsageEvent) []v1alpha1.
 	return h.Days()
 }
 
-// selected are the days that an API server would list.
+// selected returns the days that an API server would list for the selector.
 func selected(t *testing.T, days []v1alpha1.UsageDay, selector string) []v1alpha1.UsageDay {
 	t.Helper()
 	s, err := labels.Parse(selector)
@@ -111,7 +111,7 @@ func TestAMonthWithRestartsResizesDeletionsAndTheEndOfSummerTime(t *testing.T) {
 	}
 }
 
-// A life is one environment as a model that knows nothing of events or days: it is asked at each second what it holds.
+// A life is a reference model of one environment that uses neither events nor days. The test queries its reservation for each second.
 type life struct {
 	exists, running bool
 	cores, gi       int64
@@ -134,7 +134,7 @@ func (l *life) step(r *rand.Rand) v1alpha1.Transition {
 	}
 }
 
-// Each event is counted when it comes, twice, and is then pruned. The sum has to equal a count of every second.
+// Each event is counted twice when it arrives, and is then pruned. The sum must equal a second-by-second count.
 func TestDaysThatAreKeptAsEventsComeEqualACountOfSeconds(t *testing.T) {
 	begin, from, to := at(t, "02-20 00:00:00"), at(t, "03-01 00:00:00"), at(t, "04-01 00:00:00")
 	for seed := range uint64(5) {

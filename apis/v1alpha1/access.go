@@ -5,19 +5,19 @@ import (
 	"slices"
 )
 
-// Access says who may open an environment's addresses.
+// Access specifies who may open an environment's URLs.
 // +kubebuilder:validation:Enum=Owners;Team;SignedIn;Public
 type Access string
 
 // Kinds of access, from the narrowest to the widest.
 const (
-	// AccessOwners lets in the Tenant's owners, and the environment's [People].
+	// AccessOwners admits the Tenant's owners, and the environment's [People].
 	AccessOwners Access = "Owners"
-	// AccessTeam also lets in all members and viewers.
+	// AccessTeam also admits all members and viewers.
 	AccessTeam Access = "Team"
-	// AccessSignedIn lets in everybody who can sign in to the platform.
+	// AccessSignedIn admits every user who can sign in to the platform.
 	AccessSignedIn Access = "SignedIn"
-	// AccessPublic asks for no login.
+	// AccessPublic requires no sign-in.
 	AccessPublic Access = "Public"
 )
 
@@ -33,27 +33,27 @@ func (a Access) AtMost(widest Access) Access {
 	return a
 }
 
-// ExposePolicy is what the operator sets for the addresses of all environments of a tenant.
+// ExposePolicy contains the operator's settings for the URLs of all environments of a tenant.
 type ExposePolicy struct {
-	// Access holds where an environment does not set expose.access. Default Public.
+	// Access applies to environments that do not set expose.access. Default Public.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// WidestAccess replaces an access that is wider. SignedIn forbids public addresses. Default Public.
+	// WidestAccess is the widest access allowed, and replaces any wider setting. SignedIn forbids public URLs. Default Public.
 	// +optional
 	WidestAccess Access `json:"widestAccess,omitempty"`
 
-	// Wake holds where an environment does not set expose.wake. Default false.
+	// Wake applies to environments that do not set expose.wake. Default false.
 	// +optional
 	Wake bool `json:"wake,omitempty"`
 
-	// WakeOutsideHours lets a request also start an environment outside its hours. It then runs until no request has come for
-	// its stopAfterIdle, or for an hour if it has none. Default false.
+	// WakeOutsideHours lets a request also start an environment outside its hours. The environment then runs until it has received no
+	// request for its stopAfterIdle, or for an hour if that is not set. Default false.
 	// +optional
 	WakeOutsideHours bool `json:"wakeOutsideHours,omitempty"`
 }
 
-// AccessOf returns the access that holds for a claim, after the default and the limit. The policy may be nil.
+// AccessOf returns the effective access of a claim, with the default and the limit applied. The policy may be nil.
 func (p *ExposePolicy) AccessOf(x Expose) Access {
 	p = cmp.Or(p, &ExposePolicy{})
 	return cmp.Or(x.Access, p.Access, AccessPublic).AtMost(cmp.Or(p.WidestAccess, AccessPublic))

@@ -14,40 +14,42 @@ type BackupSource struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')",message="write the name of a TenantExport"
 	// +optional
 	Export string `json:"export,omitempty"`
-	// Environment that was exported. Default: the name of the one that is restored.
+	// Environment that was exported. Default: the name of the environment that is being restored.
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="write the name of an Environment"
 	// +optional
 	Environment string `json:"environment,omitempty"`
-	// Tenant that had it. An operator allows another tenant's bundles with steading.dev/adopt-from on this Tenant. Default: this one.
+	// Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
+	// Tenant. Default: this tenant.
 	// +kubebuilder:validation:MaxLength=20
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="write the name of a Tenant"
 	// +optional
 	Tenant string `json:"tenant,omitempty"`
-	// KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
-	// cannot open. It may be deleted after the restore. Default: the platform's keys.
+	// KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
+	// cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
 	// +optional
 	KeySecretRef *LocalSecretReference `json:"keySecretRef,omitempty"`
-	// SkipVersionCheck restores data also under a chart or image that is older than the one that wrote it. Default false: that is refused.
+	// SkipVersionCheck allows restoring data to a chart or image that is older than the one that wrote the data. Default false: such a
+	// restore is rejected.
 	// +optional
 	SkipVersionCheck bool `json:"skipVersionCheck,omitempty"`
 	// RestoreExternalBuckets also replaces the objects of stores with the recipe s3 and an endpoint, within their prefixes. Default false:
 	// those buckets stay as they are.
 	// +optional
 	RestoreExternalBuckets bool `json:"restoreExternalBuckets,omitempty"`
-	// RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
-	// no effect for a member. Default false: a clone that needs one is refused.
+	// RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
+	// effect for a member. Default false: a clone that needs such an object is rejected.
 	// +optional
 	RestorePersonalSecrets bool `json:"restorePersonalSecrets,omitempty"`
 	// SkipSafetyCopy replaces data without saving it first, so the restore cannot be undone. It needs no room in the bucket. Default false.
 	// +optional
 	SkipSafetyCopy bool `json:"skipSafetyCopy,omitempty"`
-	// Requester is required of members, who get only the bundles that are open to them. Default: none, as for an owner.
+	// Requester must be set by members, who can restore only the bundles that they have access to. Default: none, as for an owner.
 	// +optional
 	Requester *Requester `json:"requester,omitempty"`
 }
 
-// TenantBackup says when a tenant's environments are backed up, and how long their bundles are kept.
+// TenantBackup specifies when a tenant's environments are backed up, and how long their bundles are retained.
 // +kubebuilder:validation:XValidation:rule="!self.?recipientsOnly.orValue(false) || size(self.?recipients.orValue([])) > 0",message="recipientsOnly needs at least one of recipients"
 type TenantBackup struct {
 	// Schedule as a cron expression: "0 3 * * *". Default: only environments with a schedule of their own are backed up.
@@ -58,7 +60,8 @@ type TenantBackup struct {
 	// +kubebuilder:validation:MaxLength=64
 	// +optional
 	TimeZone string `json:"timeZone,omitempty"`
-	// Window is how late an export may start. Later it counts as missed, so that nobody is paused by day. Default 4h.
+	// Window is how long after its scheduled time an export may start. After that, it counts as missed, so that no environment is paused
+	// during the day. Default 4h.
 	// +kubebuilder:default="4h"
 	// +optional
 	Window Period `json:"window,omitempty"`
@@ -66,17 +69,17 @@ type TenantBackup struct {
 	// +kubebuilder:default="12h"
 	// +optional
 	MinInterval Period `json:"minInterval,omitempty"`
-	// Keep says which scheduled bundles of each environment stay. The newest always does. Default: 7 daily and 4 weekly.
-	// Lowering it deletes bundles at once.
+	// Keep specifies which scheduled bundles of each environment are retained. The newest is always retained. Default: 7 daily and 4
+	// weekly. Lowering it deletes bundles immediately.
 	// +kubebuilder:default={daily: 7, weekly: 4}
 	// +optional
 	Keep *Retention `json:"keep,omitempty"`
-	// Rehearse is a cron expression. Each time, the newest bundle of one environment is restored into a scratch environment, which
-	// needs room in the quota and has to be done within the window. Default: never.
+	// Rehearse is the cron schedule of test restores. Each time, the newest bundle of one environment is restored into a scratch
+	// environment, which needs room in the quota. The restore must finish within the window. Default: never.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	Rehearse string `json:"rehearse,omitempty"`
-	// Recipients are age public keys of the tenant that can open its new bundles, beside the platform's. Default: none.
+	// Recipients are age public keys of the tenant that can decrypt its new bundles, in addition to the platform's keys. Default: none.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=2048
@@ -93,29 +96,29 @@ type TenantBackup struct {
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
 }
 
-// Retention keeps a bundle that any of its tiers keeps.
+// Retention is a retention policy. A bundle is retained if any of the fields selects it.
 type Retention struct {
-	// Last keeps this many of the newest. Default 0.
+	// Last retains this many of the newest backups. Default 0.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	// +optional
 	Last int32 `json:"last,omitempty"`
-	// Daily keeps the newest of each of this many days. Default 0.
+	// Daily retains the newest backup of each day, for this many days. Default 0.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	// +optional
 	Daily int32 `json:"daily,omitempty"`
-	// Weekly keeps the newest of each of this many weeks. Default 0.
+	// Weekly retains the newest backup of each week, for this many weeks. Default 0.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	// +optional
 	Weekly int32 `json:"weekly,omitempty"`
-	// Monthly keeps the newest of each of this many months. Default 0.
+	// Monthly retains the newest backup of each month, for this many months. Default 0.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	// +optional
 	Monthly int32 `json:"monthly,omitempty"`
-	// Yearly keeps the newest of each of this many years. Default 0.
+	// Yearly retains the newest backup of each year, for this many years. Default 0.
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	// +optional
@@ -124,7 +127,7 @@ type Retention struct {
 
 // EnvironmentBackup is an environment's own schedule.
 type EnvironmentBackup struct {
-	// Schedule as a cron expression in the tenant's time zone. The tenant's holds instead if this one cannot be read, or is more
+	// Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if this one is invalid, or is more
 	// frequent than the Tenant's backup.minInterval allows.
 	// +kubebuilder:validation:MaxLength=128
 	Schedule string `json:"schedule"`
@@ -132,36 +135,36 @@ type EnvironmentBackup struct {
 
 // BackupStatus sums up the newest bundles of the environments that have a schedule.
 type BackupStatus struct {
-	// LastSuccess is when the oldest of them was begun.
+	// LastSuccess is the start time of the oldest bundle among the newest bundles of each environment.
 	// +optional
 	LastSuccess *metav1.Time `json:"lastSuccess,omitempty"`
-	// Verified is when that one was read back.
+	// Verified is when that bundle was read back and verified.
 	// +optional
 	Verified *metav1.Time `json:"verified,omitempty"`
-	// Size of them together, for people: 1.2Gi.
+	// Size is the human-readable total size of the newest bundles, such as 1.2Gi.
 	// +optional
 	Size string `json:"size,omitempty"`
 	// Next is when the next export is due.
 	// +optional
 	Next *metav1.Time `json:"next,omitempty"`
-	// Rehearsal is the last one that has ended.
+	// Rehearsal is the last finished test restore.
 	// +optional
 	Rehearsal *Rehearsal `json:"rehearsal,omitempty"`
 }
 
-// A Rehearsal is a restore into a scratch environment.
+// A Rehearsal is a test restore into a scratch environment.
 type Rehearsal struct {
 	// Environment whose bundle was restored.
 	Environment string `json:"environment"`
-	// StartedAt is when.
+	// StartedAt is when the rehearsal began.
 	StartedAt metav1.Time `json:"startedAt"`
-	// Passed is true if every store was restored, and every dumped database has answered.
+	// Passed is true if every store was restored, and every dumped database responded.
 	Passed bool `json:"passed"`
-	// Message names the export, or what went wrong.
+	// Message names the export, or describes the failure.
 	Message string `json:"message"`
 }
 
-// A Store says how to back up a component's data: by a recipe, or by a pair of commands in its image.
+// A Store specifies how to back up a component's data: with a recipe, or with a pair of commands in the component's image.
 type Store struct {
 	// Name of the store within the component.
 	// +kubebuilder:validation:MinLength=1
@@ -205,21 +208,21 @@ type Store struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Volumes of the pod that need no copy beside this store. Default: all.
+	// Volumes of the pod whose data this store covers, so that they are not copied separately. Default: all.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	// +optional
 	Volumes []string `json:"volumes,omitempty"`
-	// Down runs the commands on the workload's volumes while it is at zero. Default false: it runs.
+	// Down runs the commands on the workload's volumes while the workload is scaled to zero. Default false: the workload keeps running.
 	// +optional
 	Down bool `json:"down,omitempty"`
 }
 
-// External reports whether the store is a bucket outside the environment. Its workload only lends it variables.
+// External reports whether the store is a bucket outside the environment. The workload then only provides variables.
 func (s Store) External() bool { return s.Options["endpoint"] != "" }
 
-// ServesStore reports whether the container has the data of a store itself.
+// ServesStore reports whether the service itself holds the data of any store.
 func (s Service) ServesStore() bool {
 	return slices.ContainsFunc(s.Stores, func(store Store) bool { return !store.External() })
 }

@@ -1,9 +1,9 @@
 package v1alpha1
 
-// TenantClasses says which of the operator's classes a tenant's environments may have.
+// TenantClasses specifies which of the operator's classes a tenant's environments may use.
 type TenantClasses struct {
-	// Allowed are the classes that spec.class of an Environment may name. Removing one stops nothing, but an environment that names it
-	// gets no new version or size.
+	// Allowed are the classes that spec.class of an Environment may name. Removing a class stops no environment, but an environment that
+	// names it can no longer change its version or size.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=64
@@ -11,8 +11,8 @@ type TenantClasses struct {
 	// +kubebuilder:validation:items:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Allowed []string `json:"allowed,omitempty"`
 
-	// Default is the class of an environment on a cluster that names none. It is allowed without being listed. An existing environment
-	// takes a change up when it next stops. Default: none, and such an environment has no class.
+	// Default is the class of environments on a cluster that name no class. It does not need to be listed in allowed. A change applies to
+	// an existing environment when it next stops. Default: none, and such environments have no class.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

@@ -4,56 +4,56 @@ import xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 // Condition types of an Environment, besides Crossplane's Ready and Synced.
 const (
-	// ConditionAdmitted is true when the tenant's quota has room for the environment as it is asked for.
+	// ConditionAdmitted is true when the tenant's quota has room for the environment as requested.
 	ConditionAdmitted xpv2.ConditionType = "Admitted"
 	// ConditionPlaced is true when a context was chosen.
 	ConditionPlaced xpv2.ConditionType = "Placed"
 	// ConditionBoundaryReady is true when the namespace and its policies, quota and limits exist.
 	ConditionBoundaryReady xpv2.ConditionType = "BoundaryReady"
-	// ConditionDeployed is true when the runtime is rolled out at the version asked for.
+	// ConditionDeployed is true when the runtime is rolled out at the requested version.
 	ConditionDeployed xpv2.ConditionType = "Deployed"
-	// ConditionComponentsDeployed is true when every component is rolled out as it is asked for. An environment without
-	// components does not have it.
+	// ConditionComponentsDeployed is true when every component is rolled out as requested. An environment without components does not have
+	// this condition.
 	ConditionComponentsDeployed xpv2.ConditionType = "ComponentsDeployed"
-	// ConditionScheduled is false when hours or idleness cannot be followed. It is absent if that never happened.
+	// ConditionScheduled is false when the environment's hours or idle stop cannot be applied. It is absent if that never happened.
 	ConditionScheduled xpv2.ConditionType = "Scheduled"
 	// ConditionVariablesCurrent is false while changed variables wait for a restart. It is absent if none ever did.
 	ConditionVariablesCurrent xpv2.ConditionType = "VariablesCurrent"
 	// ConditionRepositoryCurrent is false when the repository's ref was not checked out. It is absent if that never happened.
 	ConditionRepositoryCurrent xpv2.ConditionType = "RepositoryCurrent"
-	// ConditionDataKept is false when files that people would expect to outlive a stop do not, or did not. It is absent if that
-	// never happened.
+	// ConditionDataKept is false when files that users would expect to persist across a stop would be lost, or were lost. It is absent if
+	// that never happened.
 	ConditionDataKept xpv2.ConditionType = "DataKept"
-	// ConditionVolumesGrown is false while a volume is smaller than the claim asks for. It is absent if that never happened.
+	// ConditionVolumesGrown is false while a volume is smaller than the claim requests. It is absent if that never happened.
 	ConditionVolumesGrown xpv2.ConditionType = "VolumesGrown"
 	// ConditionListening is true when every port of spec.runtime.ports accepts connections. It is absent until that is known.
 	ConditionListening xpv2.ConditionType = "Listening"
-	// ConditionObserved is always true. Its message says which spec the status is about; see [ObservedMessage].
+	// ConditionObserved is always true. Its message identifies the spec that the status describes; see [ObservedMessage].
 	ConditionObserved xpv2.ConditionType = "Observed"
 	// ConditionExposed is true when the exposed services have a name and a route.
 	ConditionExposed xpv2.ConditionType = "Exposed"
-	// ConditionGateReady says whether the gate stands in front of the exposed services. It is absent if they never needed it.
+	// ConditionGateReady reports whether the gate is serving the exposed services. It is absent if they never needed the gate.
 	ConditionGateReady xpv2.ConditionType = "GateReady"
 	// ConditionCertificateReady is true when the exposed services have a certificate.
 	ConditionCertificateReady xpv2.ConditionType = "CertificateReady"
 	// ConditionDeletionBlocked is true when deletion waits for something that will not go away by itself.
 	ConditionDeletionBlocked xpv2.ConditionType = "DeletionBlocked"
-	// ConditionDefinitionsCurrent is false while a definition on the control plane is older than the software that would write
-	// by it, or missing: it holds, rather than lose fields. All kinds of claims and managed resources may have it; where nothing
-	// ever was wrong it is not there.
+	// ConditionDefinitionsCurrent is false while a definition on the control plane is missing, or older than the software that writes
+	// objects of that kind. The software then stops writing, so that no fields are lost. All kinds of claims and managed resources may have
+	// this condition. It is absent if there never was a problem.
 	ConditionDefinitionsCurrent xpv2.ConditionType = "DefinitionsCurrent"
 )
 
 // Conditions of backups, and their reasons.
 const (
-	// ConditionPaused is true while an export or a restore holds an environment.
+	// ConditionPaused is true while an export or a restore pauses an environment.
 	ConditionPaused xpv2.ConditionType = "Paused"
-	// ConditionRestored says whether an environment has the data that its spec.from names.
+	// ConditionRestored reports whether an environment has the data that its spec.from names.
 	ConditionRestored xpv2.ConditionType = "Restored"
-	// ConditionSourceDiffers is true after a restore of data from another address, or from versions that were not compared. It is absent
-	// otherwise.
+	// ConditionSourceDiffers is true after a restore of data from an environment with another URL, or from versions that were not compared.
+	// It is absent otherwise.
 	ConditionSourceDiffers xpv2.ConditionType = "SourceDiffers"
-	// ConditionBackedUp says whether a tenant's scheduled exports work.
+	// ConditionBackedUp reports whether a tenant's scheduled exports succeed.
 	ConditionBackedUp xpv2.ConditionType = "BackedUp"
 	// ConditionDeletionSaved is false while a deletion waits for its export. It is absent if none ever did.
 	ConditionDeletionSaved xpv2.ConditionType = "DeletionSaved"
@@ -107,7 +107,7 @@ const (
 const (
 	// ConditionQueueWatched is true when the last poll of the server's queue succeeded.
 	ConditionQueueWatched xpv2.ConditionType = "QueueWatched"
-	// ConditionRunnersMade is true when nothing keeps the pool from making the runners that its queue needs, but maxRunners.
+	// ConditionRunnersMade is true when nothing except maxRunners prevents the pool from creating the runners that its queue needs.
 	ConditionRunnersMade xpv2.ConditionType = "RunnersMade"
 )
 
@@ -208,7 +208,7 @@ const (
 	ReasonWrongAnswer       xpv2.ConditionReason = "WrongAnswer"
 )
 
-// Reasons of GateReady. Behind a login, Exposed is false for the same reasons.
+// Reasons of GateReady. For an environment that requires sign-in, Exposed is false for the same reasons.
 const (
 	ReasonGated       xpv2.ConditionReason = "Gated"
 	ReasonGateMissing xpv2.ConditionReason = "GateMissing"
@@ -253,7 +253,7 @@ const (
 	ReasonNotListening xpv2.ConditionReason = "NotListening"
 )
 
-// Reasons of DataKept=False and VolumesGrown=False. A backup gives the first two for a volume that it lacks.
+// Reasons of DataKept=False and VolumesGrown=False. A backup reports the first two for a volume that it could not include.
 const (
 	ReasonVolumeDeleting xpv2.ConditionReason = "VolumeDeleting"
 	ReasonVolumeLost     xpv2.ConditionReason = "VolumeLost"

@@ -11,16 +11,17 @@ const runtimeName = "devops"
 // DefaultHomePath is where the runtime's home is mounted unless the claim names a path.
 const DefaultHomePath = "/home/steading"
 
-// Common has the fields that the runtime and a service share. A new field of a container belongs here.
+// Common contains the fields that the runtime and a service share. A new field of a container belongs here.
 type Common struct {
-	// Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-	// name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
+	// Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
+	// service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
+	// chart before 0.5.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Hostname string `json:"hostname,omitempty"`
 
-	// ExtraHosts are further lines of its /etc/hosts. Default: none.
+	// ExtraHosts are additional entries in the container's /etc/hosts. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -41,9 +42,9 @@ type Common struct {
 	PreStop []LifecycleHook `json:"preStop,omitempty"`
 }
 
-// A LifecycleHook is a command that runs in a container beside its own command.
+// A LifecycleHook is a command that runs in a container in addition to the container's own command.
 type LifecycleHook struct {
-	// Command with its arguments. Here and in env, $(NAME) stands for the container's variable NAME if that has from.
+	// Command with its arguments. Here and in env, $(NAME) is replaced with the container's variable NAME if that variable sets from.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
@@ -74,19 +75,19 @@ type LifecycleHook struct {
 // HasLifecycleHooks reports whether postStart or preStop is set.
 func (c Common) HasLifecycleHooks() bool { return len(c.PostStart)+len(c.PreStop) > 0 }
 
-// An ExtraHost gives a host name a fixed address.
+// An ExtraHost maps a hostname to a fixed IP address.
 type ExtraHost struct {
 	// Name of the host, in lower case.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	Name string `json:"name"`
-	// IP is its IPv4 or IPv6 address.
+	// IP is the host's IPv4 or IPv6 address.
 	// +kubebuilder:validation:MaxLength=45
 	IP string `json:"ip"`
 }
 
-// A Container is the runtime or a service. The runtime is called devops. Unset fields stay unset: the methods know the defaults, which
-// differ between the two.
+// A Container is the runtime or a service. The runtime is named devops. Unset fields stay unset, and the methods apply the defaults, which
+// differ between the runtime and a service.
 //
 // +kubebuilder:object:generate=false
 type Container struct {
@@ -94,11 +95,11 @@ type Container struct {
 
 	// NamedPorts are the runtime's Ports with their names.
 	NamedPorts []Port
-	// Home is the runtime's.
+	// Home is the runtime's home volume.
 	Home HomeVolume
 }
 
-// Containers returns the services and, unless they are alone, the runtime. A nil runtime is the default image without settings.
+// Containers returns the services, followed by the runtime unless alone is true. A nil runtime means the default image without settings.
 func Containers(runtime *Runtime, services []Service, alone bool) []Container {
 	all := make([]Container, 0, len(services)+1)
 	for _, s := range services {
@@ -110,7 +111,7 @@ func Containers(runtime *Runtime, services []Service, alone bool) []Container {
 	return append(all, cmp.Or(runtime, &Runtime{}).Container())
 }
 
-// Containers returns the environment's services and, unless they are alone, its runtime.
+// Containers returns the environment's services, and its runtime if it has one.
 func (s EnvironmentSpec) Containers() []Container {
 	return Containers(s.Runtime, s.Services, s.ServicesAlone())
 }
@@ -139,10 +140,10 @@ func (r Runtime) Container() Container {
 // IsRuntime reports whether the container is the runtime.
 func (c Container) IsRuntime() bool { return c.Name == runtimeName }
 
-// HomePath is where the runtime has its home.
+// HomePath returns the path at which the runtime's home is mounted.
 func (c Container) HomePath() string { return cmp.Or(c.Home.Path, DefaultHomePath) }
 
-// StopSeconds is how long the container's processes may take to end on a cluster. A service's default is docker's.
+// StopSeconds returns how long the container's processes may take to exit on a cluster. A service has the same default as in docker.
 func (c Container) StopSeconds() int32 {
 	if c.IsRuntime() {
 		return cmp.Or(c.StopTimeoutSeconds, 30)
@@ -150,8 +151,8 @@ func (c Container) StopSeconds() int32 {
 	return cmp.Or(c.StopTimeoutSeconds, 10)
 }
 
-// MinReadySeconds is how long the container has to run before it counts as ready. Without a check, only that time tells a container
-// that runs from one that exits at once. The default image has checks of its own.
+// MinReadySeconds returns how long the container must run before it counts as ready. Without a ready check, only this delay distinguishes a
+// running container from one that exits immediately. The default image has its own checks.
 func (c Container) MinReadySeconds() int32 {
 	switch {
 	case c.Ready != nil, c.Once, c.Image == "":
@@ -163,8 +164,8 @@ func (c Container) MinReadySeconds() int32 {
 	}
 }
 
-// LinkedAmong reports whether the container's pod needs a second container: for local ports, or for aliases that the cluster's DNS cannot
-// have.
+// LinkedAmong reports whether the container's pod needs a second container, either for local ports or for aliases that are not valid names
+// in the cluster's DNS.
 func (c Container) LinkedAmong(all []Container) bool { return c.Linked(servicesOf(all)) }
 
 // Members returns the services and, as a service called devops, the runtime. It is empty without services and volumes.
@@ -182,7 +183,8 @@ func servicesOf(containers []Container) (all []Service) {
 	return all
 }
 
-// Linked reports whether a member's pod needs a second container: for local ports, or for aliases that the cluster's DNS cannot have.
+// Linked reports whether a member's pod needs a second container, either for local ports or for aliases that are not valid names in the
+// cluster's DNS.
 func (s Service) Linked(members []Service) bool {
 	return len(s.Localhost) > 0 || slices.ContainsFunc(members, func(m Service) bool {
 		return slices.ContainsFunc(m.Aliases, func(alias string) bool { return !InClusterDNS(alias) })

@@ -7,8 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A Context is a cluster or a machine that a tenant's environments can be placed on: its address, what proves it, a
-// credential for it, and how many environments it takes. It lives in its tenant's namespace.
+// A Context is a cluster or a machine on which a tenant's environments can be placed. It specifies the endpoint, how to verify its
+// identity, a credential, and the maximum number of environments. It is created in its tenant's namespace.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -29,16 +29,16 @@ type Context struct {
 	Status ContextStatus `json:"status,omitempty"`
 }
 
-// ContextSpec says how the cluster or machine is reached and how it is used.
+// ContextSpec specifies how to connect to the cluster or machine, and how it is used.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.ingress) || has(self.zone)",message="ingress needs zone: the DNS zone under which exposed services get their names"
 // +kubebuilder:validation:XValidation:rule="has(self.machine) ? !has(self.server) && !has(self.caBundle) : has(self.server) && has(self.caBundle)",message="set server and caBundle for a cluster, or machine for a host without Kubernetes"
 // +kubebuilder:validation:XValidation:rule="has(self.machine) == has(oldSelf.machine)",message="a cluster cannot become a machine, nor a machine a cluster; create another Context"
 // +kubebuilder:validation:XValidation:rule="!has(self.machine) || !(has(self.ingress) || has(self.zone))",message="ingress and zone need a cluster; remove them, and set machine.address to where ports are published"
 type ContextSpec struct {
-	// Server is the API server's URL, https://host:port, without a path. Loopback and link-local addresses are refused
-	// unless the operator allows them. Redirects are not followed. It cannot be changed while environments are on the
-	// context. Default: none; set either this or machine.
+	// Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
+	// operator allows them. Redirects are not followed. It cannot be changed while environments are on the context. Default: none; set
+	// either this or machine.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(?i)https://(\[[0-9a-f:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/.*)?$')`,message="write the server as https://host or https://host:port, without user or query"
@@ -46,8 +46,8 @@ type ContextSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!isURL(self) || url(self).getPort() == '' || (int(url(self).getPort()) >= 1 && int(url(self).getPort()) <= 65535)",message="the port of server is a number from 1 to 65535"
 	Server string `json:"server,omitempty"`
 
-	// CABundle is the CA that signed the API server's certificate, as PEM, or as PEM in base64. The server is always verified
-	// against it. While a new one does not work, the last one that worked stays in use. Default: none; server needs it.
+	// CABundle is the CA that signed the API server's certificate, as PEM, or as PEM in base64. The server is always verified against it.
+	// If a new bundle does not work, the last working bundle stays in use. Default: none; it is required with server.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
@@ -55,46 +55,45 @@ type ContextSpec struct {
 	// +kubebuilder:validation:MaxLength=262144
 	CABundle []byte `json:"caBundle,omitempty"`
 
-	// Machine is a host without Kubernetes. It takes only environments that name it in contextRef. Default: none; set either
-	// this or server. It cannot be added or removed later.
+	// Machine is a host without Kubernetes. It accepts only environments that name it in contextRef. Default: none; set either this or
+	// server. It cannot be added or removed later.
 	// +optional
 	Machine *Machine `json:"machine,omitempty"`
 
-	// Credentials for it, given in exactly one of three ways. While a new credential does not work, the last one
-	// that worked stays in use.
+	// Credentials for the cluster or machine, specified in exactly one of three ways. If a new credential does not work, the last working
+	// credential stays in use.
 	Credentials ContextCredentials `json:"credentials"`
 
-	// MaxEnvironments is how many environments the context takes. If it is lowered below what is there, they stay, and the
-	// context takes no more. Default 20.
+	// MaxEnvironments is the maximum number of environments on the context. If it is lowered below the current number, the existing
+	// environments stay, and no new ones are placed. Default 20.
 	// +optional
 	// +kubebuilder:default=20
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100000
 	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
 
-	// Ingress says by which ingress class or Gateway, and at which addresses, exposed services are reached. It needs zone.
-	// Default: none, and nothing is exposed on this context. A change also applies to what is exposed already. But if
-	// ingress is removed, that stays exposed until its Environment's spec.expose.enabled is false.
+	// Ingress specifies the ingress class or Gateway, and its addresses, through which exposed services are reached. It requires zone.
+	// Default: none, and nothing is exposed on this context. A change also applies to services that are already exposed. If ingress is
+	// removed, however, they stay exposed until their Environment's spec.expose.enabled is false.
 	// +optional
 	Ingress *ContextIngress `json:"ingress,omitempty"`
 
-	// Zone is the DNS zone of exposed services, such as services.example.com. Their names are
-	// <service>.<tenant>-<environment>.<zone>, unless ingress.wildcardCertificate is set. The platform's external-dns and
-	// certificate issuer have to serve the zone.
-	// Default: none, and nothing is exposed on this context. A change gives what is exposed already new names and
-	// certificates, and removes the old names. Capitals and a final dot make no difference.
+	// Zone is the DNS zone of exposed services, such as services.example.com. Their hostnames are <service>.<tenant>-<environment>.<zone>,
+	// unless ingress.wildcardCertificate is set. The platform's external-dns and certificate issuer must serve the zone. Default: none, and
+	// nothing is exposed on this context. After a change, services that are already exposed get new hostnames and certificates, and the old
+	// hostnames are removed. Case and a trailing dot are ignored.
 	// +optional
 	// +kubebuilder:validation:MaxLength=180
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?([.][A-Za-z0-9]([-A-Za-z0-9]*[A-Za-z0-9])?)+[.]?$')",message="write a DNS name such as services.example.com, without https:// or *., and an international name as xn--"
 	Zone string `json:"zone,omitempty"`
 
-	// Drain keeps the environments that the context has, but places no more there until it is false again. Unlike
-	// kubectl drain, it evicts nothing. Default false.
+	// Drain stops new environments from being placed on the context while it is true. Existing environments stay: unlike kubectl drain, it
+	// evicts nothing. Default false.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
 
-// UnmarshalJSON reads caBundle as base64, with any white space in it, or else as the text that it is.
+// UnmarshalJSON decodes caBundle as base64, ignoring white space, or else uses the text unchanged.
 func (s *ContextSpec) UnmarshalJSON(raw []byte) error {
 	type fields ContextSpec
 	written := struct {
@@ -108,13 +107,13 @@ func (s *ContextSpec) UnmarshalJSON(raw []byte) error {
 	return nil
 }
 
-// ContextCredentials are exactly one way to a credential for a cluster or a machine.
+// ContextCredentials specify exactly one source of a credential for a cluster or a machine.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x, x)",message="credentials needs exactly one of secretRef, externalSecret and age"
 type ContextCredentials struct {
-	// SecretRef names a Secret of the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig
-	// is not accepted, since it can run programs and read files. A changed Secret is tried at once. For a machine the keys are
-	// ca.crt, tls.crt and tls.key (docker), or ssh-privatekey (systemd).
+	// SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
+	// because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
+	// tls.key (docker), or ssh-privatekey (systemd).
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 
@@ -122,19 +121,19 @@ type ContextCredentials struct {
 	// +optional
 	ExternalSecret *ExternalCredential `json:"externalSecret,omitempty"`
 
-	// Age is the credential, encrypted with age for the platform's recipient, armored. It is safe to commit to git: it is
-	// accepted only for the tenant, context, server and CA, or endpoint and host keys, that it was made for.
+	// Age is the credential, encrypted with age for the platform's recipient, and armored. It is safe to commit to git, because it is
+	// accepted only for the tenant, context, server and CA (or endpoint and host keys) that it was encrypted for.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=65536
 	Age string `json:"age,omitempty"`
 }
 
-// ExternalCredential says where External Secrets finds a credential.
+// ExternalCredential specifies where External Secrets finds a credential.
 type ExternalCredential struct {
 	// StoreRef names a SecretStore of the tenant's namespace.
 	StoreRef StoreReference `json:"storeRef"`
-	// Key in the store. It has the properties that a Secret would have as keys: token, or tls.crt and tls.key.
+	// Key in the store. Its properties must match the keys of a Secret: token, or tls.crt and tls.key.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=1024
 	Key string `json:"key"`
@@ -142,7 +141,7 @@ type ExternalCredential struct {
 
 // StoreReference names a store of secrets.
 type StoreReference struct {
-	// Kind of the store. Only SecretStore is allowed, which is of the tenant's own namespace. It is the default.
+	// Kind of the store. Only SecretStore, in the tenant's own namespace, is allowed. Default SecretStore.
 	// +kubebuilder:validation:Enum=SecretStore
 	// +kubebuilder:default=SecretStore
 	Kind string `json:"kind,omitempty"`
@@ -153,13 +152,12 @@ type StoreReference struct {
 	Name string `json:"name"`
 }
 
-// ContextIngress says where exposed services are reached.
+// ContextIngress specifies how exposed services are reached.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.className) != has(self.gatewayRef)",message="ingress needs exactly one of className and gatewayRef"
 type ContextIngress struct {
-	// Addresses that the names of exposed services resolve to: the IP addresses, v4 or v6, of the ingress controller or
-	// Gateway, or the one host name of its load balancer. After a change, clients that looked up a name before may take a
-	// minute to follow.
+	// Addresses that the hostnames of exposed services resolve to: the IPv4 or IPv6 addresses of the ingress controller or Gateway, or the
+	// single hostname of its load balancer. After a change, clients that have already resolved a hostname may take a minute to switch.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=254
@@ -168,48 +166,46 @@ type ContextIngress struct {
 	// +listType=set
 	Addresses []string `json:"addresses"`
 
-	// ClassName is the IngressClass of the Ingresses, of which each environment gets one, such as nginx or traefik. The
-	// cluster needs a controller for it. Default: none; set either this or gatewayRef. A change also applies to what is
-	// exposed already.
+	// ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
+	// Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$`
 	ClassName string `json:"className,omitempty"`
 
-	// GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's
-	// listeners have to accept routes from the environments' namespaces, and need certificates of their own. Default: none;
-	// set either this or className. A change also applies to what is exposed already.
+	// GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's listeners must
+	// accept routes from the environments' namespaces, and need their own certificates. Default: none; set either this or className. A
+	// change also applies to services that are already exposed.
 	// +optional
 	GatewayRef *GatewayReference `json:"gatewayRef,omitempty"`
 
-	// WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
-	// external-dns. Default false. A change to true removes the records that Steading has made.
+	// WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
+	// external-dns. Default false. A change to true removes the records that Steading has created.
 	// +optional
 	WildcardRecord bool `json:"wildcardRecord,omitempty"`
 
-	// WildcardCertificate says that the ingress controller or Gateway has a certificate for *.<zone>. Hosts then have one label,
-	// <service>--<tenant>-<environment>.<zone>, and Steading orders no certificates. Default false. What is exposed already keeps its
-	// hosts and its certificate after a change, as long as the zone stays.
+	// WildcardCertificate declares that the ingress controller or Gateway has a certificate for *.<zone>. Hostnames then have a single
+	// label below the zone, <service>--<tenant>-<environment>.<zone>, and Steading requests no certificates. Default false. After a change,
+	// services that are already exposed keep their hostnames and certificates, as long as the zone is unchanged.
 	// +optional
 	WildcardCertificate bool `json:"wildcardCertificate,omitempty"`
 
-	// Annotations that each Ingress or HTTPRoute gets, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Those that give out
-	// hosts or certificates, or hold a controller's configuration, are refused with the route. Default: none. A change also applies to
-	// what is exposed already.
+	// Annotations to add to each Ingress or HTTPRoute, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Annotations that assign
+	// hostnames or certificates, or that contain a controller's configuration, cause the route to be rejected. Default: none. A change also
+	// applies to services that are already exposed.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	Annotations map[string]string `json:"annotations,omitempty"`
 
-	// RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is
-	// 15 seconds at Envoy Gateway. A change also applies to what is exposed already.
+	// RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is 15
+	// seconds for Envoy Gateway. A change also applies to services that are already exposed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=28
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,5}(h|m|s|ms)){1,4}$`
 	RequestTimeout string `json:"requestTimeout,omitempty"`
 
-	// Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
-	// certificate.
+	// Port at which browsers reach the ingress controller or Gateway. It is used only in URLs. Default: 443, or 80 without a certificate.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
@@ -230,7 +226,7 @@ type GatewayReference struct {
 	Name string `json:"name"`
 }
 
-// ContextPhase sums up a context in a word.
+// ContextPhase summarizes the state of a context.
 // +kubebuilder:validation:Enum=Pending;Running;Unreachable;Draining;Deleting;DeletionBlocked
 type ContextPhase string
 
@@ -244,37 +240,37 @@ const (
 	ContextDeletionBlocked ContextPhase = "DeletionBlocked"
 )
 
-// ContextStatus is what is true of a context.
+// ContextStatus is the observed state of a context.
 type ContextStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase sums up the context in a word. While it is being deleted, the status no longer says how full it is, nor whether it has
-	// the admission policies.
+	// Phase summarizes the state of the context. While the context is being deleted, the status no longer reports its capacity or whether
+	// it has the admission policies.
 	// +optional
 	Phase ContextPhase `json:"phase,omitempty"`
 
-	// Message says what is wrong. Absent when all is well.
+	// Message describes the current problem. Absent if there is none.
 	// +optional
 	Message string `json:"message,omitempty"`
 
-	// Version of the cluster's API server or the machine's engine, as it was seen last.
+	// Version of the cluster's API server or the machine's engine, as last observed.
 	// +optional
 	Version string `json:"version,omitempty"`
 
-	// Environments says how many are on the context, and how many more it takes.
+	// Environments reports how many environments are on the context, and how many more it accepts.
 	// +optional
 	Environments *ContextUse `json:"environments,omitempty"`
 
-	// Guarded is whether the admission policies are installed on the cluster. Absent for a machine.
+	// Guarded is true if the admission policies are installed on the cluster. Absent for a machine.
 	// +optional
 	Guarded *bool `json:"guarded,omitempty"`
 }
 
-// ContextUse is how full a context is.
+// ContextUse is the used and the free capacity of a context.
 type ContextUse struct {
-	// Used places, those of environments being deleted included.
+	// Used is the number of environments on the context, including those that are being deleted.
 	Used int32 `json:"used"`
-	// Free places, up to maxEnvironments.
+	// Free is the number of environments that can still be added, up to maxEnvironments.
 	Free int32 `json:"free"`
 }
 

@@ -1,7 +1,7 @@
-// Package v1alpha1 has the claims of group steading.dev: what a person writes and reads.
+// Package v1alpha1 contains the claims of the group steading.dev, which are the objects that users write and read.
 //
-// Each claim kind K is bound by Crossplane to a cluster-scoped composite of kind XK with the same spec and status.
-// The CompositeResourceDefinitions in xrds/ are generated from these types.
+// Crossplane binds each claim of kind K to a cluster-scoped composite of kind XK with the same spec and status. The
+// CompositeResourceDefinitions in xrds/ are generated from these types.
 //
 // +kubebuilder:object:generate=true
 // +groupName=steading.dev

@@ -6,8 +6,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// An Environment is a namespace with a quota, <tenant>-<name>, on one cluster, with the runtime deployed in it. It lives in
-// its tenant's namespace. Its name has at most 42 characters and no "--". Five lines are enough:
+// An Environment is a namespace with a quota, <tenant>-<name>, on one cluster, with the runtime deployed in it. It is created in its
+// tenant's namespace. Its name has at most 42 characters and no "--". A minimal example:
 //
 //	apiVersion: steading.dev/v1alpha1
 //	kind: Environment
@@ -35,7 +35,7 @@ type Environment struct {
 	Status EnvironmentStatus `json:"status,omitempty"`
 }
 
-// EnvironmentSpec says what should run, how large, and where.
+// EnvironmentSpec specifies what runs in an environment, its size, and where it runs.
 //
 // +kubebuilder:validation:XValidation:rule="!(self.?network.?isolated.orValue(false) && self.?docker.?enabled.orValue(false))",message="docker is privileged and can leave an isolated network; turn off docker.enabled or network.isolated"
 // +kubebuilder:validation:XValidation:rule="self.type == 'runtime' || !has(self.components)",message="components are deployed with type runtime only; remove them or set type: runtime"
@@ -56,50 +56,50 @@ type EnvironmentSpec struct {
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="type is immutable; delete the environment and create it anew"
 	Type EnvironmentType `json:"type"`
 
-	// Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version has to be
-	// admitted again. It is then rolled out, and rolled back if it fails. Removing the version leaves what runs.
-	// With runtime.image it chooses nothing: it only names the deployment in status, and defaults to the image's tag.
+	// Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version must be admitted again.
+	// It is then rolled out, and rolled back if it fails. Removing the version leaves the running deployment unchanged. With runtime.image,
+	// it does not select an image: it only names the deployment in the status, and defaults to the image's tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._-]*$`
 	Version string `json:"version,omitempty"`
 
-	// Runtime says what runs: image, command, variables, ports and home. With it, the runtime gets what components and docker
-	// leave of the size. A change has to be admitted again, and restarts the runtime; if it is refused, what runs stays as it
-	// is. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
+	// Runtime configures the main container: image, command, variables, ports and home. If it is set, the runtime gets the part of the size
+	// that components and docker do not use. A change must be admitted again, and restarts the runtime; if it is rejected, the running
+	// deployment is unchanged. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
 	// +optional
 	Runtime *Runtime `json:"runtime,omitempty"`
 
-	// Update moves the runtime to newer images, and back if one fails. The claim is not written: status.updates says what runs. With
-	// runtime.image the digest is pinned, so adding update restarts the runtime once. Removing it, or naming another image or
-	// version, deploys what the claim names, even if that is older. Default: no updates.
+	// Update automatically updates the runtime to newer images, and rolls back an image that fails. The claim is not modified;
+	// status.updates shows what runs. With runtime.image the digest is pinned, so adding update restarts the runtime once. Removing update,
+	// or naming another image or version, deploys the image in the claim, even if it is older. Default: no updates.
 	// +optional
 	Update *UpdatePolicy `json:"update,omitempty"`
 
-	// Services are further containers, which reach each other by name and start in order. They run on the runtime's node and within
-	// the same size. With neither version nor runtime.image, the environment consists of them alone. A change has to be admitted again,
-	// restarts only the services that it touches, and is rolled back as a whole if it fails. Default: none.
+	// Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and within the
+	// same size. If neither version nor runtime.image is set, the environment consists only of the services. A change must be admitted
+	// again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=map
 	// +listMapKey=name
 	Services []Service `json:"services,omitempty"`
 
-	// Volumes that services and the runtime can mount. One that is removed from the list is kept, and listed in status.keptVolumes.
-	// Default: none.
+	// Volumes that services and the runtime can mount. A volume that is removed from the list is retained, and listed in
+	// status.keptVolumes. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=map
 	// +listMapKey=name
 	Volumes []Volume `json:"volumes,omitempty"`
 
-	// Repository is cloned into the home at the first start, and never over what is there. A change restarts the runtime.
+	// Repository is cloned into the home at the first start. The clone never overwrites existing files. A change restarts the runtime.
 	// Default: none.
 	// +optional
 	Repository *Repository `json:"repository,omitempty"`
 
-	// From names the backup that a new environment starts with. Nothing but its databases runs until the data is in place. It
-	// cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and it starts empty.
+	// From names the backup that a new environment starts with. Only its databases run until the data is restored. It cannot be added
+	// later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment starts empty.
 	// +optional
 	From *BackupSource `json:"from,omitempty"`
 
@@ -111,38 +111,40 @@ type EnvironmentSpec struct {
 
 	People `json:",inline"`
 
-	// ExpireAt is like expireAfter, with a time: 2027-01-31T18:00:00Z. If both are set, the earlier one holds. Default: none.
+	// ExpireAt is like expireAfter, but takes a time, such as 2027-01-31T18:00:00Z. If both are set, the earlier one applies. Default:
+	// none.
 	// +optional
 	ExpireAt *metav1.Time `json:"expireAt,omitempty"`
 
-	// State is Running, Stopped or Planned. Stopped: it is scaled to zero, keeps its volumes, and still counts against the
-	// quota unless the Tenant says otherwise. Planned: nothing is created or changed, and status.plan says what would
-	// happen. Default Running.
+	// State is Running, Stopped or Planned. Stopped: the environment is scaled to zero, keeps its volumes, and still counts against the
+	// quota unless the Tenant specifies otherwise. Planned: nothing is created or changed, and status.plan shows what would happen. Default
+	// Running.
 	// +optional
 	// +kubebuilder:default=Running
 	State EnvironmentState `json:"state,omitempty"`
 
-	// ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context
-	// with room, in order of name, or the platform's cluster while the tenant has no Context and may use it. An environment
-	// that was placed cannot move. A machine is used only if it is named here.
+	// ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context with free
+	// capacity, in order of name, or the platform's cluster if the tenant has no Context and may use that cluster. An environment cannot
+	// move after it is placed. A machine is used only if it is named here.
 	// +optional
 	ContextRef *ContextReference `json:"contextRef,omitempty"`
 
-	// Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that, but no more than
-	// its person may have. A change has to be admitted again; if it is refused, the old size stays.
+	// Size is the amount of resources that the environment may use, at most the tenant's quota.perEnvironment. Default:
+	// quota.perEnvironment, but no more than the limit of the environment's person. A change must be admitted again; if it is rejected, the
+	// old size stays.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Size *Resources `json:"size,omitempty"`
 
-	// Class names one of the operator's classes, which says on which nodes and volumes the environment runs, in which sandbox, and with
-	// how many GPUs. The Tenant's status.classes lists them. A change takes effect when the environment next stops. Default: the
-	// Tenant's default class, or none.
+	// Class names one of the operator's classes, which determines the environment's nodes, storage, sandbox and number of GPUs. The
+	// Tenant's status.classes lists the available classes. A change takes effect when the environment next stops. Default: the Tenant's
+	// default class, or none.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Class string `json:"class,omitempty"`
 
-	// Docker asks for the docker sidecar, which the operator has to allow in the Tenant. Default: none.
+	// Docker requests the docker sidecar, which the operator must allow in the Tenant. Default: none.
 	// +optional
 	// +kubebuilder:default={}
 	Docker Docker `json:"docker,omitempty"`
@@ -153,27 +155,27 @@ type EnvironmentSpec struct {
 	// +kubebuilder:default={}
 	Expose Expose `json:"expose,omitempty"`
 
-	// Network can isolate the environment, for code that you do not trust. A change holds for new connections, and restarts
-	// nothing. Default: its pods reach everything but the metadata services of clouds.
+	// Network can isolate the environment, for code that you do not trust. A change applies to new connections, and restarts nothing.
+	// Default: the pods can connect to everything except the metadata services of clouds.
 	// +optional
 	Network *Network `json:"network,omitempty"`
 
-	// Components are Helm charts deployed beside the runtime, in the same namespace and within the same size. A change has
-	// to be admitted again; if it is refused, what runs stays as it is. A component that is removed from the list is
-	// uninstalled. Default: none.
+	// Components are Helm charts that are deployed alongside the runtime, in the same namespace and within the same size. A change must be
+	// admitted again; if it is rejected, the running deployment is unchanged. A component that is removed from the list is uninstalled.
+	// Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=map
 	// +listMapKey=name
 	Components []Component `json:"components,omitempty"`
 
-	// Builder makes the environment a builder of images, which the Tenant's spec.builds has to allow. kubectl steading up creates and
-	// starts it. It cannot be added, changed or removed later. Default: none.
+	// Builder runs the environment as an image builder, which the Tenant's spec.builds must allow. kubectl steading up creates and starts
+	// builders. It cannot be added, changed or removed later. Default: none.
 	// +optional
 	Builder *Builder `json:"builder,omitempty"`
 }
 
-// EnvironmentType says who deploys an environment.
+// EnvironmentType specifies who deploys an environment.
 // +kubebuilder:validation:Enum=runtime;remote-agent;local-agent
 type EnvironmentType string
 
@@ -184,11 +186,11 @@ const (
 	TypeLocalAgent  EnvironmentType = "local-agent"
 )
 
-// EnvironmentState is the state asked for.
+// EnvironmentState is the desired state of an environment.
 // +kubebuilder:validation:Enum=Running;Stopped;Planned
 type EnvironmentState string
 
-// States an environment may be asked to be in.
+// Desired states of an environment.
 const (
 	StateRunning EnvironmentState = "Running"
 	StateStopped EnvironmentState = "Stopped"
@@ -206,10 +208,10 @@ type ContextReference struct {
 	Name string `json:"name"`
 }
 
-// Docker asks for the docker sidecar.
+// Docker configures the docker sidecar.
 type Docker struct {
-	// Enabled runs a privileged docker daemon beside the runtime. The environment then needs a larger size. Default false. A
-	// change has to be admitted again, and restarts the runtime.
+	// Enabled runs a privileged docker daemon as a sidecar of the runtime. The environment then needs a larger size. Default false. A
+	// change must be admitted again, and restarts the runtime.
 	// +optional
 	Enabled bool `json:"enabled,omitempty"`
 }
@@ -224,12 +226,11 @@ type Expose struct {
 	// +kubebuilder:default=true
 	Enabled *bool `json:"enabled,omitempty"`
 
-	// Services to expose, each as <service> or <service>:<port>, with the port's number or name. The name
-	// <service>.<tenant>-<environment>.<zone> leads to the Service <tenant>-<service> in the environment's namespace. A
-	// component is exposed by its own name. Without a port it is 80, or else the one called http. An entry of spec.services is exposed
-	// by its own name too, by default with its port 80 or else its first.
-	// Default [mcp]. A service that is removed from the list loses its name and route. With runtime.image, [mcp] stands
-	// for the first of runtime.ports, unless one of them is called mcp.
+	// Services to expose, each as <service> or <service>:<port>, with the port's number or name. The hostname
+	// <service>.<tenant>-<environment>.<zone> routes to the Service <tenant>-<service> in the environment's namespace. A component is
+	// exposed under its own name. The default port is 80, or else the port named http. An entry of spec.services is also exposed under its
+	// own name, by default with its port 80, or else its first port. Default [mcp]. A service that is removed from the list loses its
+	// hostname and route. With runtime.image, [mcp] means the first of runtime.ports, unless one of them is named mcp.
 	// +optional
 	// +kubebuilder:default={mcp}
 	// +kubebuilder:validation:MaxItems=16
@@ -239,20 +240,19 @@ type Expose struct {
 	// +listType=set
 	Services []string `json:"services,omitempty"`
 
-	// Access says who may open the addresses: Owners (the Tenant's, with person and sharedWith), Team (also all its members and
-	// viewers), SignedIn (everybody who can sign in to the platform) or
-	// Public. The Tenant may narrow it; status.access says what holds. A change restarts nothing. Default: the tenant's, or else
-	// Public.
+	// Access specifies who may open the URLs: Owners (the Tenant's owners, person and sharedWith), Team (also all members and viewers),
+	// SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict it; status.access shows the effective value.
+	// A change restarts nothing. Default: the tenant's default, or else Public.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// Wake lets a request start the environment after it was stopped as idle. The request is answered once it runs. Default: the
-	// tenant's, or else false.
+	// Wake lets a request start the environment after it was stopped as idle. The request is served once the environment is running.
+	// Default: the tenant's default, or else false.
 	// +optional
 	Wake *bool `json:"wake,omitempty"`
 
-	// Routes give single hosts another access, make paths public, and lead paths to other services. A change restarts nothing.
-	// Default: none.
+	// Routes override the access of single hosts, make paths public, and route paths to other services. A change restarts nothing. Default:
+	// none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=15
 	// +kubebuilder:validation:XValidation:rule="self.all(r, r.path == '/' || !has(r.access) || r.access == 'Public')",message="a path can be Public, and cannot have another access: give the host the login, and make its other paths public"
@@ -265,7 +265,7 @@ type Expose struct {
 	Routes []Route `json:"routes,omitempty"`
 }
 
-// A Component is a Helm chart deployed beside the runtime.
+// A Component is a Helm chart that is deployed alongside the runtime.
 type Component struct {
 	// Name of the component. Its Helm release is called <tenant>-<name>. After a change of the name, the old release is
 	// uninstalled and a new one installed.
@@ -282,14 +282,15 @@ type Component struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*(/[a-z0-9]+(([._]|__|-+)[a-z0-9]+)*)*$`
 	Chart string `json:"chart"`
 
-	// Version of the chart, exactly. It is pinned by digest when it is admitted. A new version that fails is rolled back.
+	// Version is the exact version of the chart. It is pinned by digest when it is admitted. A new version that fails is rolled back.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._+-]*$`
 	Version string `json:"version"`
 
-	// Update moves the component to newer versions of its chart, and back if one fails. The claim is not written: status.updates says
-	// what runs. Removing it, or naming another version, deploys what the claim names, even if that is older. Default: no updates.
+	// Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. The claim is not
+	// modified; status.updates shows what runs. Removing update, or naming another version, deploys the version in the claim, even if it is
+	// older. Default: no updates.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="has(self.range)",message="a component is updated within a range; set update.range, such as 1.4.x"
 	Update *UpdatePolicy `json:"update,omitempty"`
@@ -304,15 +305,15 @@ type Component struct {
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Values *apiextensionsv1.JSON `json:"values,omitempty"`
 
-	// ValuesFrom are Secrets or ConfigMaps of the tenant's namespace that hold values for the chart. Later ones override
-	// earlier ones, and values overrides them all. Together they may have 1 MiB. Default: none. When one of them changes, the
-	// component is redeployed. Admission does not read them: if they make the chart need more, leave room for it in spec.size.
+	// ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later ones override earlier ones,
+	// and values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of them changes, the component is
+	// redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for that in spec.size.
 	// +optional
 	// +kubebuilder:validation:MaxItems=8
 	ValuesFrom []ValuesFrom `json:"valuesFrom,omitempty"`
 
-	// Stores say how to back up the component's databases. Default: what its chart declares; other volumes are copied as they
-	// are. A change holds from the next export on.
+	// Stores specify how to back up the component's databases. Default: the stores that its chart declares; other volumes are copied as
+	// they are. A change applies from the next export.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
@@ -322,8 +323,8 @@ type Component struct {
 	// +optional
 	Hooks *ComponentHooks `json:"hooks,omitempty"`
 
-	// KeepVolumes keeps the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes,
-	// and a component of the same name finds them again. Set it before you remove the component. Default false.
+	// KeepVolumes retains the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes, and
+	// a later component of the same name reuses them. Set it before you remove the component. Default false.
 	// +optional
 	KeepVolumes bool `json:"keepVolumes,omitempty"`
 }
@@ -345,61 +346,62 @@ type ValuesFrom struct {
 	Key string `json:"key,omitempty"`
 }
 
-// EnvironmentPhase sums up an environment in a word.
+// EnvironmentPhase summarizes the state of an environment.
 // +kubebuilder:validation:Enum=Registered;Pending;Provisioning;Running;Failed;Expired;Deleting;DeletionBlocked
 type EnvironmentPhase string
 
 // Phases of an environment.
 const (
-	// EnvironmentRegistered is a record: an agent type, no version, or Planned.
+	// EnvironmentRegistered means that the environment is only a record, because it has an agent type, has no version, or is Planned.
 	EnvironmentRegistered EnvironmentPhase = "Registered"
-	// EnvironmentPending is not admitted or not placed; the conditions Admitted and Placed say why.
+	// EnvironmentPending is not admitted or not placed; the conditions Admitted and Placed give the reason.
 	EnvironmentPending EnvironmentPhase = "Pending"
 	// EnvironmentProvisioning is being deployed.
 	EnvironmentProvisioning EnvironmentPhase = "Provisioning"
-	// EnvironmentRunning serves, or is stopped on purpose; status.power tells which.
+	// EnvironmentRunning is serving, or is intentionally stopped; status.power shows which.
 	EnvironmentRunning EnvironmentPhase = "Running"
-	// EnvironmentFailed could not be deployed; the condition Deployed says why.
+	// EnvironmentFailed could not be deployed; the condition Deployed gives the reason.
 	EnvironmentFailed EnvironmentPhase = "Failed"
-	// EnvironmentExpired has reached its end: the claim stays, its namespace and data do not.
+	// EnvironmentExpired has expired. The claim remains, but its namespace and data are deleted.
 	EnvironmentExpired EnvironmentPhase = "Expired"
 	// EnvironmentDeleting is being deleted.
 	EnvironmentDeleting EnvironmentPhase = "Deleting"
-	// EnvironmentDeletionBlocked cannot be deleted yet; the condition DeletionBlocked says what blocks it.
+	// EnvironmentDeletionBlocked cannot be deleted yet; the condition DeletionBlocked gives the reason.
 	EnvironmentDeletionBlocked EnvironmentPhase = "DeletionBlocked"
 )
 
-// Power says whether an environment is scaled to zero.
+// Power indicates whether an environment is running or scaled to zero.
 // +kubebuilder:validation:Enum=Running;Stopped
 type Power string
 
-// Powers of an environment.
+// Power states of an environment.
 const (
 	PowerRunning Power = "Running"
 	PowerStopped Power = "Stopped"
 )
 
-// EnvironmentStatus is what is true of an environment.
+// EnvironmentStatus is the observed state of an environment.
 type EnvironmentStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase sums up the environment in a word. While it is being deleted, the status no longer says what runs.
+	// Phase summarizes the state of the environment. While the environment is being deleted, the status no longer reports what runs.
 	// +optional
 	Phase EnvironmentPhase `json:"phase,omitempty"`
 
-	// Message says what the environment waits for or why it failed, or what is worth knowing about one that runs.
+	// Message describes what the environment is waiting for or why it failed, or gives a note about a running environment.
 	// +optional
 	Message string `json:"message,omitempty"`
 
-	// Stale is true while the message says that the environment's cluster cannot be read. The rest of the status is as it was last seen.
+	// Stale is true while the message reports that the environment's cluster cannot be read. The rest of the status shows the last observed
+	// state.
 	// +optional
 	Stale bool `json:"stale,omitempty"`
 
-	// Rollback says why the last change of the runtime or the services was rolled back. Absent once another change is tried.
+	// Rollback explains why the last change of the runtime or the services was rolled back. Absent once another change is attempted.
 	// +optional
 	Rollback *Rollback `json:"rollback,omitempty"`
 
-	// Power is Running, or Stopped when what is deployed is scaled to zero. Absent while nothing is, and while the environment is
+	// Power is Running, or Stopped if the deployment is scaled to zero. Absent while nothing is deployed, and while the environment is
 	// being deleted.
 	// +optional
 	Power Power `json:"power,omitempty"`
@@ -429,7 +431,7 @@ type EnvironmentStatus struct {
 	// +optional
 	Image *ChosenImage `json:"image,omitempty"`
 
-	// Updates has the version and digest of each part that has an update policy, and what is newer.
+	// Updates lists the version and digest of each part that has an update policy, and the available updates.
 	// +optional
 	Updates *UpdatesStatus `json:"updates,omitempty"`
 
@@ -441,12 +443,12 @@ type EnvironmentStatus struct {
 	// +optional
 	URL string `json:"url,omitempty"`
 
-	// Access says who may open the addresses, after the tenant's default and limit. With routes it is the narrowest, and
-	// addresses has that of each host. Absent: everybody.
+	// Access specifies who may open the URLs, with the tenant's default and limit applied. With routes, it is the narrowest access, and
+	// addresses shows the access of each host. Absent if the URLs are public.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// Addresses are the hosts that are routed, in the order of expose.services.
+	// Addresses lists the URLs of the routed hosts, in the order of expose.services.
 	// +optional
 	// +listType=atomic
 	Addresses []Address `json:"addresses,omitempty"`
@@ -455,7 +457,7 @@ type EnvironmentStatus struct {
 	// +optional
 	Address string `json:"address,omitempty"`
 
-	// Ports has the address of each exposed port of an environment on a machine.
+	// Ports lists the host:port of each exposed port of an environment on a machine.
 	// +optional
 	// +listType=atomic
 	Ports []PortAddress `json:"ports,omitempty"`
@@ -476,17 +478,18 @@ type EnvironmentStatus struct {
 	// +optional
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
 
-	// UnlistedImages are the repositories of its own and its components' images that the operator's allowedImages does not cover. Their pods are
-	// refused once the operator sets allowedImagesFor to AllPods.
+	// UnlistedImages are the repositories of the environment's and its components' images that the operator's allowedImages does not cover.
+	// Their pods are rejected once the operator sets allowedImagesFor to AllPods.
 	// +optional
 	// +listType=atomic
 	UnlistedImages []string `json:"unlistedImages,omitempty"`
 
-	// Schedule says what hours, idleness and expiry mean for the environment now. Absent if none of them applies.
+	// Schedule shows the current effect of hours, idleness and expiry on the environment. Absent if none of them applies.
 	// +optional
 	Schedule *ScheduleStatus `json:"schedule,omitempty"`
 
-	// KeptAwakeBy are the signs of use that were seen within the last stopAfterIdle. Absent without that period, and while stopped.
+	// KeptAwakeBy lists the kinds of activity that were observed within the last stopAfterIdle. Absent if stopAfterIdle is not set, and
+	// while the environment is stopped.
 	// +optional
 	// +listType=atomic
 	KeptAwakeBy []SignOfUse `json:"keptAwakeBy,omitempty"`
@@ -508,25 +511,29 @@ type EnvironmentStatus struct {
 	// +listMapKey=name
 	Services []ServiceStatus `json:"services,omitempty"`
 
-	// KeptVolumes are those that removed components have left, or that were removed from spec.volumes. They count towards the storage of the size until they are purged.
+	// KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward the
+	// storage of the size until they are purged.
 	// +optional
 	// +listType=atomic
 	KeptVolumes []KeptVolume `json:"keptVolumes,omitempty"`
 
-	// KeepDeleted is how long the last backup stays, which is made when the claim is deleted. Absent: none is made.
+	// KeepDeleted is how long the final backup, which is taken when the claim is deleted, is retained. If it is absent, no final backup is
+	// taken.
 	// +optional
 	KeepDeleted Period `json:"keepDeleted,omitempty"`
 
-	// Plan says, while state is Planned, what would happen, in order.
+	// Plan lists, while state is Planned, the actions that would be taken, in order.
 	// +optional
 	// +listType=atomic
 	Plan []string `json:"plan,omitempty"`
 
-	// PlanVerdict says, while state is Planned, whether the environment would be admitted. Programs read it in place of the plan's text.
+	// PlanVerdict reports, while state is Planned, whether the environment would be admitted. Tools should read it instead of the plan's
+	// text.
 	// +optional
 	PlanVerdict *PlanVerdict `json:"planVerdict,omitempty"`
 
-	// Stages say how long each step of the first start took. Admission appears when it ends, the others once the runtime serves.
+	// Stages report how long each step of the first start took. The admission stage appears when it finishes, and the others once the
+	// runtime is ready.
 	// +optional
 	// +listType=atomic
 	Stages []Stage `json:"stages,omitempty"`
@@ -541,9 +548,9 @@ type Rollback struct {
 	Message string `json:"message,omitempty"`
 }
 
-// A PlanVerdict is what admission would decide.
+// A PlanVerdict is the decision that admission would make.
 type PlanVerdict struct {
-	// Admitted is false if admission would refuse. The plan's last step is then the refusal.
+	// Admitted is false if admission would reject the request. The plan's last step is then the refusal.
 	Admitted bool `json:"admitted"`
 	// Reason of the refusal, one of the reasons of the conditions Admitted and Placed.
 	// +optional
@@ -559,32 +566,32 @@ type PlanVerdict struct {
 
 // A Stage is a finished step of an environment's first start.
 type Stage struct {
-	// Name is admission, namespace, runtime or component/<name>. The runtime and the components start side by side.
+	// Name is admission, namespace, runtime or component/<name>. The runtime and the components start in parallel.
 	Name string `json:"name"`
 	// StartedAt is when the stage began.
 	StartedAt metav1.Time `json:"startedAt"`
-	// EndedAt is when its provider saw it end.
+	// EndedAt is when the provider observed that the stage had finished.
 	EndedAt metav1.Time `json:"endedAt"`
 }
 
-// ComponentStatus is what is true of a component.
+// ComponentStatus is the observed state of a component.
 type ComponentStatus struct {
 	// Name of the component.
 	Name string `json:"name"`
-	// Chart it is deployed from, with its repository. Absent until it was admitted.
+	// Chart from which the component is deployed, with its repository. Absent until the component is admitted.
 	// +optional
 	Chart string `json:"chart,omitempty"`
 	// Version of the chart that was last deployed with success.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// State in a word.
+	// State of the component.
 	State ComponentState `json:"state"`
-	// Message says what the component waits for or why it failed. Absent when all is well.
+	// Message describes what the component is waiting for, or why it failed. Absent if there is no problem.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
 
-// ComponentState is where a component stands.
+// ComponentState is the state of a component.
 // +kubebuilder:validation:Enum=Pending;Deploying;Running;Stopped;Failed;RolledBack;Deleting
 type ComponentState string
 
@@ -594,13 +601,13 @@ const (
 	ComponentPending ComponentState = "Pending"
 	// ComponentDeploying is being installed, upgraded, stopped or started.
 	ComponentDeploying ComponentState = "Deploying"
-	// ComponentRunning is deployed as it is asked for, and its workloads are ready.
+	// ComponentRunning is deployed as requested, and its workloads are ready.
 	ComponentRunning ComponentState = "Running"
 	// ComponentStopped is scaled to zero on purpose.
 	ComponentStopped ComponentState = "Stopped"
-	// ComponentFailed could not be deployed, and nothing serves.
+	// ComponentFailed could not be deployed, and no version of it is running.
 	ComponentFailed ComponentState = "Failed"
-	// ComponentRolledBack could not be changed as it is asked for, and serves as it was before.
+	// ComponentRolledBack could not be changed as requested, and runs its previous deployment.
 	ComponentRolledBack ComponentState = "RolledBack"
 	// ComponentDeleting is being uninstalled.
 	ComponentDeleting ComponentState = "Deleting"
@@ -614,7 +621,7 @@ type PlacedContext struct {
 	Reason PlacementReason `json:"reason"`
 }
 
-// PlacementReason says why a context was chosen.
+// PlacementReason is the reason why a context was chosen.
 // +kubebuilder:validation:Enum=Requested;FirstWithRoom;PlatformFallback
 type PlacementReason string
 
@@ -638,7 +645,7 @@ type ChosenImage struct {
 	Message string `json:"message,omitempty"`
 }
 
-// ImageChoice says whose image runs.
+// ImageChoice is the source of the runtime's image.
 // +kubebuilder:validation:Enum=Tenant;Canonical;Claim
 type ImageChoice string
 

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// Hooks are commands that run in a container around its backups and restores. No shell is added.
+// Hooks are commands that run in a container before and after its backups and restores. They are not run in a shell.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.beforeBackup) || has(self.afterBackup)",message="beforeBackup needs an afterBackup that undoes it; write [\"true\"] if there is nothing to undo"
 type Hooks struct {
@@ -16,30 +16,30 @@ type Hooks struct {
 	// +kubebuilder:validation:items:MaxLength=4096
 	// +optional
 	BeforeBackup []string `json:"beforeBackup,omitempty"`
-	// AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-	// It must be safe to repeat, and to run without beforeBackup. Default: none.
+	// AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+	// restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	// +optional
 	AfterBackup []string `json:"afterBackup,omitempty"`
-	// AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-	// name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+	// AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+	// STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	// +optional
 	AfterRestore []string `json:"afterRestore,omitempty"`
-	// Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-	// dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+	// Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+	// services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Needs []string `json:"needs,omitempty"`
-	// TimeoutSeconds is how long each command may take. Its container is then restarted. Default 300.
+	// TimeoutSeconds is how long each command may take. After a timeout, its container is restarted. Default 300.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=21600
 	// +optional

@@ -4,23 +4,23 @@ package v1alpha1
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.hostKeys) || self.endpoint.startsWith('process://')",message="hostKeys are for process:// endpoints; a docker daemon is verified by ca.crt of the credentials"
 type Machine struct {
-	// Endpoint is tcp://host:port for a docker daemon that serves TLS, or process://[user@]host[:port] for systemd over SSH.
-	// Loopback and link-local addresses are refused unless the operator allows them. It cannot be changed.
+	// Endpoint is tcp://host:port for a docker daemon that serves TLS, or process://[user@]host[:port] for systemd over SSH. Loopback and
+	// link-local IP addresses are rejected unless the operator allows them. It cannot be changed.
 	// +kubebuilder:validation:MaxLength=300
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(tcp://[^/@?#]+:[0-9]{1,5}|process://([^/@?#:]+@)?[^/@?#]+)$') && isURL(self)",message="write tcp://host:2376 for docker over TLS, or process://user@host for systemd over SSH, without a final slash"
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the endpoint is immutable, since environments would stay behind; create another Context"
 	Endpoint string `json:"endpoint"`
 
-	// HostKeys are the public keys that the SSH server may show, each as "ssh-ed25519 AAAA...". A change applies at once.
-	// Default: none, and a process:// endpoint is refused with the key that it showed.
+	// HostKeys are the public keys that the SSH server may present, each as "ssh-ed25519 AAAA...". A change applies immediately. Default:
+	// none, and a process:// endpoint is rejected with a message that shows the key that it presented.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	// +kubebuilder:validation:items:MaxLength=4096
 	HostKeys []string `json:"hostKeys,omitempty"`
 
-	// Address is the machine's IP address that the exposed ports of environments are bound to. Whoever reaches it reaches
-	// them, without a login. Default 127.0.0.1. It cannot be changed.
+	// Address is the machine's IP address to which the exposed ports of environments are bound. Anyone who can reach this address can
+	// connect to those ports without signing in. Default 127.0.0.1. It cannot be changed.
 	// +optional
 	// +kubebuilder:default="127.0.0.1"
 	// +kubebuilder:validation:MaxLength=45
@@ -29,7 +29,7 @@ type Machine struct {
 	Address string `json:"address,omitempty"`
 }
 
-// A PortAddress says where an exposed port of an environment on a machine is reached.
+// A PortAddress is the host and port at which an exposed port of an environment on a machine is reached.
 type PortAddress struct {
 	// Name of the port.
 	Name string `json:"name"`

@@ -1,17 +1,17 @@
 package v1alpha1
 
-// Network narrows what the pods of an environment can connect to.
+// Network restricts the destinations that the pods of an environment can connect to.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.allow) || has(self.isolated) && self.isolated",message="allow lists the exceptions of an isolated environment; set isolated: true, or remove allow"
 type Network struct {
-	// Isolated pods reach only each other, DNS, public IPv4 addresses and what allow lists. Other environments and private
-	// networks are closed to them. Default false.
+	// Isolated pods can connect only to each other, DNS, public IPv4 addresses and the destinations in allow. They cannot connect to other
+	// environments or private networks. Default false.
 	// +optional
 	// +kubebuilder:default=false
 	Isolated bool `json:"isolated,omitempty"`
 
-	// Allow lists what isolated pods reach besides, such as a git server with a private address. The metadata services of
-	// clouds stay closed. Default: nothing.
+	// Allow lists additional destinations for isolated pods, such as a git server with a private IP address. The metadata services of
+	// clouds stay blocked. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -28,7 +28,7 @@ type Destination struct {
 	// +kubebuilder:validation:XValidation:rule="isCIDR(self)",message="write a network such as 10.0.8.0/24, or 10.0.8.7/32 for one address"
 	CIDR string `json:"cidr,omitempty"`
 
-	// Namespace stands for all pods of that namespace on the environment's cluster. Their own network policies still apply.
+	// Namespace selects all pods of that namespace on the environment's cluster. Their own network policies still apply.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`

@@ -15,10 +15,12 @@ var machinery = []string{
 	"compositionUpdatePolicy", "publishConnectionDetailsTo", "resourceRef", "resourceRefs", "writeConnectionSecretToRef",
 }
 
-// ObservedMessage returns the message that the condition Observed has once an environment's status is about this spec and these
-// annotations. A claim and its composite give the same message. The spec is untyped, so that a reader need not know all its fields.
+// ObservedMessage returns the message that the condition Observed has once an environment's status reflects this spec and these
+// annotations. A claim and its composite give the same message. The spec is untyped, so that a caller does not need types for all of its
+// fields.
 //
-// A generation cannot tell this: Crossplane stamps a claim's new generation on conditions that were computed before the change.
+// The generation cannot be used for this, because Crossplane sets a claim's new generation on conditions that were computed before the
+// change.
 func ObservedMessage(spec map[string]any, annotations map[string]string) string {
 	spec = maps.Clone(spec)
 	for _, field := range machinery {

@@ -8,18 +8,18 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 )
 
-// People says whose environment it is, and who else may use it. The Tenant's owners always may.
+// People specifies the user to whom an environment belongs, and who else may use it. The Tenant's owners may always use it.
 type People struct {
-	// Person is the user whose environment it is, as kubectl auth whoami prints the name. Members have to name themselves. Only an
-	// owner can change it, which hands the environment over with the Secrets that it names, and restarts nothing. Default: none, and
-	// it is the owners'.
+	// Person is the user to whom the environment belongs, as kubectl auth whoami prints the name. Members must name themselves. Only an
+	// owner can change it, which transfers the environment together with the Secrets that it references, and restarts nothing. Default:
+	// none, and the environment belongs to the owners.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Person string `json:"person,omitempty"`
 
-	// SharedWith lets more of the Tenant's members and viewers in. It gives nothing to anybody else. A change restarts nothing.
-	// Default: none.
+	// SharedWith gives more of the Tenant's members and viewers access to the environment. It has no effect for anyone else. A change
+	// restarts nothing. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=map
@@ -39,15 +39,16 @@ type Colleague struct {
 	// +kubebuilder:validation:MaxLength=512
 	Name string `json:"name"`
 
-	// May is Open, Copy, Work or Logs. Open: they pass the login of its addresses. Copy: members also read the backups that are made from
-	// then on. Work: members also enter and change it, and so can read the Secrets that it names. Logs: members read the logs of its
-	// containers, and get nothing else, not even Open. Default Open. A change holds for new connections.
+	// May is Open, Copy, Work or Logs. Open: the colleague can sign in to the environment's URLs. Copy: members can also read the backups
+	// that are taken from then on. Work: members can also enter and change the environment, and can therefore read the Secrets that it
+	// references. Logs: members can read the logs of its containers, and get no other permission, not even Open. Default Open. A change
+	// applies to new connections.
 	// +optional
 	// +kubebuilder:default=Open
 	May Permission `json:"may,omitempty"`
 }
 
-// A Permission says what a colleague may do with an environment.
+// A Permission specifies what a colleague may do with an environment.
 // +kubebuilder:validation:Enum=Open;Copy;Work;Logs
 type Permission string
 
@@ -59,14 +60,14 @@ const (
 	MayLogs Permission = "Logs"
 )
 
-// MembersReadLogs returns the entry of SharedWith that lets all members read the logs. Every user is in its group, and sharing applies
-// only to the Tenant's own members.
+// MembersReadLogs returns the SharedWith entry that lets all members read the logs. The entry's group contains every user, but sharing
+// applies only to the Tenant's own members.
 func MembersReadLogs() Colleague {
 	return Colleague{Kind: rbacv1.GroupKind, Name: "system:authenticated", May: MayLogs}
 }
 
-// Invited returns the person and the colleagues who may open the environment's URLs. It omits those who may only read the logs, so
-// that nothing which is derived from it applies to them.
+// Invited returns the person and the colleagues who may open the environment's URLs. It omits colleagues who may only read the logs, so
+// that no access derived from the result applies to them.
 func (p People) Invited() []Colleague {
 	return slices.DeleteFunc(p.all(), func(c Colleague) bool { return c.May == MayLogs })
 }
@@ -99,12 +100,13 @@ func (p People) lets(user string, groups []string, anyOf ...Permission) bool {
 	})
 }
 
-// A Requester is the member or viewer who asks for something. An admission policy checks the name, and a provider what it may have.
+// A Requester is the member or viewer who makes a request. An admission policy verifies the name, and a provider checks the requester's
+// permissions.
 type Requester struct {
-	// User as kubectl auth whoami prints it. Any other name is refused.
+	// User is the requester's name, as kubectl auth whoami prints it. Any other name is rejected.
 	// +kubebuilder:validation:MaxLength=512
 	User string `json:"user"`
-	// Groups of that user. Default: none, and what is shared with a group stays closed.
+	// Groups of that user. Default: none, and anything that is shared through a group is not accessible.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=512
@@ -112,12 +114,12 @@ type Requester struct {
 	Groups []string `json:"groups,omitempty"`
 }
 
-// CheckWork says why a member may not work in the environment. A nil requester is an owner.
+// CheckWork returns an error if a member may not work in the environment. A nil requester is an owner.
 func (p People) CheckWork(environment string, who *Requester) error {
 	if who == nil || p.LetsWork(who.User, who.Groups) {
 		return nil
 	}
-	if p.LetsReadLogs(who.User, who.Groups) { // The person of a preview is a CI account, which cannot be asked.
+	if p.LetsReadLogs(who.User, who.Groups) { // A preview belongs to a CI account, so refer the user to an owner.
 		return fmt.Errorf("it belongs to %s, and you may only read its logs: ask an owner of the tenant to run kubectl steading share %s --work --with %s",
 			p.Whose(), environment, who.User)
 	}
@@ -132,22 +134,23 @@ func (p People) CheckLogs(environment string, who *Requester) error {
 	return fmt.Errorf("it belongs to %s: ask them to run kubectl steading share %s --logs --with %s", p.Whose(), environment, who.User)
 }
 
-// Whose names the person, or else the owners, for messages.
+// Whose returns the person's name, or else "the owners", for use in messages.
 func (p People) Whose() string { return cmp.Or(p.Person, "the owners") }
 
 // Team returns the members and the viewers.
 func (s *TenantSpec) Team() []Subject { return slices.Concat(s.Members, s.Viewers) }
 
-// PersonQuota limits the environments that name one person.
+// PersonQuota limits the environments that have the same spec.person.
 type PersonQuota struct {
-	// MaxEnvironments is how many a person may have. Those being deleted do not count. Default: no limit. Lowering it deletes none.
+	// MaxEnvironments is the maximum number of environments per user. Environments that are being deleted do not count. Default: no limit.
+	// Lowering it deletes no environment.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100000
 	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
 
-	// Total is the largest sum of their sizes, those that are stopped or being deleted included. Default: no limit. Lowering it takes
-	// nothing from existing environments.
+	// Total is the maximum sum of the sizes of a user's environments, including those that are stopped or being deleted. Default: no limit.
+	// Lowering it does not affect existing environments.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Total *Resources `json:"total,omitempty"`

@@ -4,9 +4,9 @@ import "k8s.io/apimachinery/pkg/api/resource"
 
 // Defaults of a tenant's quota, the same as the schema's.
 const (
-	// DefaultMaxEnvironments is how many environments a tenant may have that says nothing else.
+	// DefaultMaxEnvironments is the default limit on a tenant's environments.
 	DefaultMaxEnvironments = 10
-	// DefaultMaxEnvironmentsOfContext is how many environments a context takes that says nothing else.
+	// DefaultMaxEnvironmentsOfContext is the default limit on the environments of a context.
 	DefaultMaxEnvironmentsOfContext = 20
 
 	defaultCPU, defaultMemory, defaultStorage                = "16", "36864Mi", "72Gi"

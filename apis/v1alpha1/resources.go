@@ -55,7 +55,7 @@ func (r Resources) Equal(o Resources) bool {
 type Amount struct {
 	// Name is cpu, memory or storage.
 	Name string
-	// Quantity is how much.
+	// Quantity is the amount of the resource.
 	Quantity resource.Quantity
 }
 

@@ -5,14 +5,14 @@ import "strings"
 // RootPath is the path of a Route that stands for its whole host.
 const RootPath = "/"
 
-// A Route gives one host of an environment, or a path of it, a service or an access of its own.
+// A Route overrides the service or the access of one host of an environment, or of a path on that host.
 type Route struct {
 	// Host is the name of an entry of expose.services, without its port.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	Host string `json:"host"`
 
-	// Path matches by whole segments: /api matches /api and /api/orders, and not /apis. The longest match holds, and the service gets
+	// Path matches whole segments: /api matches /api and /api/orders, but not /apis. The longest match applies, and the service receives
 	// the path unchanged. Default /, which is the whole host.
 	// +optional
 	// +kubebuilder:default=/
@@ -20,33 +20,34 @@ type Route struct {
 	// +kubebuilder:validation:Pattern=`^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$`
 	Path string `json:"path,omitempty"`
 
-	// Service that answers the path, written as in expose.services: api or api:8080. It needs no host of its own. Default: that of the
-	// path above, or else the host's.
+	// Service that serves the path, written as in expose.services: api or api:8080. It does not need its own host. Default: the service of
+	// the parent path, or else of the host.
 	// +optional
 	// +kubebuilder:validation:MaxLength=127
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$`
 	Service string `json:"service,omitempty"`
 
-	// Access of a whole host replaces expose.access. A path can only be Public, as for a webhook. A Tenant that forbids public addresses
-	// forbids that too; status.addresses says what holds. Default: the host's, or else expose.access.
+	// Access overrides expose.access for a whole host. For a path, it can only be Public, such as for a webhook. A Tenant that forbids
+	// public URLs also forbids public paths; status.addresses shows the effective access. Default: the host's access, or else
+	// expose.access.
 	// +optional
 	Access Access `json:"access,omitempty"`
 
-	// Wake is whether a request starts the environment after it was stopped as idle. Default: false if the route sets the access
-	// Public, and otherwise as the host or expose.wake says.
+	// Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets the access Public, and
+	// otherwise the value of the host or of expose.wake.
 	// +optional
 	Wake *bool `json:"wake,omitempty"`
 }
 
-// An Address is one host of an environment.
+// An Address is the URL and the access of one host of an environment.
 type Address struct {
-	// Name of its entry in expose.services.
+	// Name of the host's entry in expose.services.
 	Name string `json:"name"`
 	// URL of the host.
 	URL string `json:"url"`
-	// Access says who may open it, after the tenant's default and limit.
+	// Access specifies who may open the URL, with the tenant's default and limit applied.
 	Access Access `json:"access"`
-	// PublicPaths need no login, although the host has one.
+	// PublicPaths are the paths that require no sign-in, although the host does.
 	// +optional
 	// +listType=atomic
 	PublicPaths []string `json:"publicPaths,omitempty"`

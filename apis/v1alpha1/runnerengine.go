@@ -5,7 +5,7 @@ import "k8s.io/apimachinery/pkg/api/resource"
 // RunnerEngine runs each job in a container on a node of an EngineGroup. The container has a network of its own, and no
 // privileges, files or sockets of its host.
 type RunnerEngine struct {
-	// Group is the EngineGroup whose nodes run the jobs. An operator has to open it to the pool's jobNamespace.
+	// Group is the EngineGroup whose nodes run the jobs. An operator must list the pool's jobNamespace in the group's openTo.
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	Group string `json:"group"`
@@ -16,8 +16,8 @@ type RunnerEngine struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://|[[:space:]]')",message="write an image as host/path:tag or host/path@sha256:..., without docker://, https:// or spaces"
 	Image string `json:"image"`
 
-	// RunnerImage is the image from which the runner's program is copied into the container, as for pods. Give it by digest.
-	// Default: the image in the operator's ClusterProviderConfig.
+	// RunnerImage is the image from which the runner's binary is copied into the container, as for pods. Specify it by digest. Default: the
+	// image in the operator's ClusterProviderConfig.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://|[[:space:]]')",message="write an image as host/path:tag or host/path@sha256:..., without docker://, https:// or spaces"
@@ -27,7 +27,7 @@ type RunnerEngine struct {
 	// +optional
 	PullSecretRef *LocalSecretReference `json:"pullSecretRef,omitempty"`
 
-	// Env is added to the image's variables. It is no place for secrets. Default: none.
+	// Env is added to the image's variables. Do not put secrets here. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name

@@ -2,7 +2,7 @@ package v1alpha1
 
 import "k8s.io/apimachinery/pkg/api/resource"
 
-// A LabelImage makes the jobs of a label run in a container.
+// A LabelImage runs the jobs of a label in a container.
 type LabelImage struct {
 	// Label is one of the pool's labels.
 	// +kubebuilder:validation:MinLength=1
@@ -18,8 +18,8 @@ type LabelImage struct {
 
 // RunnerCache is a server for actions/cache that outlives the runners.
 type RunnerCache struct {
-	// Size of its volume, such as 20Gi. Once that is full, jobs save nothing until old entries expire. A change empties the
-	// cache.
+	// Size of the cache's volume, such as 20Gi. Once the volume is full, jobs cannot save entries until old ones expire. A change empties
+	// the cache.
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="write the size in Mi, Gi or Ti, such as 20Gi"
 	Size resource.Quantity `json:"size"`
 }
@@ -32,7 +32,7 @@ type RunnerDocker struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://|[[:space:]]')",message="write an image as host/path:tag or host/path@sha256:..., without docker://, https:// or spaces"
 	Image string `json:"image,omitempty"`
 
-	// Args are further arguments of dockerd, such as --registry-mirror=https://mirror.example.com. Default: none.
+	// Args are additional arguments of dockerd, such as --registry-mirror=https://mirror.example.com. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32

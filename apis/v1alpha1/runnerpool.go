@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// A RunnerPool gives every queued job of Forgejo or Gitea Actions that it serves a runner of its own, which registers, runs
-// that one job and disappears. It lives in its tenant's namespace.
+// A RunnerPool creates a dedicated runner for each queued Forgejo or Gitea Actions job that it serves. Each runner registers, runs one job,
+// and is then removed. A RunnerPool is created in its tenant's namespace.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -39,7 +39,7 @@ const (
 	DefaultJobContainer = "job"
 )
 
-// RunnerPoolSpec says which jobs the pool serves, with what, and with how many runners at most.
+// RunnerPoolSpec specifies which jobs the pool serves, how its runners run, and their maximum number.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.forgejo) != has(self.gitea)",message="a pool needs exactly one of forgejo and gitea"
 // +kubebuilder:validation:XValidation:rule="!has(self.gitea) || self.assignment == 'Any' && self.fairness == 'None'",message="Gitea cannot give a runner one chosen job, which assignment Targeted and fairness need: leave both out"
@@ -56,14 +56,14 @@ type RunnerPoolSpec struct {
 	// +optional
 	Forgejo ForgejoServer `json:"forgejo,omitzero"`
 
-	// Gitea is the same for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a job finishes
-	// it first.
+	// Gitea is the equivalent of forgejo for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a job
+	// finishes it first.
 	// +optional
 	Gitea *ForgejoServer `json:"gitea,omitempty"`
 
-	// Labels that the pool serves: it serves a job if all of the job's runs-on labels are among them. They are names only;
-	// a job runs on the runner itself (":host") unless images has its label. A change replaces existing runners. A runner with
-	// a job finishes it first.
+	// Labels that the pool serves. The pool serves a job if all of the job's runs-on labels are among them. They are names only; a job runs
+	// directly on the runner (":host") unless its label is in images. A change replaces existing runners. A runner with a job finishes it
+	// first.
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MinLength=1
@@ -72,8 +72,8 @@ type RunnerPoolSpec struct {
 	// +listType=set
 	Labels []string `json:"labels"`
 
-	// Images make the jobs of some labels run in containers, which services need. They take pod.docker, or a vm whose guest
-	// runs docker. Default: none. A change replaces existing runners. A runner with a job finishes it first.
+	// Images run the jobs of some labels in containers, which a job's services need. They require pod.docker, or a vm whose guest runs
+	// docker. Default: none. A change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	// +kubebuilder:validation:MaxItems=32
 	// +listType=map
@@ -87,50 +87,49 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	JobNamespace string `json:"jobNamespace"`
 
-	// MinRunners is how many spare runners are kept ready, on top of those that the queue needs. Default 0. Lowering it
-	// stops no runner at once; idleTimeoutSeconds says how long spares may stay.
+	// MinRunners is the number of spare runners that are kept ready, in addition to those that the queue needs. Default 0. Lowering it
+	// stops no runner immediately; idleTimeoutSeconds limits how long spare runners stay.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	MinRunners int32 `json:"minRunners"`
 
-	// MaxRunners is how many runners there may be at a time, with or without a job. 0 makes no runners. Default 1. Lowering
-	// it stops no existing runner.
+	// MaxRunners is the maximum number of runners at a time, with or without a job. With 0, no runners are created. Default 1. Lowering it
+	// stops no existing runner.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
 	MaxRunners int32 `json:"maxRunners"`
 
-	// Schedule replaces minRunners in windows of time. If windows overlap, the first in the list counts. A window that cannot
-	// be read is left out, and status.reasons names it. Default: none. A change applies from the next poll on.
+	// Schedule overrides minRunners during time windows. If windows overlap, the first in the list applies. An invalid window is ignored,
+	// and listed in status.reasons. Default: none. A change applies from the next poll.
 	// +optional
 	// +kubebuilder:validation:MaxItems=16
 	// +listType=atomic
 	Schedule []ScheduledMinimum `json:"schedule,omitempty"`
 
-	// PollIntervalSeconds is how often the server is asked for its queue, which it does not report by itself. Pools with
-	// the same server, scope and token share the poll, at the shortest of their intervals. Default 30. A change stops no
-	// runner.
+	// PollIntervalSeconds is how often the server's queue is polled, because the server does not push changes. Pools with the same server,
+	// scope and token share the poll, at the shortest of their intervals. Default 30. A change stops no runner.
 	// +optional
 	// +kubebuilder:default=30
 	// +kubebuilder:validation:Minimum=5
 	// +kubebuilder:validation:Maximum=3600
 	PollIntervalSeconds int32 `json:"pollIntervalSeconds"`
 
-	// StartupTimeoutSeconds is how long a runner may take until the server has heard of it. After that it has failed, with
-	// reason StartupTimeout, for example because an image cannot be pulled, a pod fits on no node, or a guest does not boot.
-	// Default 600. A change replaces existing runners. A runner with a job finishes it first.
+	// StartupTimeoutSeconds is how long a runner may take to connect to the server. After that, it fails with the reason StartupTimeout,
+	// for example because an image cannot be pulled, a pod fits on no node, or a guest does not boot. Default 600. A change replaces
+	// existing runners. A runner with a job finishes it first.
 	// +optional
 	// +kubebuilder:default=600
 	// +kubebuilder:validation:Minimum=10
 	// +kubebuilder:validation:Maximum=86400
 	StartupTimeoutSeconds int32 `json:"startupTimeoutSeconds"`
 
-	// JobTimeoutSeconds is how long a runner may work on its job, counted from when it was seen to have it. It is also how
-	// long a runner may live without a job, counted from the creation of its record. It ends runners that hang; the server
-	// itself ends a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, three hours and ten minutes. A
+	// JobTimeoutSeconds is how long a runner may work on its job, counted from when it was first observed with the job. It is also how long
+	// a runner may exist without a job, counted from the creation of its record. It terminates runners that hang; the server itself
+	// terminates a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, which is three hours and ten minutes. A
 	// change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	// +kubebuilder:default=11400
@@ -138,9 +137,9 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:Maximum=604800
 	JobTimeoutSeconds int32 `json:"jobTimeoutSeconds"`
 
-	// IdleTimeoutSeconds is how long a runner may wait for a job when neither the queue nor minRunners needs it, for example
-	// after its job was cancelled or a window of the schedule ended. Then it is retired. Default 0: it waits until
-	// jobTimeoutSeconds are over. A change also applies to existing runners.
+	// IdleTimeoutSeconds is how long a runner may wait for a job when neither the queue nor minRunners needs it, for example after its job
+	// was canceled or a window of the schedule ended. The runner is then retired. Default 0: it waits until jobTimeoutSeconds has elapsed.
+	// A change also applies to existing runners.
 	// +optional
 	// +kubebuilder:default=0
 	// +kubebuilder:validation:Minimum=0
@@ -162,19 +161,19 @@ type RunnerPoolSpec struct {
 	// +kubebuilder:validation:Maximum=100
 	FailedJobsHistoryLimit int32 `json:"failedJobsHistoryLimit"`
 
-	// Suspend stops making runners, and retires those without a job, until it is false again. Default false.
+	// Suspend stops the creation of runners, and retires those without a job, until it is false again. Default false.
 	// +optional
 	Suspend bool `json:"suspend,omitempty"`
 
-	// Assignment says which job a runner takes. Any: the oldest, which the server gives it. If another pool's runner takes a
-	// job first, the next poll makes up for it. Targeted: only the job that it was made for; spares take any. That needs
-	// Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes it first.
+	// Assignment specifies which job a runner takes. Any: the oldest job, which the server assigns. If another pool's runner takes a job
+	// first, the next poll compensates. Targeted: only the job that the runner was created for, while spare runners take any job. Targeted
+	// requires Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	// +kubebuilder:default=Any
 	Assignment RunnerAssignment `json:"assignment"`
 
-	// Fairness says whose jobs come first when there are more than maxRunners. None: the oldest jobs. Owner: those of the
-	// user or organization with the fewest runners, which needs assignment Targeted. Default None. A change stops no runner.
+	// Fairness specifies which jobs have priority when there are more than maxRunners. None: the oldest jobs. Owner: the jobs of the user
+	// or organization with the fewest runners, which requires assignment Targeted. Default None. A change stops no runner.
 	// +optional
 	// +kubebuilder:default=None
 	Fairness RunnerFairness `json:"fairness"`
@@ -193,33 +192,32 @@ type RunnerPoolSpec struct {
 	Engine *RunnerEngine `json:"engine,omitempty"`
 }
 
-// ForgejoServer says which server's jobs are served, of which scope, and with which token. Gitea takes the same settings.
+// ForgejoServer specifies the server whose jobs are served, the scope, and the token. Gitea uses the same settings.
 type ForgejoServer struct {
-	// URL of the server, https://host[:port][/path]. Loopback and link-local addresses are refused unless the operator
-	// allows them, and so is http. Redirects are not followed. A change replaces existing runners. A runner with a job
-	// finishes it first.
+	// URL of the server, https://host[:port][/path]. Loopback and link-local IP addresses, and plain http, are rejected unless the operator
+	// allows them. Redirects are not followed. A change replaces existing runners. A runner with a job finishes it first.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^https?://(\[[0-9a-fA-F:.]+\]|[^/?#@\s:\[\]]+)(:[0-9]{1,5})?(/[^?#\s]*)?$')`,message="write the address of the server's start page, such as https://git.example.com, without user, password, query or spaces"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('/api/v1/*$')",message="write the address of the server's start page, without /api/v1"
 	URL string `json:"url"`
 
-	// CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. The platform and the runners use it:
-	// a container's runner trusts it besides the CAs of its image, and a guest finds it as the file ca.crt. Default: none, and the
-	// CAs in the provider's image and in the runner's are trusted. A change replaces existing runners. A runner with a job
-	// finishes it first.
+	// CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. Both the platform and the runners use it. A
+	// runner in a container trusts it in addition to the CAs of its image, and a VM guest receives it as the file ca.crt. Default: none,
+	// and the CAs in the provider's and the runner's images are trusted. A change replaces existing runners. A runner with a job finishes
+	// it first.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=65536
 	CABundle []byte `json:"caBundle,omitempty"`
 
-	// Scope says whose jobs are served and whose runners are registered. The smaller it is, the fewer rights the token
-	// needs. A change replaces existing runners. A runner with a job finishes it first.
+	// Scope specifies whose jobs are served, and for whom runners are registered. A smaller scope requires fewer token permissions. A
+	// change replaces existing runners. A runner with a job finishes it first.
 	Scope ForgejoScope `json:"scope"`
 
-	// TokenSecretRef names the Secret of the tenant's namespace with the access token. It is read there and never copied. A
-	// changed token is used at once, also for existing runners. So is the token of another Secret, but then existing runners
-	// are replaced. A runner with a job finishes it first.
+	// TokenSecretRef names the Secret in the tenant's namespace that contains the access token. The token is read there and never copied. A
+	// changed token is used immediately, also for existing runners. Naming another Secret also takes effect immediately, but replaces
+	// existing runners. A runner with a job finishes it first.
 	TokenSecretRef TokenSecretReference `json:"tokenSecretRef"`
 }
 
@@ -237,7 +235,7 @@ func (s *ForgejoServer) UnmarshalJSON(raw []byte) error {
 	return nil
 }
 
-// ForgejoScope is what runners are registered for.
+// ForgejoScope is the scope for which runners are registered.
 //
 // +kubebuilder:validation:XValidation:rule="[has(self.instance), has(self.organization), has(self.user), has(self.repository)].exists_one(x, x)",message="scope needs exactly one of instance, organization, user and repository"
 type ForgejoScope struct {
@@ -275,7 +273,7 @@ type TokenSecretReference struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[-.a-z0-9]*$')",message="write only the Secret's name, in lower case: it is read from the pool's own namespace"
 	Name string `json:"name"`
-	// Key in it. Default token.
+	// Key in the Secret. Default token.
 	// +optional
 	// +kubebuilder:default=token
 	// +kubebuilder:validation:MinLength=1
@@ -305,7 +303,7 @@ type ScheduledMinimum struct {
 	MinRunners int32 `json:"minRunners"`
 }
 
-// RunnerAssignment says which job a runner takes.
+// RunnerAssignment specifies which job a runner takes.
 // +kubebuilder:validation:Enum=Any;Targeted
 type RunnerAssignment string
 
@@ -315,7 +313,7 @@ const (
 	AssignTargeted RunnerAssignment = "Targeted"
 )
 
-// RunnerFairness says whose jobs come first.
+// RunnerFairness specifies which jobs have priority.
 // +kubebuilder:validation:Enum=None;Owner
 type RunnerFairness string
 
@@ -325,12 +323,12 @@ const (
 	FairnessOwner RunnerFairness = "Owner"
 )
 
-// RunnerPod runs each job in a pod of a batch/v1 Job. An init container copies the runner's program out of runnerImage, so
-// that the job's image can be any.
+// RunnerPod runs each job in a pod of a batch/v1 Job. An init container copies the runner's binary from runnerImage, so that the job can
+// use any image.
 type RunnerPod struct {
-	// RunnerImage is the image with the runner's program: /bin/forgejo-runner 12.8 or newer, or /usr/local/bin/gitea-runner.
-	// Give it by digest: the image behind a tag such as :12 may change from one job to the next. Default: the image in the
-	// operator's ClusterProviderConfig. A change replaces existing runners. A runner with a job finishes it first.
+	// RunnerImage is the image with the runner's binary: /bin/forgejo-runner 12.8 or newer, or /usr/local/bin/gitea-runner. Specify it by
+	// digest, because the image behind a tag such as :12 may change between jobs. Default: the image in the operator's
+	// ClusterProviderConfig. A change replaces existing runners. A runner with a job finishes it first.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="!self.matches('://|[[:space:]]')",message="write an image as host/path:tag or host/path@sha256:..., without docker://, https:// or spaces"
@@ -344,24 +342,24 @@ type RunnerPod struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	JobContainer string `json:"jobContainer"`
 
-	// Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool can read and write the entries
-	// of all its repositories, a pull request's job too. Default: none, and each cache ends with its job. A change replaces
+	// Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool, including a pull request's job, can
+	// read and write the entries of all the pool's repositories. Default: none, and each cache is deleted with its job. A change replaces
 	// existing runners. A runner with a job finishes it first.
 	// +optional
 	Cache *RunnerCache `json:"cache,omitempty"`
 
-	// Docker gives each job a docker daemon of its own. The daemon is privileged, so a job can take over its node, and the
-	// operator has to let the job namespace enforce Pod Security privileged. Default: none. A change replaces existing runners.
-	// A runner with a job finishes it first.
+	// Docker gives each job its own docker daemon. The daemon is privileged, so a job can take over its node, and the operator must set the
+	// job namespace's Pod Security level to privileged. Default: none. A change replaces existing runners. A runner with a job finishes it
+	// first.
 	// +optional
 	Docker *RunnerDocker `json:"docker,omitempty"`
 
-	// Template of the pod, a PodTemplateSpec: image, resources, sidecars, volumes, scheduling. What it sets is kept. Added
-	// are the init container, the program, the credential and restartPolicy Never. A grace period of 0 and no service
-	// account token are the defaults. The pod has to meet the Pod Security Standard that the job namespace enforces, or
-	// baseline if it enforces none. Refused are priority classes that begin with system-, Multus networks of other
-	// namespaces, templates over 64 KiB and, unless that standard is privileged, volumes of storage servers such as nfs. A
-	// change replaces existing runners. A runner with a job finishes it first.
+	// Template of the pod, a PodTemplateSpec: image, resources, sidecars, volumes, scheduling. Its settings are preserved. The platform
+	// adds the init container, the runner's binary, the credential and restartPolicy Never. By default, the grace period is 0 and no
+	// service account token is mounted. The pod must meet the Pod Security Standard that the job namespace enforces, or baseline if it
+	// enforces none. The following are rejected: priority classes that begin with system-, Multus networks of other namespaces, templates
+	// over 64 KiB and, unless that standard is privileged, volumes of storage servers such as nfs. A change replaces existing runners. A
+	// runner with a job finishes it first.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:validation:MinProperties=1
@@ -379,72 +377,72 @@ type RunnerVM struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	CredentialsDisk string `json:"credentialsDisk"`
 
-	// Template of the virtual machine: metadata and spec of a kubevirt.io/v1 VirtualMachine. What it sets is kept. Added are
-	// the CDROM with the credentials and runStrategy Once. A grace period of 0 is the default. Refused are priority classes
-	// that begin with system-, Multus networks of other namespaces, and templates over 64 KiB. A change replaces existing runners.
-	// A runner with a job finishes it first.
+	// Template of the virtual machine: metadata and spec of a kubevirt.io/v1 VirtualMachine. Its settings are preserved. The platform adds
+	// the CDROM with the credentials, and runStrategy Once. By default, the grace period is 0. Priority classes that begin with system-,
+	// Multus networks of other namespaces, and templates over 64 KiB are rejected. A change replaces existing runners. A runner with a job
+	// finishes it first.
 	// +kubebuilder:pruning:PreserveUnknownFields
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:validation:MinProperties=1
 	Template runtime.RawExtension `json:"template"`
 }
 
-// RunnerPoolPhase sums up a pool in a word.
+// RunnerPoolPhase summarizes the state of a pool.
 // +kubebuilder:validation:Enum=Pending;Ready;BackingOff;Unreachable;Suspended;Deleting;DeletionBlocked
 type RunnerPoolPhase string
 
 // Phases of a runner pool.
 const (
-	// RunnerPoolPending was not polled yet, or cannot be: the condition says why.
+	// RunnerPoolPending means that the queue has not been polled yet, or cannot be polled. The condition gives the reason.
 	RunnerPoolPending RunnerPoolPhase = "Pending"
-	// RunnerPoolReady watches the queue and makes runners.
+	// RunnerPoolReady watches the queue and creates runners.
 	RunnerPoolReady RunnerPoolPhase = "Ready"
-	// RunnerPoolBackingOff makes no runners for a while, because the last ones failed without a job.
+	// RunnerPoolBackingOff temporarily creates no runners, because the last ones failed before they had a job.
 	RunnerPoolBackingOff RunnerPoolPhase = "BackingOff"
-	// RunnerPoolUnreachable has a server that does not answer as it should.
+	// RunnerPoolUnreachable means that the server does not respond as expected.
 	RunnerPoolUnreachable RunnerPoolPhase = "Unreachable"
-	// RunnerPoolSuspended makes no runners because the claim says so.
+	// RunnerPoolSuspended creates no runners, because the claim sets suspend.
 	RunnerPoolSuspended RunnerPoolPhase = "Suspended"
 	// RunnerPoolDeleting is being deleted.
 	RunnerPoolDeleting RunnerPoolPhase = "Deleting"
-	// RunnerPoolDeletionBlocked is being deleted and waits for something.
+	// RunnerPoolDeletionBlocked is being deleted, but the deletion is blocked.
 	RunnerPoolDeletionBlocked RunnerPoolPhase = "DeletionBlocked"
 )
 
-// RunnerPoolStatus is what is true of a runner pool.
+// RunnerPoolStatus is the observed state of a runner pool.
 type RunnerPoolStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase sums up the pool in a word.
+	// Phase summarizes the state of the pool.
 	// +optional
 	Phase RunnerPoolPhase `json:"phase,omitempty"`
 
-	// Message says what is wrong, or what the first waiting job waits for. Absent when all is well.
+	// Message describes the current problem, or what the first waiting job is waiting for. Absent if there is no problem.
 	// +optional
 	Message string `json:"message,omitempty"`
 
-	// Unsupported says which workflows the pool's runners cannot run, and what they would need. Absent if there are none.
+	// Unsupported describes the workflows that the pool's runners cannot run, and what they would need. Absent if there are none.
 	// +optional
 	Unsupported string `json:"unsupported,omitempty"`
 
 	RunnerPoolObservation `json:",inline"`
 }
 
-// RunnerPoolObservation is what was seen of a pool's queue and runners at the last poll that changed it.
+// RunnerPoolObservation is the state of a pool's queue and runners, as of the last poll that changed it.
 type RunnerPoolObservation struct {
-	// Waiting jobs that this pool serves. A job that several pools could serve counts for one of them.
+	// Waiting is the number of queued jobs that this pool serves. A job that several pools could serve is counted for only one of them.
 	// +optional
 	Waiting int32 `json:"waiting"`
 
-	// Available runners can still take a job: they are starting, or wait for one.
+	// Available is the number of runners that can still take a job, because they are starting or waiting for one.
 	// +optional
 	Available int32 `json:"available"`
 
-	// Active runners are running a job.
+	// Active is the number of runners that are running a job.
 	// +optional
 	Active int32 `json:"active"`
 
-	// Live runners are all that have not ended. maxRunners limits their number.
+	// Live is the number of runners that have not finished. maxRunners limits this number.
 	// +optional
 	Live int32 `json:"live"`
 
@@ -452,17 +450,17 @@ type RunnerPoolObservation struct {
 	// +optional
 	Minimum int32 `json:"minimum"`
 
-	// ConsecutiveFailures counts the attempts that failed since a runner last completed a job. Runners that were made
-	// together, or before the first of them was known to have failed, count as one attempt. Each attempt doubles the time
-	// until the next runners are made, from two poll intervals up to 32.
+	// ConsecutiveFailures is the number of failed attempts since a runner last completed a job. Runners that were created together, or
+	// before the first of them was known to have failed, count as one attempt. Each attempt doubles the delay before the next runners are
+	// created, from 2 poll intervals up to 32.
 	// +optional
 	ConsecutiveFailures int32 `json:"consecutiveFailures"`
 
-	// NextTryTime is when runners are made again. Absent when nothing holds them back.
+	// NextTryTime is when the creation of runners resumes. Absent if the pool is not backing off.
 	// +optional
 	NextTryTime *metav1.Time `json:"nextTryTime,omitempty"`
 
-	// LastPoll tells how the last poll of the queue went.
+	// LastPoll is the result of the last poll of the queue.
 	// +optional
 	LastPoll *RunnerPoolPoll `json:"lastPoll,omitempty"`
 
@@ -471,27 +469,27 @@ type RunnerPoolObservation struct {
 	// +listType=atomic
 	Reasons []string `json:"reasons,omitempty"`
 
-	// Recent runners that ended, newest first, at most ten.
+	// Recent lists the last finished runners, newest first, at most ten.
 	// +optional
 	// +listType=atomic
 	Recent []EndedRunner `json:"recent,omitempty"`
 }
 
-// RunnerPoolPoll tells how a poll of the queue went.
+// RunnerPoolPoll is the result of a poll of the queue.
 type RunnerPoolPoll struct {
 	// Outcome of the last poll.
 	Outcome PollOutcome `json:"outcome"`
-	// Since when polls have gone this way.
+	// Since is the time since which polls have had this outcome.
 	Since metav1.Time `json:"since"`
 	// Version of the server.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Message says what went wrong and what to do.
+	// Message describes the failure and its remedy.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
 
-// PollOutcome is how a poll of the queue went.
+// PollOutcome is the outcome of a poll of the queue.
 // +kubebuilder:validation:Enum=Succeeded;Failed
 type PollOutcome string
 
@@ -501,15 +499,15 @@ const (
 	PollFailed    PollOutcome = "Failed"
 )
 
-// An EndedRunner is a runner that ended.
+// An EndedRunner is a runner that has finished.
 type EndedRunner struct {
 	// Name of the runner, its Job, VirtualMachine or Workload in the job namespace, and its registration.
 	Name string `json:"name"`
-	// Reason of its verdict: RunnerConsumed, StartupTimeout and others.
+	// Reason why the runner finished, such as RunnerConsumed or StartupTimeout.
 	Reason string `json:"reason"`
-	// Time of its verdict.
+	// Time at which the runner completed or failed.
 	Time metav1.Time `json:"time"`
-	// Message in a sentence.
+	// Message is a human-readable explanation.
 	// +optional
 	Message string `json:"message,omitempty"`
 }

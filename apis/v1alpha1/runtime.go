@@ -2,7 +2,7 @@ package v1alpha1
 
 import "k8s.io/apimachinery/pkg/api/resource"
 
-// Runtime says what runs in an environment.
+// Runtime configures the main container of an environment.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.image) || !has(self.ports) || self.ports.all(p, p.name != 'mcp')",message="the default image has a port called mcp already; choose another name"
 // +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.image)",message="the default image has health checks of its own; set image, or remove ready"
@@ -10,15 +10,15 @@ import "k8s.io/apimachinery/pkg/api/resource"
 // +kubebuilder:validation:XValidation:rule="!has(self.setup) || has(self.image)",message="the default image has no set-up; set image, or remove setup"
 // +kubebuilder:validation:XValidation:rule="!has(self.user) || has(self.image)",message="the default image runs as its own user; set image, or remove user"
 type Runtime struct {
-	// Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without a token of the
-	// cluster. Each VOLUME that it declares is kept. Default: the tenant's or the platform's image at spec.version.
+	// Image to run, such as node:22, from a registry that the operator allows. It runs as the image's own user, without a Kubernetes API
+	// token. Each VOLUME that the image declares is persistent. Default: the tenant's or the platform's image at spec.version.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')",message="write an image as node:22 or ghcr.io/acme/shop:1.2, with its name in lower case and without https://"
 	Image string `json:"image,omitempty"`
 
-	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
-	// in env. All else is passed as written. Default: the image's.
+	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
+	// variable sets from in env. Everything else is passed as written. Default: the image's.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -38,27 +38,28 @@ type Runtime struct {
 	// +kubebuilder:validation:Pattern=`^/`
 	WorkingDir string `json:"workingDir,omitempty"`
 
-	// User that runs the command, as docker takes it: 1000, 1000:1000 or node. Default: the image's.
+	// User that runs the command, in docker's format: 1000, 1000:1000 or node. Default: the image's.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`
 	User string `json:"user,omitempty"`
 
-	// Env are its variables. They override those of envFrom. Default: none.
+	// Env are the runtime's environment variables. They override those of envFrom. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=64
 	Env []Variable `json:"env,omitempty"`
 
-	// EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables, 256 KiB at most. Later ones
-	// override earlier ones. Changed data restart the runtime once nobody uses it. Default: none.
+	// EnvFrom are Secrets or ConfigMaps in the tenant's namespace whose keys become variables, 256 KiB at most. Later ones override earlier
+	// ones. A change of their data restarts the runtime once it is no longer in use. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	EnvFrom []VariablesFrom `json:"envFrom,omitempty"`
 
-	// Files of settings, read-only. Changed data of a Secret or ConfigMap restart the runtime once nobody uses it. Default: none.
+	// Files are read-only configuration files. A change of the data in a Secret or ConfigMap restarts the runtime once it is no longer in
+	// use. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=path
@@ -72,13 +73,13 @@ type Runtime struct {
 	// +kubebuilder:validation:MaxItems=16
 	Ports []Port `json:"ports,omitempty"`
 
-	// Home is the volume that outlives stops and restarts. Default: 2Gi at /home/steading.
+	// Home is the volume that persists across stops and restarts. Default: 2Gi at /home/steading.
 	// +optional
 	Home *HomeVolume `json:"home,omitempty"`
 
-	// Setup are commands that run in order before the runtime's own, in its container and as its user. They start in the clone, or
-	// else in the working directory, and their output is in the log. If one fails, the container exits and is tried again. The
-	// runtime is ready only after them. Default: none.
+	// Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the clone,
+	// or else in the working directory, and their output goes to the log. If one fails, the container exits and is restarted. The runtime
+	// is ready only after they have succeeded. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -90,25 +91,25 @@ type Runtime struct {
 	// +optional
 	Ready *ReadyCheck `json:"ready,omitempty"`
 
-	// Init says whether an init is the container's first process, as with docker run --init. An init reaps orphans, and lets a
-	// stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
-	// Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+	// Init specifies whether an init process is the container's first process, as with docker run --init. An init reaps orphaned processes,
+	// and lets a stop terminate commands that ignore signals when they are the first process. Set it to false for a command that must be
+	// the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
 	// +optional
 	Init *bool `json:"init,omitempty"`
 
-	// StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
-	// soon as all have ended. Default: 30 on a cluster, and on a machine the operator's setting or 10.
+	// StopTimeoutSeconds is how long processes may take to exit at a stop or a change, before they are killed. A stop finishes as soon as
+	// all of them have exited. Default: 30 on a cluster, and the operator's setting or 10 on a machine.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600
 	StopTimeoutSeconds int32 `json:"stopTimeoutSeconds,omitempty"`
 
-	// ShmSize is the size of /dev/shm. What is written there counts as the runtime's memory. Default: 64Mi.
+	// ShmSize is the size of /dev/shm. Data that is written there counts toward the runtime's memory. Default: 64Mi.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="shmSize is a number from 1 with a unit, such as 256Mi or 2Gi"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
 
-	// Stores say how to back up a database that runs in the runtime, as a service's stores do. Its data has to be on a volume of mounts.
+	// Stores specify how to back up a database that runs in the runtime, like a service's stores. Its data must be on a volume in mounts.
 	// Default: the volumes are copied as they are.
 	// +optional
 	// +listType=atomic
@@ -123,7 +124,7 @@ type Runtime struct {
 	Common `json:",inline"`
 }
 
-// A ReadyCheck asks whether the runtime works: by a TCP connection, an HTTP request or a command.
+// A ReadyCheck tests whether the runtime is ready, with a TCP connection, an HTTP request or a command.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.command) || !has(self.port) && !has(self.path)",message="check either a command, or a port and its path"
 type ReadyCheck struct {
@@ -144,8 +145,8 @@ type ReadyCheck struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=4096
 	Command []string `json:"command,omitempty"`
-	// WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
-	// until the check passes, and a change is rolled back. Default: 120.
+	// WithinSeconds is how long after its start the runtime may take to pass the check. After that, the environment counts as failed until
+	// the check passes, and a change is rolled back. Default: 120.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=1500
@@ -159,7 +160,7 @@ func (r Runtime) Check() *ReadyCheck { return r.Container().Check() }
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either value or from"
 type Variable struct {
-	// Name of the variable. Names that begin with STEADING_ are the platform's.
+	// Name of the variable. Names that begin with STEADING_ are reserved for the platform.
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	// +kubebuilder:validation:XValidation:rule="!self.startsWith('STEADING_')",message="variables that begin with STEADING_ are set by the platform; choose another name"
@@ -168,7 +169,8 @@ type Variable struct {
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	Value string `json:"value,omitempty"`
-	// From is the key that holds the value, for spec.runtime alone. Changed data restart the runtime once nobody uses it.
+	// From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
+	// longer in use.
 	// +optional
 	From *KeyReference `json:"from,omitempty"`
 }
@@ -190,7 +192,7 @@ type Port struct {
 	// +kubebuilder:validation:MaxLength=30
 	// +kubebuilder:validation:Pattern=`^[a-z]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Port is the TCP port's number. The Service has it under this number, and as port 80.
+	// Port is the TCP port's number. The Service exposes it under this number, and also as port 80.
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
@@ -198,19 +200,19 @@ type Port struct {
 
 // HomeVolume is the runtime's volume.
 type HomeVolume struct {
-	// Size of the volume, which counts in spec.size.storage. It can grow where the storage class allows that, and never
-	// shrinks. Default: 2Gi, or what it has.
+	// Size of the volume, which counts toward spec.size.storage. It can grow if the storage class allows that, and never shrinks. Default:
+	// 2Gi, or the volume's current size.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')",message="a home's size is a number from 1 with a unit, such as 500Mi or 10Gi"
 	Size *resource.Quantity `json:"size,omitempty"`
-	// Path at which the volume is mounted, such as the home of the image's user. The volume starts with the files that the image
-	// has there, and those that nobody changed follow a new image. Default: /home/steading, which is then HOME too.
+	// Path at which the volume is mounted, such as the home of the image's user. The volume is initialized with the image's files at that
+	// path, and unmodified files are updated with a new image. Default: /home/steading, which is then also HOME.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/[A-Za-z0-9_][A-Za-z0-9_.-]*(/[.]?[A-Za-z0-9_][A-Za-z0-9_.-]*)*$')",message="write an absolute path such as /var/lib/data, without ~, .. or a final slash; its first folder may not begin with a dot"
 	Path string `json:"path,omitempty"`
-	// KeepUserHome also keeps the home of the runtime's user on the volume, such as /root, where path is another folder. Its files
-	// follow a new image in the same way. Default false.
+	// KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume if path is a different folder. Its
+	// unmodified files are also updated with a new image. Default false.
 	// +optional
 	KeepUserHome bool `json:"keepUserHome,omitempty"`
 }
@@ -220,8 +222,8 @@ type HomeVolume struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.secretRef) || !self.url.startsWith('http://')",message="a credential is sent by https or SSH only; change the url"
 // +kubebuilder:validation:XValidation:rule="has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')",message="SSH needs a key and the host's keys; set secretRef to a Secret with ssh-privatekey and known_hosts"
 type Repository struct {
-	// URL of the repository as git clone takes it, by https, http or SSH, without a password. The clone's folder is called as its
-	// last part, without .git. Another spelling of the same repository keeps the clone.
+	// URL of the repository as git clone accepts it, with https, http or SSH, and without a password. The clone's folder is named after the
+	// last part of the URL, without .git. Changing to another URL of the same repository keeps the clone.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https?://([A-Za-z0-9_.%+-]+@)?[A-Za-z0-9.-]+(:[0-9]+)?/|ssh://([A-Za-z0-9_][A-Za-z0-9_.+-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?/|[A-Za-z0-9_][A-Za-z0-9_.+-]*@[A-Za-z0-9][A-Za-z0-9.-]*:/?)([A-Za-z0-9_.~%+-]+/)*[A-Za-z0-9_%][A-Za-z0-9_.~%+-]*/?$') && !self.contains(':-')",message="write a URL such as https://git.example.com/acme/shop or git@git.example.com:acme/shop.git, with %20 for a space; a password belongs in the Secret of secretRef"
 	// +kubebuilder:validation:XValidation:rule="!self.matches('^https?://(glpat-[^/@]*|[^/@]{40,})@')",message="the name before @ looks like a token; remove it, and put a token into the Secret of secretRef"
@@ -232,8 +234,8 @@ type Repository struct {
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_./+@#=-]*$`
 	Ref string `json:"ref,omitempty"`
-	// SecretRef names a Secret of the tenant's namespace with the keys that the server needs: password (or a token there), username
-	// and ca.crt, or for SSH ssh-privatekey, known_hosts and passphrase. Everything in the runtime can read them. Default: none.
+	// SecretRef names a Secret in the tenant's namespace with the keys that the server needs: password (which may be a token), username and
+	// ca.crt, or ssh-privatekey, known_hosts and passphrase for SSH. Every process in the runtime can read them. Default: none.
 	// +optional
 	SecretRef *LocalSecretReference `json:"secretRef,omitempty"`
 }

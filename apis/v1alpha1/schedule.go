@@ -42,7 +42,7 @@ type Window struct {
 	TimeZone string `json:"timeZone,omitempty"`
 }
 
-// A Schedule says when an environment runs, and for how long it exists.
+// A Schedule specifies when an environment runs, and how long it exists.
 type Schedule struct {
 	// Hours in which the environment runs. Outside them it is stopped, unless its annotation steading.dev/awake-until has a
 	// time in the future. Default: the tenant's, or else always.
@@ -51,24 +51,25 @@ type Schedule struct {
 	// +kubebuilder:validation:MaxItems=16
 	Hours []Window `json:"hours,omitempty"`
 
-	// StopAfterIdle stops the environment after this long without a shell, a connection or work, such as 2h. It starts again
-	// with its next hours, a change of what runs, or the annotation steading.dev/awake-until. Default: the tenant's, or else never.
+	// StopAfterIdle stops the environment after this long without a shell, a connection or other activity, such as 2h. The environment
+	// starts again at the beginning of its next hours, after a change to its workloads, or through the annotation steading.dev/awake-until.
+	// Default: the tenant's default, or else never.
 	// +optional
 	StopAfterIdle Period `json:"stopAfterIdle,omitempty"`
 
-	// ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but no sooner than a day after
-	// status.schedule.expiresAt announced it. The claim stays, as Expired. Default: the tenant's, or else never.
+	// ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but at least a day after status.schedule.expiresAt
+	// has announced the deletion. The claim remains, with the phase Expired. Default: the tenant's default, or else never.
 	// +optional
 	ExpireAfter Period `json:"expireAfter,omitempty"`
 }
 
-// EnvironmentPolicy is what the operator sets for all environments of a tenant.
+// EnvironmentPolicy contains the operator's settings for all environments of a tenant.
 type EnvironmentPolicy struct {
-	// Defaults hold where an environment does not set the field itself. Default: none.
+	// Defaults apply to the fields that an environment does not set itself. Default: none.
 	// +optional
 	Defaults *Schedule `json:"defaults,omitempty"`
 
-	// MaxIdle replaces an environment's stopAfterIdle that is longer or absent. Default: no limit.
+	// MaxIdle is the upper limit of stopAfterIdle. It replaces a value that is longer or absent. Default: no limit.
 	// +optional
 	MaxIdle Period `json:"maxIdle,omitempty"`
 
@@ -76,17 +77,17 @@ type EnvironmentPolicy struct {
 	// +optional
 	MaxAge Period `json:"maxAge,omitempty"`
 
-	// WhileStopped says what becomes of a stopped environment's CPU and memory. Keep: they count in quota.total. GiveBack:
-	// others may use them, and a start waits until there is room. Default Keep.
+	// WhileStopped specifies how a stopped environment's CPU and memory are counted. Keep: they count toward quota.total. GiveBack: other
+	// environments may use them, and a start waits until the quota has room. Default Keep.
 	// +optional
 	WhileStopped StoppedPolicy `json:"whileStopped,omitempty"`
 
-	// Expose sets who may open the environments' addresses, and whether a request starts them. Default: none.
+	// Expose sets who may open the environments' URLs, and whether a request starts an environment. Default: none.
 	// +optional
 	Expose *ExposePolicy `json:"expose,omitempty"`
 }
 
-// StoppedPolicy says whether a stopped environment counts in its tenant's CPU and memory.
+// StoppedPolicy specifies whether a stopped environment counts toward its tenant's CPU and memory quota.
 // +kubebuilder:validation:Enum=Keep;GiveBack
 type StoppedPolicy string
 
@@ -96,7 +97,7 @@ const (
 	StoppedGiveBack StoppedPolicy = "GiveBack"
 )
 
-// ScheduleState says whether an environment may run now, or why not.
+// ScheduleState indicates whether an environment may run now, or why it may not.
 // +kubebuilder:validation:Enum=Awake;OutsideHours;Idle;WaitingForRoom;Expired
 type ScheduleState string
 
@@ -109,25 +110,26 @@ const (
 	ScheduleExpired        ScheduleState = "Expired"
 )
 
-// ScheduleStatus is what follows from an environment's schedule and its tenant's policy.
+// ScheduleStatus is the current result of an environment's schedule and its tenant's policy.
 type ScheduleStatus struct {
-	// State is Awake while spec.state alone decides. OutsideHours, Idle and WaitingForRoom stop the environment. Expired is final.
+	// State is Awake if the schedule does not override spec.state. OutsideHours, Idle and WaitingForRoom stop the environment. Expired is
+	// final.
 	State ScheduleState `json:"state"`
 	// Since is when the state began.
 	Since metav1.Time `json:"since"`
-	// Message says why the environment does not run, and how to start it.
+	// Message explains why the environment is not running, and how to start it.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// Problem says which part of the schedule cannot be read. Hours and idleness then stop nothing.
+	// Problem describes which part of the schedule is invalid. Hours and idleness then do not stop the environment.
 	// +optional
 	Problem string `json:"problem,omitempty"`
-	// StopAfterIdle is the period that holds, after the tenant's default and limit.
+	// StopAfterIdle is the effective period, with the tenant's default and limit applied.
 	// +optional
 	StopAfterIdle Period `json:"stopAfterIdle,omitempty"`
 	// ExpiresAt is when the environment's namespace and data are deleted.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
-	// Expiring is true during the last day before that.
+	// Expiring is true during the last day before expiresAt.
 	// +optional
 	Expiring bool `json:"expiring,omitempty"`
 	// Visited is true while a recent request through the gate keeps the environment awake.
@@ -141,7 +143,7 @@ func (s *ScheduleStatus) Is(state ScheduleState) bool { return s != nil && s.Sta
 // Stops reports whether there is a schedule, and it keeps the environment from running.
 func (s *ScheduleStatus) Stops() bool { return s != nil && s.State != ScheduleAwake }
 
-// A SignOfUse keeps an environment from being stopped as idle.
+// A SignOfUse is a kind of activity that prevents an environment from being stopped as idle.
 // +kubebuilder:validation:Enum=Sessions;Connections;CPU;Requests;Jobs
 type SignOfUse string
 
@@ -151,10 +153,10 @@ const (
 	SignSessions SignOfUse = "Sessions"
 	// SignConnections is a TCP connection to a port of the runtime.
 	SignConnections SignOfUse = "Connections"
-	// SignCPU is more work than an idle server does.
+	// SignCPU is CPU usage above that of an idle server.
 	SignCPU SignOfUse = "CPU"
 	// SignRequests is a request through the gate, also to a component.
 	SignRequests SignOfUse = "Requests"
-	// SignJobs is a process that somebody has left running, and that still writes.
+	// SignJobs is a process that a user has left running, and that is still writing.
 	SignJobs SignOfUse = "Jobs"
 )

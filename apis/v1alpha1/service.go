@@ -19,14 +19,16 @@ const (
 	MostServiceFiles = 128
 	// MostRetries is the highest limit on the retries of a service.
 	MostRetries = 1000
-	// MostServiceBytes limits spec.services as JSON, and also what the runtime and all services take from Secrets and ConfigMaps.
+	// MostServiceBytes limits the size of spec.services as JSON, and also the data that the runtime and all services read from Secrets and
+	// ConfigMaps.
 	MostServiceBytes = 256 << 10
 )
 
 // DefaultVolumeSize is the size of a volume that states none.
 const DefaultVolumeSize Bytes = "2Gi"
 
-// Bytes is an amount with a unit, such as 256Mi or 2Gi. It is text, since the rules that bound a quantity cost too much in a list.
+// Bytes is an amount with a unit, such as 256Mi or 2Gi. It is a string, because the validation rules that bound a quantity are too
+// expensive in a list.
 // +kubebuilder:validation:MaxLength=12
 // +kubebuilder:validation:Pattern=`^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$`
 type Bytes string
@@ -40,7 +42,7 @@ func (b Bytes) Quantity() *resource.Quantity {
 	return &q
 }
 
-// A Service is a container beside the runtime, as a service of a compose file is. It answers to its name on every port.
+// A Service is an additional container, like a service of a compose file. It is reachable by its name on every port.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.ready) || has(self.ready.port) || has(self.ready.command) || has(self.ports) && size(self.ports) > 0",message="ready has no port to check; set ready.port, or add one to ports"
 // +kubebuilder:validation:XValidation:rule="!has(self.update) || !self.image.contains('@') || self.image.matches(':[^/@]+@')",message="update follows a tag, and the image has only a digest; add the tag, as in redis:8@sha256:..."
@@ -52,19 +54,20 @@ type Service struct {
 	// +kubebuilder:validation:XValidation:rule="self != 'devops' && !self.startsWith('devops-') && !self.startsWith('steading-')",message="devops, and what begins with devops- or steading-, are names of the platform's own objects; choose another"
 	Name string `json:"name"`
 
-	// Image to run, from a registry that the operator allows. Each VOLUME that it declares and mounts does not name is kept on the home's volume.
+	// Image to run, from a registry that the operator allows. Each VOLUME that the image declares and that is not in mounts is stored on
+	// the home's volume.
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule="self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')",message="write an image as node:22 or ghcr.io/acme/shop:1.2, with its name in lower case and without https://"
 	Image string `json:"image"`
 
-	// Update moves the service to newer images, and back if one fails. The claim is not written: status.updates says what runs. The
-	// digest is pinned, so adding update restarts the service once. Removing it, or naming another image, deploys what the claim
-	// names, even if that is older. Default: no updates.
+	// Update automatically updates the service to newer images, and rolls back an image that fails. The claim is not modified;
+	// status.updates shows what runs. The digest is pinned, so adding update restarts the service once. Removing update, or naming another
+	// image, deploys the image in the claim, even if it is older. Default: no updates.
 	// +optional
 	Update *UpdatePolicy `json:"update,omitempty"`
 
-	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
-	// in env. All else is passed as written. Default: the image's.
+	// Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
+	// variable sets from in env. Everything else is passed as written. Default: the image's.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
@@ -84,28 +87,29 @@ type Service struct {
 	// +kubebuilder:validation:Pattern=`^/`
 	WorkingDir string `json:"workingDir,omitempty"`
 
-	// User that runs the command, as docker takes it: 1000, 1000:1000 or postgres. Default: the image's.
+	// User that runs the command, in docker's format: 1000, 1000:1000 or postgres. Default: the image's.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65
 	// +kubebuilder:validation:Pattern=`^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$`
 	User string `json:"user,omitempty"`
 
-	// Env are its variables. They override those of envFrom. Default: none.
+	// Env are the service's environment variables. They override those of envFrom. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=256
 	Env []ServiceVariable `json:"env,omitempty"`
 
-	// EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables. Later ones override earlier ones. Changed
-	// data restart the services that use them. Default: none.
+	// EnvFrom are Secrets or ConfigMaps in the tenant's namespace whose keys become variables. Later ones override earlier ones. A change
+	// of their data restarts the services that use them. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=8
 	EnvFrom []VariablesFrom `json:"envFrom,omitempty"`
 
-	// UnsetEnv names variables of the image, or of envFrom, that are removed for its command, its ready check, postStart, preStop and
-	// kubectl steading exec. The command keeps them if command is not set and the platform cannot read the image. Default: none.
+	// UnsetEnv names variables of the image, or of envFrom, that are removed for the service's command, its ready check, postStart, preStop
+	// and kubectl steading exec. They are not removed for the command if command is not set and the platform cannot read the image.
+	// Default: none.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=256
@@ -113,8 +117,8 @@ type Service struct {
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	UnsetEnv []string `json:"unsetEnv,omitempty"`
 
-	// Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment every
-	// port answers, listed or not. Default: none.
+	// Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment, every port is
+	// reachable, whether or not it is listed. Default: none.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
@@ -122,8 +126,8 @@ type Service struct {
 	// +kubebuilder:validation:items:Maximum=65535
 	Ports []int32 `json:"ports,omitempty"`
 
-	// Setup are commands that run in order before the service's own, in its container and as its user. If one fails, the container exits
-	// and is tried again. The service is ready only after them. Default: none.
+	// Setup lists commands that run in order before the service's own command, in its container and as its user. If one fails, the
+	// container exits and is restarted. The service is ready only after they have succeeded. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -135,19 +139,21 @@ type Service struct {
 	// +optional
 	Ready *ReadyCheck `json:"ready,omitempty"`
 
-	// Once runs the command to its end, once for each change of the service, as for a migration. It also runs when a service that it
-	// depends on has lost its data, and never in a rollback. If it fails it is tried again, and the deployment fails. Default false.
+	// Once runs the command to completion, once for each change of the service, such as for a migration. The command also runs when a
+	// service that it depends on has lost its data, but never in a rollback. If it fails, it is retried, and the deployment fails. Default
+	// false.
 	// +optional
 	Once bool `json:"once,omitempty"`
 
-	// Restart is Always or OnFailure, for a service without once. With OnFailure, a command that exits with 0 by itself has completed,
-	// and runs again only when one with once would. Unlike once, nothing waits for that end. It needs an init. Default: Always.
+	// Restart is Always or OnFailure, for a service without once. With OnFailure, a command that exits with 0 by itself has completed, and
+	// runs again only in the cases in which a service with once would. Unlike with once, nothing waits for its completion. OnFailure
+	// requires an init. Default: Always.
 	// +optional
 	Restart RestartPolicy `json:"restart,omitempty"`
 
-	// Retries is how often a command with once or restart: OnFailure is started again after it has failed. After that the service is
-	// Failed until it gets a new pod, as after a change, a restart or a stop. A container that is killed for exceeding its memory limit is
-	// always started again. Default: no limit.
+	// Retries is how many times a command with once or restart: OnFailure is restarted after a failure. After that, the service is Failed
+	// until it gets a new pod, such as after a change, a restart or a stop. A container that is killed for exceeding its memory limit is
+	// always restarted. Default: no limit.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=1000
@@ -156,37 +162,38 @@ type Service struct {
 	Links  `json:",inline"`
 	Common `json:",inline"`
 
-	// Files of settings, read-only. Changed content restarts the service. Default: none.
+	// Files are read-only configuration files. A change of their content restarts the service. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=path
 	// +kubebuilder:validation:MaxItems=128
 	Files []File `json:"files,omitempty"`
 
-	// Share says how much of the size the service gets beside the others, unless it sets cpu and memory: Small for a proxy, Medium, or
-	// Large for a database. status.services has the amounts. Default: Large with stores, or else Medium.
+	// Share is the service's relative part of the size, unless it sets cpu and memory: Small for a proxy, Medium, or Large for a database.
+	// status.services shows the resulting amounts. Default: Large if stores is set, or else Medium.
 	// +optional
 	Share ServiceShare `json:"share,omitempty"`
 
-	// CPU is its limit, in cores (2) or millicores (500m). At least 50m are given. Default: by its share.
+	// CPU is the service's limit, in cores (2) or millicores (500m). The service gets at least 50m. Default: determined by share.
 	// +optional
 	// +kubebuilder:validation:XIntOrString
 	// +kubebuilder:validation:MaxLength=10
 	// +kubebuilder:validation:Pattern=`^[0-9]{1,6}([.][0-9]{1,3}|m)?$`
 	CPU *intstr.IntOrString `json:"cpu,omitempty"`
 
-	// Memory is its limit, such as 512Mi. At least 64Mi are given. Default: by its share.
+	// Memory is the service's limit, such as 512Mi. The service gets at least 64Mi. Default: determined by share.
 	// +optional
 	Memory Bytes `json:"memory,omitempty"`
 
-	// ExtendedResources are its part of those that spec.class gives the environment, such as {nvidia.com/gpu: 1}. The runtime gets the
-	// rest. Default: none.
+	// ExtendedResources are the service's part of the extended resources that spec.class gives the environment, such as {nvidia.com/gpu:
+	// 1}. The runtime gets the rest. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=8
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
 
-	// Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts; with
-	// several, the store's volumes names those that the dump replaces. Leave out workload, container and service. Default: its volumes are copied as they are.
+	// Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. Their data must be on a volume in
+	// mounts. If the service mounts several volumes, list those that the dump replaces in the store's volumes. Omit workload, container and
+	// service. Default: the service's volumes are copied as they are.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=4
@@ -196,7 +203,7 @@ type Service struct {
 	// +optional
 	Hooks *Hooks `json:"hooks,omitempty"`
 
-	// Init is as spec.runtime.init.
+	// Init works like spec.runtime.init.
 	// +optional
 	Init *bool `json:"init,omitempty"`
 
@@ -204,18 +211,18 @@ type Service struct {
 	// +optional
 	Terminal bool `json:"terminal,omitempty"`
 
-	// StopTimeoutSeconds is how long its processes may take to end, before they are killed. Default: 10.
+	// StopTimeoutSeconds is how long the service's processes may take to exit before they are killed. Default: 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600
 	StopTimeoutSeconds int32 `json:"stopTimeoutSeconds,omitempty"`
 
-	// ShmSize is the size of /dev/shm. What is written there counts as the service's memory. Default: 64Mi.
+	// ShmSize is the size of /dev/shm. Data that is written there counts toward the service's memory. Default: 64Mi.
 	// +optional
 	ShmSize Bytes `json:"shmSize,omitempty"`
 }
 
-// RestartPolicy says when a command that has ended is started again.
+// RestartPolicy specifies when a command that has exited is restarted.
 // +kubebuilder:validation:Enum=Always;OnFailure
 type RestartPolicy string
 
@@ -225,9 +232,9 @@ const (
 	RestartOnFailure RestartPolicy = "OnFailure"
 )
 
-// Links tie a service, or the runtime, to the environment's services and volumes.
+// Links connect a service, or the runtime, to the environment's services and volumes.
 type Links struct {
-	// Aliases are further host names at which the services and the runtime reach it, such as root_db. Default: none.
+	// Aliases are additional hostnames at which the services and the runtime reach this container, such as root_db. Default: none.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=8
@@ -235,21 +242,21 @@ type Links struct {
 	// +kubebuilder:validation:items:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_.-]*$`
 	Aliases []string `json:"aliases,omitempty"`
 
-	// DependsOn are the services that it waits for at each start. Default: none.
+	// DependsOn lists the services that this container waits for at each start. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=service
 	// +kubebuilder:validation:MaxItems=32
 	DependsOn []Dependency `json:"dependsOn,omitempty"`
 
-	// Localhost names services whose ports also answer at its 127.0.0.1, as if they shared a network. Default: none.
+	// Localhost names services whose ports are also reachable at this container's 127.0.0.1, as if they shared a network. Default: none.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=8
 	// +kubebuilder:validation:items:MaxLength=30
 	Localhost []string `json:"localhost,omitempty"`
 
-	// Mounts are its volumes, and its folders of the clone. Default: none.
+	// Mounts lists the volumes and the folders of the clone that this container mounts. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=path
@@ -257,22 +264,22 @@ type Links struct {
 	Mounts []Mount `json:"mounts,omitempty"`
 }
 
-// A Dependency is a service that has to come first.
+// A Dependency is a service that a container waits for.
 type Dependency struct {
 	// Service by its name. The runtime is called devops.
 	// +kubebuilder:validation:MaxLength=30
 	Service string `json:"service"`
-	// Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has exited with 0). Default: Started, or
-	// Completed for a service with once.
+	// Until is Started, Healthy (the service passes its ready check) or Completed (the service has once set, and has exited with 0).
+	// Default: Started, or Completed for a service with once.
 	// +optional
 	Until DependencyCondition `json:"until,omitempty"`
-	// Restart replaces this container's pod whenever that of the service is replaced. A new pod has a new address,
-	// and programs such as nginx look a name up only once. Default false.
+	// Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
+	// nginx resolve a hostname only once. Default false.
 	// +optional
 	Restart bool `json:"restart,omitempty"`
 }
 
-// DependencyCondition is what a service waits for.
+// DependencyCondition is the state of a dependency that a service waits for.
 // +kubebuilder:validation:Enum=Started;Healthy;Completed
 type DependencyCondition string
 
@@ -305,14 +312,14 @@ type Mount struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=255
 	Source string `json:"source,omitempty"`
-	// Temporary is an empty folder in memory, as docker's tmpfs.
+	// Temporary mounts an empty folder in memory, like docker's tmpfs.
 	// +optional
 	Temporary bool `json:"temporary,omitempty"`
 	// ReadOnly forbids writing there. Default false.
 	// +optional
 	ReadOnly bool `json:"readOnly,omitempty"`
-	// FollowsImage adds the files that the image has at path to a subPath of a synced volume. A file that nobody has changed is replaced
-	// or removed with the image's. Default false.
+	// FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
+	// changes them. Default false.
 	// +optional
 	FollowsImage bool `json:"followsImage,omitempty"`
 	// Revision of the mounted files. Another value restarts the container, and runs a service with once again. kubectl steading up sets
@@ -322,23 +329,24 @@ type Mount struct {
 	Revision string `json:"revision,omitempty"`
 }
 
-// A Volume holds data of services. It outlives stops, and its own removal from the claim.
+// A Volume stores data of services. It persists across stops, and after its removal from the claim.
 type Volume struct {
 	// Name of the volume.
 	// +kubebuilder:validation:MaxLength=40
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-a-z0-9]*[a-z0-9])?$`
 	Name string `json:"name"`
-	// Size, which counts in spec.size.storage. It can grow where the storage class allows that, and never shrinks. Default: 2Gi.
+	// Size of the volume, which counts toward spec.size.storage. It can grow if the storage class allows that, and never shrinks. Default:
+	// 2Gi.
 	// +optional
 	Size Bytes `json:"size,omitempty"`
-	// Synced makes it the copy of a project's folder, which kubectl steading up and sync send. A container starts only once the files
-	// that it mounts have arrived. A further pod receives them, with 128Mi of memory and the CPU of a Small service. One volume may be
-	// synced. Default false.
+	// Synced marks the volume as the copy of a project's folder, which kubectl steading up and sync upload. A container starts only once
+	// the files that it mounts have arrived. An additional pod receives the files, with 128Mi of memory and the CPU of a Small service.
+	// Only one volume may be synced. Default false.
 	// +optional
 	Synced bool `json:"synced,omitempty"`
 }
 
-// SyncedVolume returns the synced one of the volumes, or nil.
+// SyncedVolume returns the synced volume in the list, or nil.
 func SyncedVolume(volumes []Volume) *Volume {
 	if i := slices.IndexFunc(volumes, func(v Volume) bool { return v.Synced }); i >= 0 {
 		return &volumes[i]
@@ -350,11 +358,11 @@ func SyncedVolume(volumes []Volume) *Volume {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.value) || !has(self.from)",message="set either value or from"
 type ServiceVariable struct {
-	// Name of the variable. Names that begin with STEADING_ are the platform's.
+	// Name of the variable. Names that begin with STEADING_ are reserved for the platform.
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	Name string `json:"name"`
-	// Value that is not secret, passed as written. Default: empty.
+	// Value of the variable, passed as written. Do not put secrets here. Default: empty.
 	// +optional
 	// +kubebuilder:validation:MaxLength=16384
 	Value string `json:"value,omitempty"`
@@ -363,7 +371,7 @@ type ServiceVariable struct {
 	From *KeyReference `json:"from,omitempty"`
 }
 
-// A File of settings.
+// A File is a configuration file in a container.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.content) || !has(self.from)",message="set either content or from"
 type File struct {
@@ -371,7 +379,7 @@ type File struct {
 	// +kubebuilder:validation:MaxLength=255
 	// +kubebuilder:validation:Pattern=`^(/[^/:\x00-\x1f]+)+$`
 	Path string `json:"path"`
-	// Content that is not secret. Default: empty.
+	// Content of the file. Do not put secrets here. Default: empty.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65536
 	Content string `json:"content,omitempty"`
@@ -404,24 +412,24 @@ const (
 	ShareLarge  ServiceShare = "Large"
 )
 
-// ServiceStatus is what is true of a service.
+// ServiceStatus is the observed state of a service.
 type ServiceStatus struct {
 	// Name of the service.
 	Name string `json:"name"`
-	// State in a word.
+	// State of the service.
 	State ServiceState `json:"state"`
-	// Message says what the service waits for or why it failed. Absent when all is well.
+	// Message describes what the service is waiting for, or why it failed. Absent if there is no problem.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// CPU is its part of the size. Absent until it was admitted.
+	// CPU is the service's part of the size. Absent until the service is admitted.
 	// +optional
 	CPU *resource.Quantity `json:"cpu,omitempty"`
-	// Memory is its part of the size. Absent until it was admitted.
+	// Memory is the service's part of the size. Absent until the service is admitted.
 	// +optional
 	Memory *resource.Quantity `json:"memory,omitempty"`
 }
 
-// ServiceState is where a service stands.
+// ServiceState is the state of a service.
 // +kubebuilder:validation:Enum=Pending;Waiting;Starting;Running;Completed;Stopped;Failed
 type ServiceState string
 
@@ -431,11 +439,11 @@ const (
 	ServicePending ServiceState = "Pending"
 	// ServiceWaiting waits for a service that it depends on.
 	ServiceWaiting ServiceState = "Waiting"
-	// ServiceStarting is being pulled or started, does not pass its ready check yet, or has once and has not ended.
+	// ServiceStarting is being pulled or started, does not pass its ready check yet, or has once set and has not exited.
 	ServiceStarting ServiceState = "Starting"
 	// ServiceRunning runs, and passes its ready check.
 	ServiceRunning ServiceState = "Running"
-	// ServiceCompleted has once or restarts only on failure, and has exited with 0.
+	// ServiceCompleted has exited with 0, and either has once set or restarts only on failure.
 	ServiceCompleted ServiceState = "Completed"
 	// ServiceStopped is scaled to zero on purpose.
 	ServiceStopped ServiceState = "Stopped"

@@ -11,13 +11,13 @@ import (
 	"strings"
 )
 
-// hostLabel matches the names that the cluster's DNS can have.
+// hostLabel matches the names that are valid in the cluster's DNS.
 var hostLabel = regexp.MustCompile(`^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$`)
 
 // InClusterDNS reports whether an alias can be the name of a Kubernetes Service. DNS ignores case.
 func InClusterDNS(alias string) bool { return hostLabel.MatchString(strings.ToLower(alias)) }
 
-// ServiceProblems lists what is wrong with the containers and volumes beyond what the API server checks, each with its remedy.
+// ServiceProblems returns the problems of the containers and volumes that the API server does not check, each with its remedy.
 func (s EnvironmentSpec) ServiceProblems(tenant string) []string {
 	c := serviceCheck{spec: s, tenant: tenant, members: servicesOf(s.Containers()), hosts: map[string]string{}}
 	if raw, err := json.Marshal(cmp.Or(s.Runtime, &Runtime{}).Files); err == nil && len(raw) > MostServiceBytes {
@@ -48,7 +48,7 @@ type serviceCheck struct {
 	spec    EnvironmentSpec
 	tenant  string
 	members []Service
-	// hosts has the member that answers to each name.
+	// hosts maps each hostname to the member that has it.
 	hosts    map[string]string
 	problems []string
 }
@@ -108,7 +108,7 @@ func (c *serviceCheck) synced() {
 }
 
 func (c *serviceCheck) names(m Service) {
-	// A service with ports has the Service <tenant>-<name>, as these have.
+	// A service with ports gets the Service <tenant>-<name>, as do components and the runtime's ports.
 	r := cmp.Or(c.spec.Runtime, &Runtime{})
 	taken := slices.ContainsFunc(c.spec.Components, func(o Component) bool { return o.Name == m.Name }) ||
 		len(m.Ports) > 0 && (slices.ContainsFunc(r.Ports, func(p Port) bool { return p.Name == m.Name }) || m.Name == "mcp" && r.Image == "" && !c.spec.ServicesAlone())
@@ -142,7 +142,7 @@ func (c *serviceCheck) order(m Service) {
 	}
 }
 
-// circle returns a chain of dependencies that leads from the trail's last service back to its first, or nil.
+// circle returns a dependency cycle that leads from the last service in trail back to the first, or nil.
 func (c *serviceCheck) circle(trail []string, seen map[string]bool) []string {
 	m, _ := c.member(trail[len(trail)-1])
 	for _, d := range m.DependsOn {

@@ -11,7 +11,7 @@ type SetupStep struct {
 	// +kubebuilder:validation:MaxLength=63
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9][A-Za-z0-9_.-]*$`
 	Name string `json:"name"`
-	// Command that has to exit with 0. It runs without a shell, and is passed as written.
+	// Command that must exit with 0. It runs without a shell, and is passed as written.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=32
@@ -22,18 +22,18 @@ type SetupStep struct {
 	// outside the home and the volumes: it then runs at each start. Default: EachStart.
 	// +optional
 	When SetupTime `json:"when,omitempty"`
-	// TimeoutSeconds is how long the step may take before it is killed and has failed. Default: 900.
+	// TimeoutSeconds is how long the step may run before it is killed and counts as failed. Default: 900.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=7200
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 }
 
-// SetupTime says how often a step runs.
+// SetupTime specifies when a setup step runs.
 // +kubebuilder:validation:Enum=EachStart;Once;UnlessKept
 type SetupTime string
 
-// Times of a step.
+// Values for when a setup step runs.
 const (
 	SetupEachStart  SetupTime = "EachStart"
 	SetupOnce       SetupTime = "Once"
@@ -45,5 +45,5 @@ func (s SetupStep) Timeout() time.Duration {
 	return time.Duration(cmp.Or(s.TimeoutSeconds, 900)) * time.Second
 }
 
-// UnlessKept reports whether the agent finds out how often the step has to run.
+// UnlessKept reports whether the agent determines automatically how often the step must run.
 func (s SetupStep) UnlessKept() bool { return s.When == SetupUnlessKept }

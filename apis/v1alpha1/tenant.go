@@ -7,9 +7,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A Tenant is a customer of the platform: who owns it, how much it may use, and what happens when it is deleted. It lives in
-// the namespace steading-system and gets a namespace of its own, tenant-<name>, in which its owners apply Environments,
-// Contexts and RunnerPools. Its name has at most 20 lower-case letters and digits, begins with a letter, and has no hyphens.
+// A Tenant is a customer of the platform. It specifies the owners, the quota, and what happens when it is deleted. It is created in the
+// namespace steading-system and gets its own namespace, tenant-<name>, in which its owners apply Environments, Contexts and RunnerPools.
+// Its name has at most 20 lower-case letters and digits, begins with a letter, and has no hyphens.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -28,52 +28,51 @@ type Tenant struct {
 	Status TenantStatus `json:"status,omitempty"`
 }
 
-// TenantSpec says who the tenant is and what it may use.
+// TenantSpec specifies the tenant's users, quota and policies.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.builds) || has(self.registry)",message="builds need a registry for their images; set spec.registry"
 // +kubebuilder:validation:XValidation:rule="!has(self.builds) || !has(self.builds.pushSecretRef) || !has(self.registry) || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name != self.builds.pushSecretRef.name",message="builds can read the pull Secret; give builds.pushSecretRef a Secret of its own, and registry.pullSecretRef one that can only pull"
 type TenantSpec struct {
-	// DisplayName is the name people read. It has no effect on anything else.
+	// DisplayName is a human-readable name. It has no other effect.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	DisplayName string `json:"displayName,omitempty"`
 
-	// Owners are the RBAC subjects that may write claims and their Secrets in the tenant's namespace, and may read what runs
-	// in its environments, exec into it and port-forward to it. Default: none. A change reaches every environment within
-	// seconds.
+	// Owners are the RBAC subjects that may write claims and their Secrets in the tenant's namespace, and may read, exec into and
+	// port-forward to the workloads in its environments. Default: none. A change applies to every environment within seconds.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	Owners []Subject `json:"owners,omitempty"`
 
-	// Members may create environments and Secrets of their own, work in environments that are shared with them, and do what viewers
-	// do. They read no Secrets. Default: none. A change holds within seconds, and leaves a removed member's environments as they are.
+	// Members may create their own environments and Secrets, work in environments that are shared with them, and do everything that viewers
+	// can. They cannot read Secrets. Default: none. A change applies within seconds, and leaves a removed member's environments unchanged.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	Members []Subject `json:"members,omitempty"`
 
-	// Viewers may read the tenant's claims, and open addresses that have the access Team or are shared with them. Default: none. A
-	// change holds within seconds.
+	// Viewers may read the tenant's claims, and open URLs that have the access Team or are shared with them. Default: none. A change
+	// applies within seconds.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	Viewers []Subject `json:"viewers,omitempty"`
 
-	// Quota is what the tenant may use. Lowering it below what is in use stops nothing that runs, but new environments and
-	// larger sizes are refused. What runs still gets new versions.
+	// Quota limits the resources that the tenant may use. Lowering it below the current usage stops no environment, but new environments
+	// and larger sizes are rejected. Running environments can still get new versions.
 	// +optional
 	// +kubebuilder:default={}
 	Quota Quota `json:"quota,omitempty"`
 
-	// Environments sets defaults and limits for the hours, idleness and expiry of the tenant's environments. A change holds
-	// for existing ones too; one whose use was never measured restarts once for that. Default: none.
+	// Environments sets defaults and limits for the hours, idleness and expiry of the tenant's environments. A change also applies to
+	// existing environments. An environment whose activity was never measured restarts once to begin measuring. Default: none.
 	// +optional
 	Environments *EnvironmentPolicy `json:"environments,omitempty"`
 
-	// Classes says which of the operator's classes environments may have, and which one they have by default. Default: none.
+	// Classes specifies which of the operator's classes environments may use, and the default class. Default: none.
 	// +optional
 	Classes *TenantClasses `json:"classes,omitempty"`
 
-	// Backup backs the tenant's environments up on a schedule. Default: none, and there are only exports on request. Removing it
-	// deletes no bundle.
+	// Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing it deletes no
+	// bundle.
 	// +optional
 	Backup *TenantBackup `json:"backup,omitempty"`
 
@@ -82,36 +81,34 @@ type TenantSpec struct {
 	// +optional
 	Registry *Registry `json:"registry,omitempty"`
 
-	// Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp
-	// and AppArmor. Default: none, and each developer's docker builds. After its removal nothing is pushed, and no builder is added.
+	// Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp and
+	// AppArmor. Default: none, and each developer's local docker builds the images. After it is removed, no image is pushed and no builder
+	// is added.
 	// +structType=atomic
 	Builds *Builds `json:"builds,omitempty"`
 
-	// PlatformCluster says whether environments may be placed on the platform's own cluster. Fallback: only while the tenant
-	// has no Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies to later
-	// placements only.
+	// PlatformCluster specifies whether environments may be placed on the platform's own cluster. Fallback: only while the tenant has no
+	// Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies only to later placements.
 	// +optional
 	// +kubebuilder:default=Fallback
 	PlatformCluster PlatformClusterPolicy `json:"platformCluster,omitempty"`
 
-	// Docker says whether environments may have the privileged docker sidecar: Denied or Allowed. A privileged container can
-	// take over its node. Default Denied. A change to Denied stops no sidecar that runs, but its environment gets no new
-	// version or size until it gives up the sidecar.
+	// Docker specifies whether environments may have the privileged docker sidecar: Denied or Allowed. A privileged container can take over
+	// its node. Default Denied. A change to Denied stops no running sidecar, but its environment cannot change its version or size until it
+	// disables the sidecar.
 	// +optional
 	// +kubebuilder:default=Denied
 	Docker DockerPolicy `json:"docker,omitempty"`
 
-	// Operations marks the tenant of the platform's own operators. It only changes what status.image of its environments
-	// reports: when the canonical image runs because the tenant's own does not exist, it also says whether an image exists
-	// under the name in platformTenant of the ClusterProviderConfig. Default false. An environment takes a change up with
-	// its next version.
+	// Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments: if the
+	// canonical image runs because the tenant's own image does not exist, the status also reports whether an image exists under the name in
+	// platformTenant of the ClusterProviderConfig. Default false. A change applies with an environment's next version.
 	// +optional
 	Operations bool `json:"operations,omitempty"`
 
-	// DeletionPolicy says what happens when the Tenant is deleted. Retain: the deletion waits until its environments,
-	// contexts and runner pools are gone. The namespace stays, but the owners lose their rights in it. Delete: environments,
-	// contexts and runner pools are deleted, and then the namespace. Default Retain. Once the Tenant is being deleted, a
-	// change has no effect.
+	// DeletionPolicy specifies what happens when the Tenant is deleted. Retain: the deletion waits until its environments, contexts and
+	// runner pools are gone. The namespace remains, but the owners lose their permissions in it. Delete: environments, contexts and runner
+	// pools are deleted, and then the namespace. Default Retain. Once the Tenant is being deleted, a change has no effect.
 	// +optional
 	// +kubebuilder:default=Retain
 	DeletionPolicy DeletionPolicy `json:"deletionPolicy,omitempty"`
@@ -140,7 +137,7 @@ type Subject struct {
 	Namespace string `json:"namespace,omitempty"`
 }
 
-// RBAC returns s as rbac.authorization.k8s.io wants it.
+// RBAC converts s to an rbac.authorization.k8s.io subject.
 func (s Subject) RBAC() rbacv1.Subject {
 	if s.Kind == rbacv1.ServiceAccountKind {
 		return rbacv1.Subject{Kind: s.Kind, Name: s.Name, Namespace: s.Namespace}
@@ -148,38 +145,37 @@ func (s Subject) RBAC() rbacv1.Subject {
 	return rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: s.Kind, Name: s.Name}
 }
 
-// Quota is what a tenant may use.
+// Quota limits the resources that a tenant may use.
 type Quota struct {
-	// MaxEnvironments is how many environments there may be, all types counted together. Those being deleted do not count. 0
-	// blocks creation. Default 10. Lowering it deletes none.
+	// MaxEnvironments is the maximum number of environments, of all types together. Environments that are being deleted do not count. 0
+	// blocks creation. Default 10. Lowering it deletes no environment.
 	// +optional
 	// +kubebuilder:default=10
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100000
 	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
 
-	// PerEnvironment is the largest size of one environment, and the size of an environment that sets none. Default 16 CPU,
-	// 36864Mi memory, 72Gi storage. After a change, an environment keeps its size until it asks for another size or version.
+	// PerEnvironment is the maximum size of one environment, and the size of an environment that sets none. Default 16 CPU, 36864Mi memory,
+	// 72Gi storage. After a change, an environment keeps its size until it requests another size or version.
 	// +optional
 	// +kubebuilder:default={cpu: "16", memory: "36864Mi", storage: "72Gi"}
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	PerEnvironment *Resources `json:"perEnvironment,omitempty"`
 
-	// Total is the largest sum of the sizes of all environments, those being deleted included. Default 160 CPU, 368640Mi
-	// memory, 720Gi storage. Lowering it takes nothing from existing environments, but none is added and none gets larger
-	// until the sum fits.
+	// Total is the maximum sum of the sizes of all environments, including those that are being deleted. Default 160 CPU, 368640Mi memory,
+	// 720Gi storage. Lowering it does not shrink existing environments, but no environment can be added or enlarged until the sum fits.
 	// +optional
 	// +kubebuilder:default={cpu: "160", memory: "368640Mi", storage: "720Gi"}
 	// +kubebuilder:validation:XValidation:rule="[self.cpu, self.memory, self.storage].all(q, string(q).matches('^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$') && quantity(string(q)).compareTo(quantity('1E')) < 0)",message="an amount is zero or more and below 1E, in digits and a unit, without sign and exponent: 8, 500m, 20Gi"
 	Total *Resources `json:"total,omitempty"`
 
-	// PerPerson limits the environments that have the same spec.person, as those of a member do. Default: none. A change takes nothing
-	// from existing environments.
+	// PerPerson limits the environments that have the same spec.person, such as those of one member. Default: none. A change does not
+	// affect existing environments.
 	// +optional
 	PerPerson *PersonQuota `json:"perPerson,omitempty"`
 
-	// ExtendedResources is how many of each extended resource the classes of all environments may have together:
-	// {nvidia.com/gpu: 4}. Default: none of any. Lowering it takes nothing from existing environments.
+	// ExtendedResources is the total amount of each extended resource that the classes of all environments may have, such as
+	// {nvidia.com/gpu: 4}. Default: zero of each. Lowering it does not affect existing environments.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=32
 	// +kubebuilder:validation:XValidation:rule="self.all(k, self[k] >= 0)",message="the amount of an extended resource is zero or more"
@@ -202,7 +198,7 @@ type Registry struct {
 	PullSecretRef *LocalSecretReference `json:"pullSecretRef,omitempty"`
 }
 
-// LocalSecretReference names a Secret in a namespace that is known from where the reference stands.
+// LocalSecretReference names a Secret. The field that contains the reference determines the namespace.
 type LocalSecretReference struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1
@@ -211,7 +207,7 @@ type LocalSecretReference struct {
 	Name string `json:"name"`
 }
 
-// PlatformClusterPolicy says whether a tenant may use the platform's own cluster.
+// PlatformClusterPolicy specifies whether a tenant may use the platform's own cluster.
 // +kubebuilder:validation:Enum=Fallback;Allowed;Denied
 type PlatformClusterPolicy string
 
@@ -222,7 +218,7 @@ const (
 	PlatformClusterDenied   PlatformClusterPolicy = "Denied"
 )
 
-// DockerPolicy says whether a tenant's environments may run the privileged docker sidecar.
+// DockerPolicy specifies whether a tenant's environments may run the privileged docker sidecar.
 // +kubebuilder:validation:Enum=Denied;Allowed
 type DockerPolicy string
 
@@ -232,7 +228,7 @@ const (
 	DockerAllowed DockerPolicy = "Allowed"
 )
 
-// DeletionPolicy says what deleting a tenant does.
+// DeletionPolicy specifies what happens when a tenant is deleted.
 // +kubebuilder:validation:Enum=Retain;Delete
 type DeletionPolicy string
 
@@ -242,7 +238,7 @@ const (
 	DeletionDelete DeletionPolicy = "Delete"
 )
 
-// TenantPhase sums up a tenant in a word.
+// TenantPhase summarizes the state of a tenant.
 // +kubebuilder:validation:Enum=Pending;Ready;Deleting;DeletionBlocked
 type TenantPhase string
 
@@ -254,15 +250,15 @@ const (
 	TenantDeletionBlocked TenantPhase = "DeletionBlocked"
 )
 
-// TenantStatus is what is true of a tenant.
+// TenantStatus is the observed state of a tenant.
 type TenantStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase sums up the tenant in a word. While it is being deleted, the status no longer says what the tenant has and uses.
+	// Phase summarizes the state of the tenant. While the tenant is being deleted, the status no longer reports its environments and usage.
 	// +optional
 	Phase TenantPhase `json:"phase,omitempty"`
 
-	// Message says what the tenant waits for or what is wrong, empty when nothing is.
+	// Message describes what the tenant is waiting for, or the current problem. Empty if there is none.
 	// +optional
 	Message string `json:"message,omitempty"`
 
@@ -289,7 +285,7 @@ type TenantStatus struct {
 	// +listType=atomic
 	Architectures []ContextArchitectures `json:"architectures,omitempty"`
 
-	// Backup sums up the scheduled backups. The condition BackedUp says what is wrong with them.
+	// Backup summarizes the scheduled backups. The condition BackedUp reports any problem with them.
 	// +optional
 	Backup *BackupStatus `json:"backup,omitempty"`
 
@@ -299,7 +295,7 @@ type TenantStatus struct {
 	RecentUsageEvents []UsageRecord `json:"recentUsageEvents,omitempty"`
 }
 
-// ContextArchitectures says which images can run on a context.
+// ContextArchitectures lists the CPU architectures for which images can run on a context.
 type ContextArchitectures struct {
 	// Context is the name of a Context, or "platform".
 	Context string `json:"context"`
@@ -310,15 +306,16 @@ type ContextArchitectures struct {
 
 // EnvironmentCounts counts a tenant's environments.
 type EnvironmentCounts struct {
-	// Total is what the environment limit counts: those that have a grant and are not being deleted.
+	// Total is the number that counts toward maxEnvironments: the environments that have a grant and are not being deleted.
 	Total int32 `json:"total"`
-	// Running have a grant and are not stopped. Environments that are only records count here.
+	// Running is the number of environments that have a grant and are not stopped, including those that are only records.
 	Running int32 `json:"running"`
-	// Stopped have a grant and are scaled to zero. They still count.
+	// Stopped is the number of environments that have a grant and are scaled to zero. They still count toward the limit.
 	Stopped int32 `json:"stopped"`
-	// Refused have no grant.
+	// Refused is the number of environments that have no grant.
 	Refused int32 `json:"refused"`
-	// TearingDown are being deleted. They do not count for maxEnvironments, but their sizes count in the total.
+	// TearingDown is the number of environments that are being deleted. They do not count toward maxEnvironments, but their sizes count
+	// toward quota.total.
 	TearingDown int32 `json:"tearingDown"`
 }
 
@@ -330,7 +327,7 @@ type Usage struct {
 	Memory UsageOf `json:"memory"`
 	// Storage in bytes.
 	Storage UsageOf `json:"storage"`
-	// ExtendedResources that the tenant may have or has, by name.
+	// ExtendedResources that the tenant has a quota for or uses, by name.
 	// +optional
 	// +listType=atomic
 	ExtendedResources *[]ExtendedUsage `json:"extendedResources,omitempty"` // A pointer keeps the struct comparable.
@@ -342,22 +339,22 @@ type UsageOf struct {
 	Projected resource.Quantity `json:"projected"`
 	// Limit is the tenant's total.
 	Limit resource.Quantity `json:"limit"`
-	// Free is the limit less what is projected, never below zero.
+	// Free is limit minus projected, but never below zero.
 	Free resource.Quantity `json:"free"`
 }
 
-// UsageRecord is a usage event as a tenant reads it.
+// UsageRecord is a usage event as it appears in a Tenant's status.
 type UsageRecord struct {
 	// Time of the transition.
 	Time metav1.Time `json:"time"`
-	// Environment it happened to.
+	// Environment whose transition was recorded.
 	Environment string `json:"environment"`
 	// Transition is Provisioned, Started, Stopped or Deleted.
 	Transition string `json:"transition"`
 	// Version of the runtime that ran.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Context it ran on.
+	// Context on which the environment ran.
 	// +optional
 	Context string `json:"context,omitempty"`
 }

@@ -9,19 +9,20 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 )
 
-// An UpdatePolicy says which newer versions are taken, and when.
+// An UpdatePolicy specifies which newer versions are installed, and when.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.window) == (has(self.when) && self.when == 'InWindow')",message="when: InWindow and window go together; set both or neither"
 type UpdatePolicy struct {
-	// Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
-	// to 16.3-alpine. With runtime.image or a service, a new image under the same tag is an update too. Default: only that.
+	// Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
+	// updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
+	// under the same tag.
 	// +optional
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[-<>=!~^ ]*v?[0-9xX*][-0-9A-Za-z.+*<>=!~^|, ]*$')",message="write a range such as 1.4.x, ^1.4 or '>=1.4 <3'; to follow a tag such as latest, leave range out"
 	Range string `json:"range,omitempty"`
 
-	// When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
-	// a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+	// When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update
+	// or a new value of the annotation steading.dev/update requests it. Default OnRequest.
 	// +optional
 	When UpdateTime `json:"when,omitempty"`
 
@@ -30,7 +31,7 @@ type UpdatePolicy struct {
 	Window *Window `json:"window,omitempty"`
 }
 
-// UpdateTime says when an update begins.
+// UpdateTime specifies when an update begins.
 // +kubebuilder:validation:Enum=Immediately;InWindow;OnRequest
 type UpdateTime string
 
@@ -41,7 +42,7 @@ const (
 	UpdateOnRequest   UpdateTime = "OnRequest"
 )
 
-// A Build is a version of an image or a chart, with its content.
+// A Build is a version of an image or a chart, with its digest.
 type Build struct {
 	// Version is an image's tag or a chart's version.
 	Version string `json:"version"`
@@ -50,7 +51,7 @@ type Build struct {
 	Digest string `json:"digest,omitempty"`
 }
 
-// String returns the version with the start of the digest, which tells two images of one tag apart.
+// String returns the version with a prefix of the digest, which distinguishes two images with the same tag.
 func (b Build) String() string {
 	if b.Digest == "" {
 		return b.Version
@@ -58,9 +59,9 @@ func (b Build) String() string {
 	return fmt.Sprintf("%s (%.12s)", b.Version, strings.TrimPrefix(b.Digest, "sha256:"))
 }
 
-// UpdatesStatus says what runs and what is newer.
+// UpdatesStatus lists the running builds and the available updates.
 type UpdatesStatus struct {
-	// Request is the last value of the annotation steading.dev/update for which the registries were asked, up to 64 characters.
+	// Request is the last value of the annotation steading.dev/update for which the registries were queried, up to 64 characters.
 	// +optional
 	Request string `json:"request,omitempty"`
 	// Parts are the components and the services that have update, and then the runtime if spec.update is set.
@@ -80,7 +81,7 @@ func (s *UpdatesStatus) Part(name string) *PartUpdate {
 	return nil
 }
 
-// A PartUpdate is where the updates of the runtime, of one service or of one component stand.
+// A PartUpdate is the update status of the runtime, one service or one component.
 type PartUpdate struct {
 	// Component by name. Absent for the runtime and for a service.
 	// +optional
@@ -91,23 +92,24 @@ type PartUpdate struct {
 	// Claimed is the image or the version in the claim from which the updates began.
 	Claimed string `json:"claimed"`
 
-	// Build runs, or ran before the update that is under way.
+	// Build is the running build, or the build that ran before the update in progress.
 	Build `json:",inline"`
 
-	// Available is the newest build in the range, if that is another.
+	// Available is the newest build in the range, if it differs from the running build.
 	// +optional
 	Available *Build `json:"available,omitempty"`
 	// State is Current, Available, Updating, Failed, or Unknown if the registry or the policy cannot be read.
 	State UpdateState `json:"state"`
-	// Message says what an update waits for, what it does, or why it failed.
+	// Message describes what an update is waiting for, what it is doing, or why it failed.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
 
-// Name is the component's or the service's name, or "" for the runtime. Admission refuses a service with a component's name.
+// Name returns the component's or the service's name, or "" for the runtime. Names are unique, because admission rejects a service that has
+// a component's name.
 func (p PartUpdate) Name() string { return cmp.Or(p.Component, p.Service) }
 
-// Subject names the part in a sentence.
+// Subject returns a phrase that names the part in a message.
 func (p PartUpdate) Subject() string {
 	switch {
 	case p.Component != "":
@@ -119,7 +121,7 @@ func (p PartUpdate) Subject() string {
 	}
 }
 
-// UpdateState is where the updates of a part stand.
+// UpdateState is the update state of a part.
 // +kubebuilder:validation:Enum=Current;Available;Updating;Failed;Unknown
 type UpdateState string
 
@@ -132,7 +134,7 @@ const (
 	UpdateUnknown   UpdateState = "Unknown"
 )
 
-// AskedUpdate returns the annotation steading.dev/update as status.updates.request repeats it.
+// AskedUpdate returns the annotation steading.dev/update, truncated as in status.updates.request.
 func (e *Environment) AskedUpdate() string {
 	return fmt.Sprintf("%.64s", e.Annotations[names.AnnotationUpdate])
 }
@@ -158,7 +160,7 @@ func (s *EnvironmentSpec) Claimed(name string) string {
 	}
 }
 
-// Take puts a build in place of what the spec has for the part with a [PartUpdate.Name]. Only an image takes the digest.
+// Take replaces the image or version of the part with a [PartUpdate.Name] by a build. The digest is used only for an image.
 func (s *EnvironmentSpec) Take(name string, b Build) {
 	switch component, service := s.named(name); {
 	case component != nil:
@@ -170,7 +172,7 @@ func (s *EnvironmentSpec) Take(name string, b Build) {
 		s.Version = b.Version
 	default:
 		if _, before := SplitImage(s.Runtime.Image); before.Version != b.Version {
-			s.Version = "" // It would go on naming the deployment after the old tag.
+			s.Version = "" // Otherwise the deployment would still be named after the old tag.
 		}
 		s.Runtime.Image = withBuild(s.Runtime.Image, b)
 	}
@@ -187,7 +189,7 @@ func (s *EnvironmentSpec) named(name string) (*Component, *Service) {
 	return nil, nil
 }
 
-// TakeUpdates changes the spec to what runs by status.updates. A copy of the claim then fits the environment's data.
+// TakeUpdates changes the spec to the running builds in status.updates, so that a copy of the claim matches the environment's data.
 func (e *Environment) TakeUpdates() {
 	if e.Status.Updates == nil {
 		return
@@ -208,7 +210,7 @@ func withBuild(image string, b Build) string {
 	return name + ":" + b.Version + "@" + b.Digest
 }
 
-// SplitImage takes the tag and the digest off an image as runtime.image has it. The tag defaults to latest.
+// SplitImage splits an image reference, as written in runtime.image, into its name and its tag and digest. The tag defaults to latest.
 func SplitImage(image string) (name string, b Build) {
 	name, b.Digest, _ = strings.Cut(image, "@")
 	if i := strings.LastIndexAny(name, ":/"); i >= 0 && name[i] == ':' {

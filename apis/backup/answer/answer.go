@@ -1,4 +1,4 @@
-// Package answer has what provider-backup answers a BundleRequest with. It is apart from the kinds, so that kubectl steading can
+// Package answer defines provider-backup's response to a BundleRequest. It is separate from the API types, so that kubectl steading can
 // import it without Crossplane's runtime.
 package answer
 
@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// MaxFiles is how many files a listing has at most.
+// MaxFiles is the maximum number of files in a listing.
 const MaxFiles = 5000
 
-// An Answer has either a listing or a download.
+// An Answer contains either a file listing or a download.
 type Answer struct {
-	// Export and AsOf say which bundle was read, and which moment it holds.
+	// Export and AsOf identify the bundle that was read, and the point in time of its data.
 	Export string    `json:"export"`
 	AsOf   time.Time `json:"asOf"`
 	// Files are sorted by path. More counts those beyond [MaxFiles].
@@ -23,7 +23,7 @@ type Answer struct {
 
 // A File is a file, folder or link in a bundle.
 type File struct {
-	// Path as a restore takes it.
+	// Path of the file, in the form that a restore accepts.
 	Path     string      `json:"path"`
 	Mode     fs.FileMode `json:"mode"`
 	Size     int64       `json:"size"`
@@ -34,13 +34,12 @@ type File struct {
 
 // A Download is a bundle as one file in the bucket.
 type Download struct {
-	// URLs lead to the same file, by each address of the server.
+	// URLs all point to the same file, with one URL for each endpoint of the server.
 	URLs []string `json:"urls"`
-	// CABundle verifies the server, in PEM. Empty: the public authorities do.
+	// CABundle contains the PEM certificates that verify the server. If it is empty, the public certificate authorities are used.
 	CABundle string `json:"caBundle,omitempty"`
 	Size     int64  `json:"size"`
 	SHA256   string `json:"sha256"`
-	// SecretsWithheld is true if the file does not have the Secrets that the claim names, because the requester may only copy the
-	// environment.
+	// SecretsWithheld is true if the file omits the Secrets that the claim references, because the requester may only copy the environment.
 	SecretsWithheld bool `json:"secretsWithheld,omitempty"`
 }

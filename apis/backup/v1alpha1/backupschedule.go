@@ -29,7 +29,7 @@ type BackupSchedule struct {
 type BackupScheduleSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider BackupScheduleParameters `json:"forProvider"`
 }
 
@@ -37,7 +37,7 @@ type BackupScheduleSpec struct {
 type BackupScheduleStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider BackupScheduleObservation `json:"atProvider,omitempty"`
 }
@@ -48,15 +48,15 @@ type BackupScheduleParameters struct {
 	Identity runtimev1.Identity `json:"identity"`
 	// Claim that the BackupSchedule serves.
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// Settings as the Tenant has them.
+	// Settings are the backup settings of the Tenant.
 	Settings steading.TenantBackup `json:"settings"`
 }
 
-// BackupScheduleObservation is how a tenant's backups stand.
+// BackupScheduleObservation is the observed state of a tenant's backups.
 type BackupScheduleObservation struct {
 	steading.BackupStatus `json:",inline"`
 
-	// Scratch is the environment of the rehearsal that runs.
+	// Scratch is the temporary environment of the running rehearsal.
 	// +optional
 	Scratch *Scratch `json:"scratch,omitempty"`
 	// EndedScratch names the environment of the last rehearsal, until that environment is gone.
@@ -64,7 +64,8 @@ type BackupScheduleObservation struct {
 	EndedScratch string `json:"endedScratch,omitempty"`
 }
 
-// IsScratch reports whether an environment is that of a rehearsal. Its label is no proof, since users can write labels.
+// IsScratch reports whether an environment belongs to a rehearsal. The environment's label cannot be trusted for this, because users can
+// set labels.
 func (o *BackupScheduleObservation) IsScratch(environment string) bool {
 	return environment == o.EndedScratch || o.Scratch != nil && environment == o.Scratch.Name
 }
@@ -75,7 +76,7 @@ type Scratch struct {
 	Name string `json:"name"`
 	// Spec of the claim, as JSON.
 	Spec string `json:"spec"`
-	// Of is the environment whose bundle it restores.
+	// Of is the name of the environment whose bundle is restored.
 	Of string `json:"of"`
 	// StartedAt is when the rehearsal began.
 	StartedAt metav1.Time `json:"startedAt"`

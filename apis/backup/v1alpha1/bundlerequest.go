@@ -6,8 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A BundleRequest asks what a bundle holds, or for the bundle as one file. kubectl steading creates it in the tenant's namespace.
-// The provider answers it once, and deletes it an hour later.
+// A BundleRequest requests a listing of a bundle's files, or the whole bundle as one file. kubectl steading creates it in the tenant's
+// namespace. The provider answers it once, and deletes it an hour later.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -25,7 +25,7 @@ type BundleRequest struct {
 	Status BundleRequestStatus `json:"status,omitempty"`
 }
 
-// BundleRequestSpec is what is asked for.
+// BundleRequestSpec describes the request.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a request cannot be changed; create another"
 // +kubebuilder:validation:XValidation:rule="has(self.from.environment)",message="name the environment in from.environment"
 // +kubebuilder:validation:XValidation:rule="has(self.encryption) == (self.type == 'File')",message="set encryption for type File, and only for that"
@@ -37,10 +37,10 @@ type BundleRequestSpec struct {
 
 	Selection `json:",inline"`
 
-	// Recursive lists all that is below the path. Default false: only what is in it.
+	// Recursive lists all files below the path. Default false: only its direct entries are listed.
 	// +optional
 	Recursive bool `json:"recursive,omitempty"`
-	// Encryption says who can open the file.
+	// Encryption specifies the keys that can decrypt the file.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
 	// Recipient is the age public key to which the answer is encrypted.
@@ -48,7 +48,7 @@ type BundleRequestSpec struct {
 	Recipient string `json:"recipient"`
 }
 
-// BundleRequestType is what a BundleRequest asks for.
+// BundleRequestType is the type of a BundleRequest.
 // +kubebuilder:validation:Enum=List;File
 type BundleRequestType string
 
@@ -58,12 +58,12 @@ const (
 	RequestFile BundleRequestType = "File"
 )
 
-// BundleRequestStatus is how far the answer is.
+// BundleRequestStatus is the progress and the result of a BundleRequest.
 type BundleRequestStatus struct {
 	// Phase is Pending, Running, Complete or Failed.
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
-	// Message says what happens now, or what went wrong.
+	// Message describes the current activity, or the failure.
 	// +optional
 	Message string `json:"message,omitempty"`
 	// CompletedAt is when the request was answered.

@@ -8,8 +8,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A FinalExport backs an environment up before its data is deleted. Components that are removed, and an environment that expires, wait
-// until it is ready. When the claim is deleted, the FinalExport makes the last backup, and the data stays until the FinalExport is gone.
+// A FinalExport backs up an environment before its data is deleted. The removal of a component and the expiry of an environment wait until
+// the FinalExport is ready. When the claim is deleted, the FinalExport creates a last backup, and the data is kept until the FinalExport is
+// gone.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -30,7 +31,7 @@ type FinalExport struct {
 type FinalExportSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider FinalExportParameters `json:"forProvider"`
 }
 
@@ -38,18 +39,18 @@ type FinalExportSpec struct {
 type FinalExportStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider FinalExportObservation `json:"atProvider,omitempty"`
 }
 
-// FinalExportParameters say what is about to be deleted. A change needs another export.
+// FinalExportParameters describe the data that is about to be deleted. A change requires a new export.
 type FinalExportParameters struct {
 	// Identity of the environment.
 	Identity runtimev1.Identity `json:"identity"`
 	// Claim that the FinalExport serves.
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// Components that the claim no longer has.
+	// Components that were removed from the claim.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +optional
@@ -57,19 +58,20 @@ type FinalExportParameters struct {
 	// Expired is true if the whole environment is about to be deleted.
 	// +optional
 	Expired bool `json:"expired,omitempty"`
-	// KeepFor is how long the bundle stays.
+	// KeepFor is how long the bundle is retained.
 	KeepFor steading.Period `json:"keepFor"`
 }
 
-// Idle reports whether neither a removal nor an expiry waits. Only the deletion of the claim then needs an export.
+// Idle reports whether neither a component removal nor an expiry is pending. In that case, only the deletion of the claim requires an
+// export.
 func (p FinalExportParameters) Idle() bool { return len(p.Components) == 0 && !p.Expired }
 
-// FinalExportObservation is what was seen of a FinalExport.
+// FinalExportObservation is the observed state of a FinalExport.
 type FinalExportObservation struct {
-	// Export is the TenantExport that has the data. Absent until it is complete, and if there was nothing to export.
+	// Export is the TenantExport that contains the data. Absent until the export is complete, and if there was nothing to export.
 	// +optional
 	Export string `json:"export,omitempty"`
-	// WaitingSince is when the first export for this deletion was asked for. Absent: nothing waits.
+	// WaitingSince is when the first export for this deletion was requested. Absent if no deletion is waiting.
 	// +optional
 	WaitingSince *metav1.Time `json:"waitingSince,omitempty"`
 }

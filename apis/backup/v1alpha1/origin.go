@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An Origin fills a new environment from a bundle. It is Pending until the bundle was checked, and ready once the data is in place.
+// An Origin restores a bundle into a new environment. It is Pending until the bundle has been checked, and ready once the data is restored.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -25,14 +25,14 @@ type Origin struct {
 	Status OriginStatus `json:"status,omitempty"`
 }
 
-// RetryAdvice ends the message of an Origin that has failed and cannot start again.
+// RetryAdvice is appended to the message of a failed Origin that cannot be retried.
 const RetryAdvice = "; to try again, delete the claim and apply it again"
 
 // OriginSpec is the desired state of the Origin.
 type OriginSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider OriginParameters `json:"forProvider"`
 }
 
@@ -40,26 +40,28 @@ type OriginSpec struct {
 type OriginStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider Progress `json:"atProvider,omitempty"`
-	// SafetyExport names the export that has the objects of outside buckets from before the restore, once that was read back.
+	// SafetyExport names the export that contains the objects of external buckets from before the restore. It is set once that export has
+	// been verified.
 	// +optional
 	SafetyExport string `json:"safetyExport,omitempty"`
-	// Safety is how far that export is.
+	// Safety is the progress of the safety export.
 	// +optional
 	Safety *EnvironmentExport `json:"safety,omitempty"`
-	// Tried is the claim as the last attempt found it.
+	// Tried records the state of the claim at the last attempt.
 	// +optional
 	Tried TriedClaim `json:"tried,omitzero"`
 }
 
-// A TriedClaim is what decides whether a restore that has failed starts again.
+// A TriedClaim records the parts of a claim that determine whether a failed restore is retried.
 type TriedClaim struct {
-	// Revision is that of the Origin's spec.
+	// Revision is the revision in the Origin's spec at that attempt.
 	// +optional
 	Revision string `json:"revision,omitempty"`
-	// Hooks are the components and containers that had a hook afterRestore. No later attempt runs without one of these hooks.
+	// Hooks names the components and containers that had an afterRestore hook. A later attempt does not run if any of these hooks is
+	// missing.
 	// +listType=atomic
 	// +optional
 	Hooks []string `json:"hooks,omitempty"`
@@ -73,7 +75,7 @@ type OriginParameters struct {
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// From names the bundle.
 	From steading.BackupSource `json:"from"`
-	// Revision changes with what the claim runs. A restore that has failed then starts again.
+	// Revision changes when the claim's workloads change. A failed restore is then retried.
 	// +optional
 	Revision string `json:"revision,omitempty"`
 }

@@ -11,7 +11,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// Phase is how far an export or a restore is.
+// Phase is the stage of an export or a restore.
 // +kubebuilder:validation:Enum=Pending;Running;Verifying;Complete;Failed;Skipped
 type Phase string
 
@@ -25,21 +25,21 @@ const (
 	Skipped   Phase = "Skipped"
 )
 
-// Final reports whether nothing follows the phase.
+// Final reports whether the phase is terminal.
 func (p Phase) Final() bool { return p == Complete || p == Failed || p == Skipped }
 
-// Progress is how far one environment's data is on its way into a bundle, or out of one.
+// Progress is the progress of one environment's export or restore.
 type Progress struct {
-	// Phase in a word.
+	// Phase of the export or restore.
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
 	// Reason for the phase.
 	// +optional
 	Reason xpv2.ConditionReason `json:"reason,omitempty"`
-	// Message says what happens now, or what went wrong.
+	// Message describes the current activity, or the failure.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// Queued is true while an export waits for other exports to end.
+	// Queued is true while an export waits for other exports to finish.
 	// +optional
 	Queued bool `json:"queued,omitempty"`
 	// Bundle is the bundle's folder in the bucket.
@@ -48,13 +48,13 @@ type Progress struct {
 	// StartedAt is when the work began.
 	// +optional
 	StartedAt *metav1.Time `json:"startedAt,omitempty"`
-	// CompletedAt is when it ended.
+	// CompletedAt is when the work finished.
 	// +optional
 	CompletedAt *metav1.Time `json:"completedAt,omitempty"`
-	// PausedSeconds is how long workloads were frozen or held at zero. Their restart comes on top.
+	// PausedSeconds is how long workloads were frozen or scaled to zero. It does not include the time that they took to restart.
 	// +optional
 	PausedSeconds int64 `json:"pausedSeconds,omitempty"`
-	// Attempts counts the starts. A new attempt copies every store again.
+	// Attempts is the number of attempts so far. Each new attempt copies every store again.
 	// +optional
 	Attempts int32 `json:"attempts,omitempty"`
 	// Task is the UID of the Task of this attempt.
@@ -64,25 +64,25 @@ type Progress struct {
 	// +listType=atomic
 	// +optional
 	Stores []StoreProgress `json:"stores,omitempty"`
-	// NotIncluded is what is left out, and why.
+	// NotIncluded lists the omitted data, with the reasons.
 	// +listType=atomic
 	// +optional
 	NotIncluded []runtimev1.Omission `json:"notIncluded,omitempty"`
-	// Notes say what to look at after a transfer that has succeeded.
+	// Notes list things to check after a successful transfer.
 	// +listType=atomic
 	// +optional
 	Notes []string `json:"notes,omitempty"`
-	// Differences between the environment that a restore fills and the one that wrote the data.
+	// Differences between the environment that is restored and the environment that was exported.
 	// +listType=atomic
 	// +optional
 	Differences []Difference `json:"differences,omitempty"`
 }
 
-// A Difference did not keep a bundle from being restored.
+// A Difference is a mismatch between the exported and the restored environment that did not prevent the restore.
 type Difference struct {
 	// Reason is OlderVersion, VersionsUnknown or OtherAddress.
 	Reason xpv2.ConditionReason `json:"reason"`
-	// Message in a sentence.
+	// Message is a human-readable explanation.
 	Message string `json:"message"`
 }
 
@@ -96,61 +96,63 @@ func (p *Progress) DescribeDifferences() (reason xpv2.ConditionReason, message s
 	return reason, strings.Join(all, "; ")
 }
 
-// StoreProgress is how far one store is.
+// StoreProgress is the progress of one store.
 type StoreProgress struct {
 	runtimev1.StoreReference `json:",inline"`
 
-	// State is Waiting, Copying, Copied, or Checked once a restored store has answered.
+	// State is Waiting, Copying, Copied, or Checked once a restored store has responded.
 	State StoreState `json:"state"`
-	// WithHome is true for a volume that is copied as the home is, and at the same time: in use first, and its last changes in the pause.
+	// WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+	// latest changes during the pause.
 	// +optional
 	WithHome bool `json:"withHome,omitempty"`
-	// Base is the earlier bundle with the full copy of this volume. This bundle has what changed since.
+	// Base is the earlier bundle that contains the full copy of this volume. This bundle contains only the changes since then.
 	// +optional
 	Base string `json:"base,omitempty"`
-	// Ahead is the full copy that was made before the pause. Its size is zero if none was needed.
+	// Ahead is the full copy that was taken before the pause. Its size is zero if none was needed.
 	// +optional
 	Ahead *StoredFile `json:"ahead,omitempty"`
-	// Index is the file by which later exports tell what has changed.
+	// Index is the file that later exports use to detect changes.
 	// +optional
 	Index *StoredFile `json:"index,omitempty"`
-	// Amended is true if the archive ends with what changed while it was written.
+	// Amended is true if changes that occurred while the archive was being written were appended to it.
 	// +optional
 	Amended bool `json:"amended,omitempty"`
-	// WholeDataSize is the bytes that a full copy of the volume would have, before compression.
+	// WholeDataSize is the size in bytes of a full copy of the volume, before compression.
 	// +optional
 	WholeDataSize int64 `json:"wholeDataSize,omitempty"`
-	// DataSize is the bytes copied, before compression.
+	// DataSize is the number of bytes copied, before compression.
 	// +optional
 	DataSize int64 `json:"dataSize,omitempty"`
-	// Size is the bytes in the bucket.
+	// Size is the number of bytes stored in the bucket.
 	// +optional
 	Size int64 `json:"size,omitempty"`
-	// SHA256 of those.
+	// SHA256 is the digest of the stored bytes.
 	// +optional
 	SHA256 string `json:"sha256,omitempty"`
-	// Damage says why the store's server could not take the restore. Its volumes are then emptied, and it starts afresh.
+	// Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+	// without data.
 	// +optional
 	Damage string `json:"damage,omitempty"`
-	// Emptied is true once that has happened.
+	// Emptied is true once the volumes have been emptied.
 	// +optional
 	Emptied bool `json:"emptied,omitempty"`
 }
 
-// A StoredFile is a further file of a store in a bundle.
+// A StoredFile is an additional file of a store in a bundle.
 type StoredFile struct {
-	// DataSize is its bytes before compression.
+	// DataSize is the file's size in bytes, before compression.
 	// +optional
 	DataSize int64 `json:"dataSize,omitempty"`
-	// Size is its bytes in the bucket.
+	// Size is the number of bytes stored in the bucket.
 	// +optional
 	Size int64 `json:"size,omitempty"`
-	// SHA256 of those.
+	// SHA256 is the digest of the stored bytes.
 	// +optional
 	SHA256 string `json:"sha256,omitempty"`
 }
 
-// StoreState is how far one store is.
+// StoreState is the stage of one store's transfer.
 // +kubebuilder:validation:Enum=Waiting;Copying;Copied;Checked
 type StoreState string
 

@@ -7,11 +7,13 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ProviderConfigSpec says where bundles go and who can open them. Without the ClusterProviderConfig default there are no backups.
+// ProviderConfigSpec specifies where bundles are stored and which keys can decrypt them. Backups require the ClusterProviderConfig named
+// default.
 type ProviderConfigSpec struct {
 	// Destination is the bucket. After a change, the bundles in the old bucket are no longer found.
 	Destination Destination `json:"destination"`
-	// Tenants have destinations of their own. Their bundles in destination are still found there. Default: none.
+	// Tenants lists the tenants that have their own destinations. Their existing bundles in destination are still found there. Default:
+	// none.
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=128
@@ -20,13 +22,13 @@ type ProviderConfigSpec struct {
 	// KeysSecretRef names the Secret in steading-system with the entries identity, signing-key and, optionally, trusted-keys.
 	// The command "kubectl steading bundles keys" writes it. Keep a copy outside the cluster.
 	KeysSecretRef steading.LocalSecretReference `json:"keysSecretRef"`
-	// Recipients are further age public keys that can open every new bundle. Default: none.
+	// Recipients are additional age public keys that can decrypt every new bundle. Default: none.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=8
 	// +optional
 	Recipients []string `json:"recipients,omitempty"`
-	// RecoveryKit saves the platform's own state into the bucket on a schedule. Only the ClusterProviderConfig default does that.
-	// Default: it is not saved.
+	// RecoveryKit saves the platform's own state to the bucket on a schedule. It applies only in the ClusterProviderConfig named default.
+	// Default: the state is not saved.
 	// +optional
 	RecoveryKit *RecoveryKit `json:"recoveryKit,omitempty"`
 	// MaxPause is how long an export may pause a running environment before it fails. Default 10m.
@@ -38,25 +40,27 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:default="6h"
 	// +optional
 	MaxRestore steading.Period `json:"maxRestore,omitempty"`
-	// MaxConcurrent is how many environments are exported at a time. Restores do not wait for it. Default 4.
+	// MaxConcurrent is the maximum number of environments that are exported at the same time. It does not apply to restores. Default 4.
 	// +kubebuilder:default=4
 	// +kubebuilder:validation:Minimum=1
 	// +optional
 	MaxConcurrent int32 `json:"maxConcurrent,omitempty"`
-	// FullEvery is the age of a volume's full copy at which an export makes a new one. Until then, bundles hold what changed since.
-	// With 1s, every bundle is whole. Default 7d.
+	// FullEvery is the age at which an export replaces a volume's full copy with a new one. Until then, bundles contain only the changes
+	// since that copy. With 1s, every bundle is a full copy. Default 7d.
 	// +kubebuilder:default="7d"
 	// +optional
 	FullEvery steading.Period `json:"fullEvery,omitempty"`
-	// UnitImage has the program that copies data in environments. Default: the image "unit" of the runtime chart's registry
+	// UnitImage is the image with the binary that copies data in environments. Default: the image "unit" of the runtime chart's registry
 	// and version.
 	// +optional
 	UnitImage string `json:"unitImage,omitempty"`
 }
 
-// RecoveryKit says when recovery kits are written, and who can open them. A kit has the platform's keys, Secrets and claims.
+// RecoveryKit specifies when recovery kits are written, and which keys can decrypt them. A kit contains the platform's keys, Secrets and
+// claims.
 type RecoveryKit struct {
-	// Recipients are the age public keys that can open a kit. Keep their private keys outside the platform. A change writes a kit at once.
+	// Recipients are the age public keys that can decrypt a kit. Keep their private keys outside the platform. After a change, a new kit is
+	// written immediately.
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=8
@@ -68,7 +72,7 @@ type RecoveryKit struct {
 	// +kubebuilder:validation:MaxLength=128
 	// +optional
 	Schedule string `json:"schedule,omitempty"`
-	// Keep says which kits stay. The newest always does. Default: the last 4, 7 daily and 4 weekly.
+	// Keep specifies which kits are retained. The newest kit is always retained. Default: the last 4, 7 daily and 4 weekly.
 	// +kubebuilder:default={last: 4, daily: 7, weekly: 4}
 	// +optional
 	Keep *steading.Retention `json:"keep,omitempty"`
@@ -76,20 +80,20 @@ type RecoveryKit struct {
 
 // RecoveryKitStatus describes the newest recovery kit in the bucket.
 type RecoveryKitStatus struct {
-	// Newest is its key, below the destination's prefix.
+	// Newest is the object key of the newest kit, relative to the destination's prefix.
 	// +optional
 	Newest string `json:"newest,omitempty"`
-	// LastSuccess is when it was written.
+	// LastSuccess is when the newest kit was written.
 	// +optional
 	LastSuccess *metav1.Time `json:"lastSuccess,omitempty"`
-	// Recipients can open it.
+	// Recipients are the age public keys that can decrypt the newest kit.
 	// +listType=atomic
 	// +optional
 	Recipients []string `json:"recipients,omitempty"`
 	// Next is when the next kit is due. It stays in the past until that kit is written.
 	// +optional
 	Next *metav1.Time `json:"next,omitempty"`
-	// Failure says why the last try has failed. Absent after a success.
+	// Failure explains why the last attempt failed. Absent after a success.
 	// +optional
 	Failure string `json:"failure,omitempty"`
 }
@@ -100,14 +104,15 @@ type TenantDestinations struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=20
 	Name string `json:"name"`
-	// Destinations that have its bundles. New bundles go to the first. Those in the others are restored, and expire, where they are.
+	// Destinations are the buckets that contain the tenant's bundles. New bundles go to the first. Bundles in the others can still be
+	// restored from there, and expire there.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	// +kubebuilder:validation:MaxItems=4
 	Destinations []Destination `json:"destinations"`
 }
 
-// DestinationsOf returns the buckets that may have a tenant's bundles. New bundles go to the first.
+// DestinationsOf returns the buckets that may contain a tenant's bundles. New bundles go to the first.
 func (s *ProviderConfigSpec) DestinationsOf(tenant string) (all []Destination) {
 	for _, t := range s.Tenants {
 		if t.Name == tenant {
@@ -130,8 +135,8 @@ type Destination struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^https?://[^/@ ]+/?$')",message="write a URL without path or password, such as https://s3.example.com"
 	// +optional
 	UnitEndpoint string `json:"unitEndpoint,omitempty"`
-	// UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data reaches only these.
-	// Default: it reaches the server's port at any address.
+	// UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data can connect only to these. Default: it
+	// can connect to the server's port at any IP address.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:Format=cidr
@@ -140,16 +145,16 @@ type Destination struct {
 	// Region of the bucket.
 	// +optional
 	Region string `json:"region,omitempty"`
-	// Bucket by name. It has to exist.
+	// Bucket is the name of an existing bucket.
 	// +kubebuilder:validation:MinLength=3
 	Bucket string `json:"bucket"`
 	// Prefix is a folder in the bucket. Default: its root.
 	// +optional
 	Prefix string `json:"prefix,omitempty"`
-	// VirtualHosted puts the bucket's name into the host instead of the path. Default false.
+	// VirtualHosted puts the bucket's name in the hostname instead of the URL path. Default false.
 	// +optional
 	VirtualHosted bool `json:"virtualHosted,omitempty"`
-	// CABundle has the server's certificate authorities, as PEM. Default: the public ones.
+	// CABundle contains the server's CA certificates, as PEM. Default: the public certificate authorities.
 	// +optional
 	CABundle string `json:"caBundle,omitempty"`
 	// CredentialsSecretRef names the Secret in steading-system with accessKeyID, secretAccessKey and, optionally, sessionToken.
@@ -169,14 +174,15 @@ type Destination struct {
 	Lock *ObjectLock `json:"lock,omitempty"`
 }
 
-// An ObjectLock is the retention that S3 keeps for a file.
+// An ObjectLock is the retention that S3 enforces for a file.
 type ObjectLock struct {
-	// Mode is Governance, which a user with the right to bypass it can lift, or Compliance, which nobody can. Default Governance.
+	// Mode is Governance, which a user with the bypass permission can override, or Compliance, which nobody can override. Default
+	// Governance.
 	// +kubebuilder:validation:Enum=Governance;Compliance
 	// +kubebuilder:default=Governance
 	// +optional
 	Mode string `json:"mode,omitempty"`
-	// Period for which a file is locked once it is written: 30d.
+	// Period for which a file is locked after it is written, such as 30d.
 	Period steading.Period `json:"period"`
 }
 
@@ -244,7 +250,7 @@ type ClusterProviderConfigList struct {
 	Items           []ClusterProviderConfig `json:"items"`
 }
 
-// A ProviderConfigUsage says that a managed resource uses a provider config, which is kept until none does.
+// A ProviderConfigUsage records that a managed resource uses a provider config. The config cannot be deleted while it is in use.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={crossplane,provider,backup}

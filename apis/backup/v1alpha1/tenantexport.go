@@ -8,8 +8,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A TenantExport backs environments up, once: each into an encrypted bundle of its own. It lives in the tenant's namespace.
-// Deleting it stops it, and deletes no bundle.
+// A TenantExport backs up environments once, each into its own encrypted bundle. It is created in the tenant's namespace. Deleting it stops
+// the export, but deletes no bundle.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -31,25 +31,26 @@ type TenantExport struct {
 	Status TenantExportStatus `json:"status,omitempty"`
 }
 
-// TenantExportSpec says what to back up.
+// TenantExportSpec specifies what to back up.
 type TenantExportSpec struct {
-	// Environments by name. They are exported one after the other. Default: all of the tenant.
+	// Environments to export, by name. They are exported one after the other. Default: all of the tenant's environments.
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=256
 	// +kubebuilder:validation:items:MaxLength=63
 	// +optional
 	Environments []string `json:"environments,omitempty"`
-	// Trigger is Request. The platform alone writes Schedule, Deletion, and Found for bundles in the bucket that had no TenantExport.
+	// Trigger is Request for an export that a user creates. Only the platform sets Schedule, Deletion, or Found, which marks bundles in the
+	// bucket that had no TenantExport.
 	// +kubebuilder:default=Request
 	// +optional
 	Trigger Trigger `json:"trigger,omitempty"`
-	// KeepFor is how long the bundles stay, such as 7d. Default: until an operator deletes them.
+	// KeepFor is how long the bundles are retained, such as 7d. Default: until an operator deletes them.
 	// +optional
 	KeepFor steading.Period `json:"keepFor,omitempty"`
-	// Encryption makes bundles whose data the platform cannot open. Default: as the Tenant's spec.backup says.
+	// Encryption encrypts the bundles so that the platform cannot decrypt their data. Default: as set in the Tenant's spec.backup.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
-	// Requester is required of members. An environment in which that member may not work is skipped. Default: none, as for an owner.
+	// Requester must be set by members. Environments in which that member may not work are skipped. Default: none, as for an owner.
 	// +optional
 	Requester *steading.Requester `json:"requester,omitempty"`
 }
@@ -57,7 +58,7 @@ type TenantExportSpec struct {
 // AnnotationStartBy on a TenantExport is the time, in RFC 3339, after which it fails instead of pausing an environment.
 const AnnotationStartBy = "backup.steading.dev/start-by"
 
-// Trigger says why a TenantExport exists.
+// Trigger is the reason why a TenantExport was created.
 // +kubebuilder:validation:Enum=Request;Schedule;Found;Deletion
 type Trigger string
 
@@ -69,17 +70,18 @@ const (
 	TriggerDeletion Trigger = "Deletion"
 )
 
-// TenantExportStatus is how far an export is.
+// TenantExportStatus is the progress of an export.
 type TenantExportStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// Phase is Pending, Running, Complete, or Failed if one environment failed. Complete turns into Failed when files leave the bucket.
+	// Phase is Pending, Running, Complete, or Failed if any environment failed. Complete changes to Failed if files disappear from the
+	// bucket.
 	// +optional
 	Phase Phase `json:"phase,omitempty"`
-	// Message says what happens now, or what went wrong.
+	// Message describes the current activity, or the failure.
 	// +optional
 	Message string `json:"message,omitempty"`
-	// Size of all bundles, for people: 1.2Gi.
+	// Size is the human-readable total size of all bundles, such as 1.2Gi.
 	// +optional
 	Size string `json:"size,omitempty"`
 	// Environments, each with its bundle.
@@ -98,8 +100,8 @@ type EnvironmentExport struct {
 
 	Progress `json:",inline"`
 
-	// Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
-	// absent for an export that has left no bundle.
+	// Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
+	// absent for an export that produced no bundle.
 	// +optional
 	Defect *Defect `json:"defect,omitempty"`
 	// Scheduled is true if retention applies to the bundle.
@@ -108,47 +110,48 @@ type EnvironmentExport struct {
 	// Size of the bundle in bytes.
 	// +optional
 	Size int64 `json:"size,omitempty"`
-	// WholeSize estimates the bytes that the bundle would have if it referred to no other.
+	// WholeSize is the estimated size in bytes that the bundle would have if it did not refer to other bundles.
 	// +optional
 	WholeSize int64 `json:"wholeSize,omitempty"`
-	// DataAt is the moment that the bundle holds: when the environment paused.
+	// DataAt is the point in time of the bundle's data, which is when the environment was paused.
 	// +optional
 	DataAt *metav1.Time `json:"dataAt,omitempty"`
 	// FrozenMilliseconds is how long the processes of the runtime and the services were frozen.
 	// +optional
 	FrozenMilliseconds int64 `json:"frozenMilliseconds,omitempty"`
-	// Restarted says why the runtime or services were stopped and started again instead of frozen. Absent if none was.
+	// Restarted explains why the runtime or services were restarted instead of frozen. Absent if none was restarted.
 	// +optional
 	Restarted string `json:"restarted,omitempty"`
 	// VerifiedAt is when the whole bundle was read back.
 	// +optional
 	VerifiedAt *metav1.Time `json:"verifiedAt,omitempty"`
-	// ExpiresAt is when the bundle is deleted. Absent: retention or an operator decides.
+	// ExpiresAt is when the bundle will be deleted. If it is absent, the retention policy or an operator deletes the bundle.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
-	// SafetyOf names the TenantRestore that made the bundle before it replaced the data.
+	// SafetyOf names the TenantRestore that created this bundle before it replaced the data.
 	// +optional
 	SafetyOf string `json:"safetyOf,omitempty"`
-	// Encryption is set if the platform cannot open the bundle's data. The bundle was then verified by its digests only.
+	// Encryption is set if the platform cannot decrypt the bundle's data. The bundle was then verified only by its digests.
 	// +optional
 	Encryption *Encryption `json:"encryption,omitempty"`
-	// Claim is the Environment as it was, with spec.from, as YAML to apply. Absent once the claims of one export exceed 512 KiB.
+	// Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
+	// export exceed 512 KiB.
 	// +optional
 	Claim string `json:"claim,omitempty"`
 }
 
-// Good reports whether the backup can be restored, and has all that it should have.
+// Good reports whether the backup is complete and can be restored.
 func (e *EnvironmentExport) Good() bool { return e.Phase == Complete && e.Defect == nil }
 
-// Sealed reports whether the export has ended with a bundle, good or not.
+// Sealed reports whether the export finished and produced a bundle, even a defective one.
 func (e *EnvironmentExport) Sealed() bool { return e.Phase == Complete || e.Defect != nil }
 
-// A Defect keeps a backup from being good.
+// A Defect is a problem that makes a backup incomplete or unusable.
 type Defect struct {
-	// Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
-	// BundleDamaged if the bucket does not have the backup's files as they were written.
+	// Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
+	// BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
 	Reason xpv2.ConditionReason `json:"reason"`
-	// Message in a sentence.
+	// Message is a human-readable explanation.
 	Message string `json:"message"`
 }
 

@@ -8,8 +8,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A TenantRestore replaces the data of an existing environment, or of all, with a bundle's, once, after a safety copy. It lives in the
-// tenant's namespace. To restore into a new environment, set spec.from of an Environment instead.
+// A TenantRestore replaces the data of one existing environment, or of all environments, with the data of a bundle. It runs once, and takes
+// a safety copy first. It is created in the tenant's namespace. To restore into a new environment, set spec.from of an Environment instead.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,17 +32,17 @@ type TenantRestore struct {
 	Status TenantRestoreStatus `json:"status,omitempty"`
 }
 
-// TenantRestoreSpec says whose data to replace, and with what.
+// TenantRestoreSpec specifies which data to replace, and from which bundle.
 type TenantRestoreSpec struct {
-	// Environment whose data is replaced. It is required without all.
+	// Environment whose data is replaced. It is required unless all is set.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Environment string `json:"environment,omitempty"`
-	// EnvironmentUID is metadata.uid of that Environment. It keeps a manifest in git from running again on a rebuilt platform.
+	// EnvironmentUID is the metadata.uid of that Environment. It prevents a manifest in git from running again on a rebuilt platform.
 	// +optional
 	EnvironmentUID types.UID `json:"environmentUID"`
-	// All restores the tenant's environments, one after the other. Default: only the one that environment names.
+	// All restores all of the tenant's environments, one after the other. Default: only the one named in environment.
 	// +optional
 	All *AllEnvironments `json:"all,omitempty"`
 	// From names the bundle.
@@ -50,41 +50,43 @@ type TenantRestoreSpec struct {
 
 	Selection `json:",inline"`
 
-	// Service whose dumps and writable volumes are replaced, as the bundle's claim has them. Default: all data.
+	// Service whose dumps and writable volumes are replaced, as the claim in the bundle declares them. Default: all data.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=63
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Overwrite replaces what is at the path. Default false: the old version is put beside it. With a path there is no safety copy.
+	// Overwrite replaces the existing files at the path. Default false: the version from the backup is placed next to them. No safety copy
+	// is taken if path is set.
 	// +optional
 	Overwrite bool `json:"overwrite,omitempty"`
 }
 
-// AllEnvironments are those of a tenant.
+// AllEnvironments selects all environments of a tenant.
 type AllEnvironments struct {
-	// CreatedBy is a time, usually the present. Environments that were created later are left out, which keeps a manifest in git from
-	// running again on a rebuilt platform.
+	// CreatedBy is a cutoff time, usually the current time. Environments that were created later are skipped, which prevents a manifest in
+	// git from running again on a rebuilt platform.
 	CreatedBy metav1.Time `json:"createdBy"`
 }
 
-// TenantRestoreStatus is how far a restore is.
+// TenantRestoreStatus is the progress of a restore.
 type TenantRestoreStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 	Progress               `json:",inline"`
 
-	// SafetyExport names the export that has the data from before the restore, once that was read back.
+	// SafetyExport names the export that contains the data from before the restore. It is set once that export has been verified.
 	// +optional
 	SafetyExport string `json:"safetyExport,omitempty"`
-	// Safety is how far that export is.
+	// Safety is the progress of the safety export.
 	// +optional
 	Safety *EnvironmentExport `json:"safety,omitempty"`
-	// Environments of a restore of all. Those that are left out are Skipped, and are named in notIncluded too.
+	// Environments is the progress of each environment if spec.all is set. Omitted environments have the phase Skipped, and are also listed
+	// in notIncluded.
 	// +listType=atomic
 	// +optional
 	Environments []EnvironmentRestore `json:"environments,omitempty"`
 }
 
-// EnvironmentRestore is the restore of one environment among all.
+// EnvironmentRestore is the progress of one environment in a restore of all environments.
 type EnvironmentRestore struct {
 	// Name of the environment.
 	Name string `json:"name"`
@@ -94,7 +96,7 @@ type EnvironmentRestore struct {
 
 	Progress `json:",inline"`
 
-	// SafetyExport names the export that has its data from before the restore.
+	// SafetyExport names the export that contains the environment's data from before the restore.
 	// +optional
 	SafetyExport string `json:"safetyExport,omitempty"`
 }

@@ -1,5 +1,5 @@
-// Command generate writes the definitions that function and provider carry, of the CustomResourceDefinitions of packages and
-// of the CompositeResourceDefinitions:
+// Command generate writes the schemas that the function and the providers embed. It reads the CustomResourceDefinitions of the packages,
+// and the CompositeResourceDefinitions:
 //
 //	go run ./apis/definitions/generate -out apis/definitions package/provider-runtime/crds package/provider-forgejo/crds xrds
 package main
@@ -31,7 +31,7 @@ func main() {
 	}
 }
 
-// generate a file of every definition in some folders.
+// generate writes one file to out for each definition in the folders.
 func generate(folders []string, out string) error {
 	files := map[string][]byte{}
 	for _, folder := range folders {
@@ -53,7 +53,7 @@ func generate(folders []string, out string) error {
 	return replace(out, files)
 }
 
-// slimmed is what is carried of a file's definition, and the definition's name.
+// slimmed returns the name of the definition in a file, and its reduced form for embedding.
 func slimmed(path string) (string, []byte, error) {
 	raw, err := os.ReadFile(path) //nolint:gosec // The caller's to name.
 	if err != nil {
@@ -110,7 +110,7 @@ func fromXRD(raw []byte) (string, definitions.File, error) {
 	return xrd.Name, f, json.Unmarshal(v.Schema.OpenAPIV3Schema.Raw, &f.Schema)
 }
 
-// slim is what is compared of a schema.
+// slim returns only the parts of a schema that are compared.
 func slim(s extv1.JSONSchemaProps) extv1.JSONSchemaProps {
 	out := extv1.JSONSchemaProps{
 		Type: s.Type, Enum: s.Enum, XPreserveUnknownFields: s.XPreserveUnknownFields,
@@ -137,7 +137,7 @@ func slim(s extv1.JSONSchemaProps) extv1.JSONSchemaProps {
 	return out
 }
 
-// replace the YAML files of a folder.
+// replace replaces all YAML files in a folder with the given files.
 func replace(folder string, files map[string][]byte) error {
 	old, err := filepath.Glob(filepath.Join(folder, "*.yaml"))
 	if err != nil {

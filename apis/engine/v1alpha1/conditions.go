@@ -2,7 +2,7 @@ package v1alpha1
 
 import xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
-// Reasons that only this group has. The others in docs/reference/engines.md are shared with the claims.
+// Reasons that are specific to this group. The other reasons in docs/reference/engines.md are shared with the claims.
 const (
 	ReasonUnsupported     xpv2.ConditionReason = "Unsupported"
 	ReasonNodeNotReady    xpv2.ConditionReason = "NodeNotReady"

@@ -9,10 +9,10 @@ type EnvVar struct {
 	// Name of the variable.
 	// +kubebuilder:validation:Pattern=`^[A-Za-z_][A-Za-z0-9_.-]*$`
 	Name string `json:"name"`
-	// Value is taken as it is.
+	// Value is the literal value of the variable.
 	// +optional
 	Value string `json:"value,omitempty"`
-	// SecretKeyRef has the value.
+	// SecretKeyRef selects the Secret key that contains the value.
 	// +optional
 	SecretKeyRef *SecretKey `json:"secretKeyRef,omitempty"`
 }
@@ -22,12 +22,12 @@ type SecretKey struct {
 	// Name of the Secret.
 	// +kubebuilder:validation:MinLength=1
 	Name string `json:"name"`
-	// Key in it.
+	// Key in the Secret.
 	// +kubebuilder:validation:MinLength=1
 	Key string `json:"key"`
 }
 
-// An EnvSource has variables.
+// An EnvSource is a Secret or a ConfigMap that provides environment variables.
 type EnvSource struct {
 	// Kind is Secret or ConfigMap.
 	// +kubebuilder:validation:Enum=Secret;ConfigMap
@@ -48,13 +48,13 @@ type File struct {
 	// Content is the text of the file.
 	// +optional
 	Content string `json:"content,omitempty"`
-	// SecretKeyRef has the content.
+	// SecretKeyRef selects the Secret key that contains the content.
 	// +optional
 	SecretKeyRef *SecretKey `json:"secretKeyRef,omitempty"`
-	// FromImage has the content.
+	// FromImage copies the content from a file in another image.
 	// +optional
 	FromImage *ImageFile `json:"fromImage,omitempty"`
-	// Mode has the permissions. Default: 0644 for content, 0600 from a Secret, 0755 from an image.
+	// Mode is the file's permission bits. Default: 0644 for content, 0600 from a Secret, 0755 from an image.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=511
@@ -63,7 +63,7 @@ type File struct {
 
 // An ImageFile is a regular file of another image, of at most 1Gi.
 type ImageFile struct {
-	// Image that has the file.
+	// Image that contains the file.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Image string `json:"image"`
@@ -73,7 +73,7 @@ type ImageFile struct {
 	Path string `json:"path"`
 }
 
-// A Volume is a folder on the node. It starts with what the image has at its path. Its size is not limited.
+// A Volume is a folder on the node. It is initialized with the image's files at its path. Its size is not limited.
 type Volume struct {
 	// Name identifies it within the Workload.
 	// +kubebuilder:validation:Pattern=`^[a-z0-9][a-z0-9-]{0,62}$`
@@ -84,9 +84,9 @@ type Volume struct {
 	Path string `json:"path"`
 }
 
-// A HealthCheck is a command in the container that exits with 0 while all is well.
+// A HealthCheck is a command that runs in the container, and exits with 0 if the workload is healthy.
 type HealthCheck struct {
-	// Command to run. No shell reads it.
+	// Command to run. It is not run in a shell.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	Command []string `json:"command"`
@@ -102,14 +102,14 @@ type HealthCheck struct {
 
 // Capabilities of Linux, without CAP_.
 type Capabilities struct {
-	// Drop lists those to take away, or ALL.
+	// Drop lists the capabilities to remove, or ALL.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	// +kubebuilder:validation:items:Pattern=`^[A-Z_]+$`
 	// +kubebuilder:validation:items:MaxLength=32
 	Drop []string `json:"drop,omitempty"`
-	// Add lists those to give after that. Only operators may go beyond the default set.
+	// Add lists the capabilities to add after drop is applied. Only operators may add capabilities outside the default set.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
@@ -118,7 +118,7 @@ type Capabilities struct {
 	Add []string `json:"add,omitempty"`
 }
 
-// HostAccess is what a workload gets of its machine.
+// HostAccess specifies a workload's access to its host machine.
 type HostAccess struct {
 	// Mounts of the host's paths.
 	// +optional
@@ -130,22 +130,23 @@ type HostAccess struct {
 	// Network shares the host's network.
 	// +optional
 	Network bool `json:"network,omitempty"`
-	// Networks names docker networks to join beside its own. A change applies without a restart.
+	// Networks names docker networks to join in addition to the workload's own. A change applies without a restart.
 	// +optional
 	// +listType=set
 	Networks []string `json:"networks,omitempty"`
 	// Raw runs on the filesystem of a process node, in the folder of the unpacked image.
 	// +optional
 	Raw bool `json:"raw,omitempty"`
-	// CPUSet binds it to CPUs, such as 0-2,5. A change applies without a restart.
+	// CPUSet pins the workload to CPUs, such as 0-2,5. A change applies without a restart.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[0-9]+(-[0-9]+)?(,[0-9]+(-[0-9]+)?)*$`
 	CPUSet string `json:"cpuSet,omitempty"`
-	// MemoryNodes binds it to NUMA nodes, written like cpuSet.
+	// MemoryNodes pins the workload to NUMA nodes, in the same format as cpuSet.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[0-9]+(-[0-9]+)?(,[0-9]+(-[0-9]+)?)*$`
 	MemoryNodes string `json:"memoryNodes,omitempty"`
-	// CPUWeight is its share of CPUs that are busy, relative to the other workloads. Default 100. A change applies without a restart.
+	// CPUWeight is the workload's share of CPU time under contention, relative to the other workloads. Default 100. A change applies
+	// without a restart.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
@@ -154,7 +155,7 @@ type HostAccess struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!quantity(string(self)).isLessThan(quantity('8Mi'))",message="memoryReservation must be at least 8Mi"
 	MemoryReservation *resource.Quantity `json:"memoryReservation,omitempty"`
-	// IO limits how fast it reads and writes on disks. A change applies without a restart, unless docker is too old for that.
+	// IO limits the workload's disk read and write rates. A change applies without a restart, unless docker is too old to support that.
 	// +optional
 	// +listType=map
 	// +listMapKey=device
@@ -170,19 +171,19 @@ type IOLimit struct {
 	// +kubebuilder:validation:Pattern=`^/dev/[^\s]+$`
 	// +kubebuilder:validation:MaxLength=255
 	Device string `json:"device"`
-	// ReadIOPS are reads a second.
+	// ReadIOPS is the limit of read operations per second.
 	// +optional
 	// +kubebuilder:validation:Minimum=2
 	ReadIOPS int32 `json:"readIOPS,omitempty"`
-	// WriteIOPS are writes a second.
+	// WriteIOPS is the limit of write operations per second.
 	// +optional
 	// +kubebuilder:validation:Minimum=2
 	WriteIOPS int32 `json:"writeIOPS,omitempty"`
-	// ReadBandwidth is in bytes a second, such as 50Mi.
+	// ReadBandwidth is the read limit in bytes per second, such as 50Mi.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!quantity(string(self)).isLessThan(quantity('4Ki'))",message="readBandwidth must be at least 4Ki"
 	ReadBandwidth *resource.Quantity `json:"readBandwidth,omitempty"`
-	// WriteBandwidth is in bytes a second.
+	// WriteBandwidth is the write limit in bytes per second.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!quantity(string(self)).isLessThan(quantity('4Ki'))",message="writeBandwidth must be at least 4Ki"
 	WriteBandwidth *resource.Quantity `json:"writeBandwidth,omitempty"`

@@ -31,7 +31,7 @@ type EngineGroup struct {
 type EngineGroupSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider EngineGroupParameters `json:"forProvider"`
 }
 
@@ -39,34 +39,35 @@ type EngineGroupSpec struct {
 type EngineGroupStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider EngineGroupObservation `json:"atProvider,omitempty"`
 }
 
-// EngineGroupParameters say who uses a group, and how.
+// EngineGroupParameters specify who may use a group, and how.
 type EngineGroupParameters struct {
-	// OpenTo lets one tenant's runners use the group's firewalled nodes. Closing it leaves what is placed.
+	// OpenTo lets one tenant's runners use the group's firewalled nodes. Removing it does not affect workloads that are already placed.
 	// +optional
 	OpenTo *Opening `json:"openTo,omitempty"`
-	// CPUPercent is how much of a node's CPUs the limits on it may add up to. More than 100 overcommits.
+	// CPUPercent is the percentage of a node's CPUs that the limits of its workloads may add up to. More than 100 overcommits.
 	// +optional
 	// +kubebuilder:default=100
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	CPUPercent int32 `json:"cpuPercent,omitempty"`
-	// MemoryPercent is the same for memory.
+	// MemoryPercent is the percentage of a node's memory that the limits of its workloads may add up to. More than 100 overcommits.
 	// +optional
 	// +kubebuilder:default=100
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=10000
 	MemoryPercent int32 `json:"memoryPercent,omitempty"`
-	// Images are pulled ahead on each node, and never pruned.
+	// Images are pulled in advance on each node, and are never pruned.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=64
 	Images []string `json:"images,omitempty"`
-	// PruneImagesAfterSeconds removes every other image from the nodes that no container has used for so long. Default: never.
+	// PruneImagesAfterSeconds removes an image from the nodes when no container has used it for this many seconds, unless it is listed in
+	// images. Default: never.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	PruneImagesAfterSeconds int32 `json:"pruneImagesAfterSeconds,omitempty"`
@@ -77,7 +78,7 @@ type Opening struct {
 	// Tenant by name.
 	// +kubebuilder:validation:MinLength=1
 	Tenant string `json:"tenant"`
-	// Namespaces are the jobNamespaces of its RunnerPools.
+	// Namespaces are the jobNamespaces of the tenant's RunnerPools.
 	// +listType=set
 	// +kubebuilder:validation:MinItems=1
 	Namespaces []string `json:"namespaces"`
@@ -88,9 +89,9 @@ func (o *Opening) Admits(tenant, namespace string) bool {
 	return o != nil && o.Tenant == tenant && slices.Contains(o.Namespaces, namespace)
 }
 
-// EngineGroupObservation sums a group's nodes.
+// EngineGroupObservation contains the totals of a group's nodes.
 type EngineGroupObservation struct {
-	// Nodes that take workloads.
+	// Nodes is the number of nodes that accept workloads.
 	// +optional
 	Nodes int32 `json:"nodes,omitempty"`
 	// Capacity of those nodes, with the percentages applied.

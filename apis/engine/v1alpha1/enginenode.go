@@ -35,7 +35,7 @@ type EngineNode struct {
 type EngineNodeSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider EngineNodeParameters `json:"forProvider"`
 }
 
@@ -43,12 +43,12 @@ type EngineNodeSpec struct {
 type EngineNodeStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen when the node last answered.
+	// AtProvider is the state that was observed when the node last responded.
 	// +optional
 	AtProvider EngineNodeObservation `json:"atProvider,omitempty"`
 }
 
-// An Availability says whether a node takes workloads.
+// An Availability specifies whether a node accepts workloads.
 type Availability string
 
 // Availabilities of a node.
@@ -59,7 +59,7 @@ const (
 	NodeGone   Availability = "Gone"
 )
 
-// EngineNodeParameters say how a machine is reached, and who uses it.
+// EngineNodeParameters specify how to connect to a machine, and who uses it.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.context) || self.endpoint.startsWith('tcp://') || self.endpoint.startsWith('process://')",message="a Context's endpoint is tcp://host:port or process://[user@]host[:port]"
 // +kubebuilder:validation:XValidation:rule="!has(self.context) || !(has(self.credentialsSecretRef) || has(self.groups))",message="a Context's node has neither credentialsSecretRef nor groups"
@@ -75,7 +75,7 @@ type EngineNodeParameters struct {
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="size(self.name) > 0",message="name the Secret"
 	CredentialsSecretRef *xpv2.LocalSecretReference `json:"credentialsSecretRef,omitempty"`
-	// HostKeys are the SSH keys that a process node may show, each as "type base64".
+	// HostKeys are the SSH host keys that a process node may present, each as "type base64".
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -94,13 +94,13 @@ type EngineNodeParameters struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=32
 	Groups []string `json:"groups,omitempty"`
-	// Availability is Active, Pause (no new workloads), Drain (those that can move do so), or Gone: the machine is lost for good,
-	// so that its workloads move or are deleted without it.
+	// Availability is Active, Pause (no new workloads), Drain (workloads that can move are moved), or Gone. Gone means that the machine is
+	// permanently lost, so its workloads are moved or deleted without contacting it.
 	// +optional
 	// +kubebuilder:default=Active
 	// +kubebuilder:validation:Enum=Active;Pause;Drain;Gone
 	Availability Availability `json:"availability,omitempty"`
-	// Firewalled states that workloads reach neither the host nor a metadata service. Only such a node takes tenants' runners.
+	// Firewalled declares that workloads can reach neither the host nor a metadata service. Only such a node accepts tenants' runners.
 	// +optional
 	Firewalled bool `json:"firewalled,omitempty"`
 
@@ -117,14 +117,14 @@ type NodeContext struct {
 	Claim runtimev1.ClaimReference `json:"claim"`
 	// Credentials are read in the claim's namespace.
 	Credentials steading.ContextCredentials `json:"credentials"`
-	// MaxEnvironments that it takes.
+	// MaxEnvironments is the maximum number of environments on the machine.
 	MaxEnvironments int32 `json:"maxEnvironments"`
-	// Drain places no more environments there.
+	// Drain stops new environments from being placed on the machine.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
 
-// EngineNodeObservation is what is known of a machine.
+// EngineNodeObservation is the observed state of a machine.
 type EngineNodeObservation struct {
 	// Type of its engine: docker, process, virt or mock.
 	// +optional
@@ -132,16 +132,16 @@ type EngineNodeObservation struct {
 	// Version of its engine.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Architecture of its processors, such as amd64, if its engine says so.
+	// Architecture of the machine's processors, such as amd64, if its engine reports it.
 	// +optional
 	Architecture string `json:"architecture,omitempty"`
-	// CPUs that it has.
+	// CPUs is the number of CPUs of the machine.
 	// +optional
 	CPUs int64 `json:"cpus,omitempty"`
-	// Memory that it has.
+	// Memory of the machine.
 	// +optional
 	Memory *resource.Quantity `json:"memory,omitempty"`
-	// Storage that it has, if its engine says so.
+	// Storage of the machine, if its engine reports it.
 	// +optional
 	Storage *resource.Quantity `json:"storage,omitempty"`
 	// Resources are the documents that a yavirt node reports.
@@ -150,7 +150,7 @@ type EngineNodeObservation struct {
 	// Usage sums the limits of its workloads.
 	// +optional
 	Usage *Usage `json:"usage,omitempty"`
-	// StaleSince is when the node stopped answering.
+	// StaleSince is when the node stopped responding.
 	// +optional
 	StaleSince *metav1.Time `json:"staleSince,omitempty"`
 	// Environments on a Context's machine. Admission writes it.
@@ -158,11 +158,11 @@ type EngineNodeObservation struct {
 	Environments *steading.ContextUse `json:"environments,omitempty"`
 }
 
-// Usage is what workloads are granted.
+// Usage is the sum of the resources granted to workloads.
 type Usage struct {
 	Resources `json:",inline"`
 
-	// Workloads that are counted.
+	// Workloads is the number of workloads included in the sum.
 	Workloads int32 `json:"workloads"`
 }
 

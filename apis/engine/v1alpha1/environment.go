@@ -8,7 +8,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// Power is what the Workload of an environment is asked for.
+// Power returns the desired power state of an environment's Workload.
 func (p WorkloadParameters) Power() steading.Power {
 	if p.State == WorkloadStopped {
 		return steading.PowerStopped
@@ -16,14 +16,15 @@ func (p WorkloadParameters) Power() steading.Power {
 	return steading.PowerRunning
 }
 
-// Failed reports whether the workload will not be ready until somebody changes something.
+// Failed reports whether the workload cannot become ready without intervention.
 func (w *Workload) Failed() bool {
 	return slices.Contains([]xpv2.ConditionReason{
 		steading.ReasonImagePull, steading.ReasonContainerCrashing, ReasonSourceMissing, ReasonUnsupported, ReasonUnplaced, ReasonVolumeLost,
 	}, w.GetCondition(xpv2.TypeReady).Reason)
 }
 
-// Phase of the environment that has this Workload, which may be nil. Served is whether the environment ever did.
+// Phase returns the phase of the environment that has this Workload, which may be nil. served is true if the environment has ever been
+// ready.
 func (w *Workload) Phase(served bool) steading.EnvironmentPhase {
 	switch {
 	case w == nil:

@@ -28,7 +28,7 @@ type Execution struct {
 type ExecutionSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="it runs once, so forProvider is immutable: create another one"
 	ForProvider ExecutionParameters `json:"forProvider"`
 }
@@ -37,17 +37,17 @@ type ExecutionSpec struct {
 type ExecutionStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider ExecutionObservation `json:"atProvider,omitempty"`
 }
 
 // ExecutionParameters describe a command.
 type ExecutionParameters struct {
-	// Workload in the same namespace. The command waits until it runs.
+	// Workload names a Workload in the same namespace. The command waits until that Workload is running.
 	// +kubebuilder:validation:MinLength=1
 	Workload string `json:"workload"`
-	// Command to run. No shell reads it.
+	// Command to run. It is not run in a shell.
 	// +listType=atomic
 	// +kubebuilder:validation:MinItems=1
 	Command []string `json:"command"`
@@ -70,7 +70,7 @@ type ExecutionParameters struct {
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 }
 
-// ExecutionObservation is what came of a command.
+// ExecutionObservation is the result of a command.
 type ExecutionObservation struct {
 	Run `json:",inline"`
 

@@ -5,7 +5,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// An ImageBuild makes an image on a node and pushes it, at most once. Deleting it leaves the image in its registry.
+// An ImageBuild builds an image on a node and pushes it, at most once. Deleting the ImageBuild leaves the image in its registry.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -27,7 +27,7 @@ type ImageBuild struct {
 type ImageBuildSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="it runs once, so forProvider is immutable: create another one"
 	ForProvider ImageBuildParameters `json:"forProvider"`
 }
@@ -36,7 +36,7 @@ type ImageBuildSpec struct {
 type ImageBuildStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider ImageBuildObservation `json:"atProvider,omitempty"`
 }
@@ -61,7 +61,7 @@ type ImageBuildParameters struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	Dockerfile string `json:"dockerfile,omitempty"`
-	// Files are the build's context: texts by path.
+	// Files are the build context, as file contents by path.
 	// +optional
 	Files map[string]string `json:"files,omitempty"`
 	// Args are the values of the Dockerfile's ARGs.
@@ -71,18 +71,18 @@ type ImageBuildParameters struct {
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	Workload string `json:"workload,omitempty"`
-	// TimeoutSeconds ends the build.
+	// TimeoutSeconds is how long the build may run before it is terminated.
 	// +optional
 	// +kubebuilder:default=3600
 	// +kubebuilder:validation:Minimum=1
 	TimeoutSeconds int32 `json:"timeoutSeconds,omitempty"`
 }
 
-// ImageBuildObservation is what came of a build.
+// ImageBuildObservation is the result of a build.
 type ImageBuildObservation struct {
 	Run `json:",inline"`
 
-	// Node that builds.
+	// Node on which the build runs.
 	// +optional
 	Node string `json:"node,omitempty"`
 	// Images that were pushed.

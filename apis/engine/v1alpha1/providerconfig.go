@@ -5,10 +5,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// ProviderConfigSpec is what the operator sets for all engine nodes. The ClusterProviderConfig default may be absent.
+// ProviderConfigSpec contains the operator's settings for all engine nodes. The ClusterProviderConfig named default is optional.
 type ProviderConfigSpec struct {
-	// AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane addresses, which are refused
-	// otherwise.
+	// AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane IP addresses. Such addresses are otherwise
+	// rejected.
 	// +optional
 	// +listType=set
 	AllowedEndpoints []string `json:"allowedEndpoints,omitempty"`
@@ -16,7 +16,7 @@ type ProviderConfigSpec struct {
 	// +optional
 	// +listType=set
 	PlaintextEndpoints []string `json:"plaintextEndpoints,omitempty"`
-	// RegistrySecret names a Secret of type kubernetes.io/dockerconfigjson in steading-system. It serves builds, groups' images and
+	// RegistrySecret names a Secret of type kubernetes.io/dockerconfigjson in steading-system. It is used for builds, groups' images and
 	// operators' Workloads, and is never sent to a Context's machine.
 	// +optional
 	RegistrySecret string `json:"registrySecret,omitempty"`
@@ -37,9 +37,9 @@ type ProviderConfigSpec struct {
 	Process ProcessConfig `json:"process,omitempty"`
 }
 
-// BuildConfig says where images are built, and where they go.
+// BuildConfig specifies where images are built and where they are pushed.
 type BuildConfig struct {
-	// Repository is the registry and path above the images' names, such as registry.example.com/built.
+	// Repository is the registry and path that prefix the images' names, such as registry.example.com/built.
 	// +kubebuilder:validation:MinLength=1
 	Repository string `json:"repository"`
 	// Group names the EngineGroup whose nodes build Dockerfiles.
@@ -47,26 +47,26 @@ type BuildConfig struct {
 	Group string `json:"group,omitempty"`
 }
 
-// DockerConfig has the defaults of docker nodes.
+// DockerConfig contains the defaults for docker nodes.
 type DockerConfig struct {
-	// LogDriver of containers. Default: local, which rotates.
+	// LogDriver of containers. Default: local, which rotates its logs.
 	// +optional
 	LogDriver string `json:"logDriver,omitempty"`
 	// LogOptions of that driver.
 	// +optional
 	LogOptions map[string]string `json:"logOptions,omitempty"`
-	// LocalDNS makes a node's address the resolver of its containers, unless it is a loopback address.
+	// LocalDNS sets a node's IP address as the DNS resolver of its containers, unless it is a loopback address.
 	// +optional
 	LocalDNS bool `json:"localDNS,omitempty"`
 }
 
-// ProcessConfig has the defaults of process nodes.
+// ProcessConfig contains the defaults for process nodes.
 type ProcessConfig struct {
 	// Root is the folder of workloads and images. Set it before the first workload. Default /var/lib/steading.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+$`
 	Root string `json:"root,omitempty"`
-	// User logs in where the endpoint names none. Default root.
+	// User is the SSH user for endpoints that do not specify one. Default root.
 	// +optional
 	User string `json:"user,omitempty"`
 	// PlainHTTPRegistries are the hosts of registries that serve no TLS.
@@ -135,7 +135,7 @@ type ClusterProviderConfigList struct {
 	Items           []ClusterProviderConfig `json:"items"`
 }
 
-// A ProviderConfigUsage says that a managed resource uses a provider config, which is kept until none does.
+// A ProviderConfigUsage records that a managed resource uses a provider config. The config cannot be deleted while it is in use.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={crossplane,provider,engine}

@@ -28,7 +28,7 @@ type RawOperation struct {
 type RawOperationSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="it runs once, so forProvider is immutable: create another one"
 	ForProvider RawOperationParameters `json:"forProvider"`
 }
@@ -37,7 +37,7 @@ type RawOperationSpec struct {
 type RawOperationStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider RawOperationObservation `json:"atProvider,omitempty"`
 }
@@ -55,7 +55,7 @@ type RawOperationParameters struct {
 	Params string `json:"params,omitempty"`
 }
 
-// RawOperationObservation has the node's answer.
+// RawOperationObservation contains the node's response.
 type RawOperationObservation struct {
 	Run `json:",inline"`
 }

@@ -2,7 +2,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// A Run is the record of something that is done at most once. The condition Ready has its outcome.
+// A Run is the record of an operation that is performed at most once. The condition Ready reports its outcome.
 type Run struct {
 	// StartedAt is recorded before anything is done.
 	// +optional
@@ -10,7 +10,7 @@ type Run struct {
 	// FinishedAt is when the outcome was known.
 	// +optional
 	FinishedAt *metav1.Time `json:"finishedAt,omitempty"`
-	// Output is the last 16 KiB that it printed or returned. Whoever reads the object sees it.
+	// Output is the last 16 KiB that the operation printed or returned. Anyone who can read this object can see it.
 	// +optional
 	Output string `json:"output,omitempty"`
 }

@@ -9,7 +9,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Workload is a container on an EngineNode, in a network of its own. It is ready when it is in the state that it asks for.
+// A Workload is a container on an EngineNode, in its own network. It is ready when it is in its desired state.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,7 +32,7 @@ type Workload struct {
 type WorkloadSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider WorkloadParameters `json:"forProvider"`
 }
 
@@ -40,12 +40,12 @@ type WorkloadSpec struct {
 type WorkloadStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen when the node last answered.
+	// AtProvider is the state that was observed when the node last responded.
 	// +optional
 	AtProvider WorkloadObservation `json:"atProvider,omitempty"`
 }
 
-// A WorkloadState says whether a workload runs.
+// A WorkloadState is the desired or observed run state of a workload.
 type WorkloadState string
 
 // States of a workload. Restarting and Exited are only observed.
@@ -57,9 +57,9 @@ const (
 	WorkloadExited     WorkloadState = "Exited"
 )
 
-// WorkloadParameters describe a container and its place. State, limits, networks, pull Secrets and the stop timeout change in
-// place. Any other change replaces the container, and only its volumes stay. Secrets and ConfigMaps are read at each start that the
-// provider makes.
+// WorkloadParameters describe a container and its placement. State, limits, networks, pull Secrets and the stop timeout are updated in
+// place. Any other change replaces the container, and only its volumes are preserved. Secrets and ConfigMaps are read each time the
+// provider starts the container.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.node) != has(self.group)",message="give either node or group"
 // +kubebuilder:validation:XValidation:rule="has(self.node) ? has(oldSelf.node) && self.node == oldSelf.node : has(oldSelf.group) && self.group == oldSelf.group",message="node and group are immutable: create another Workload"
@@ -90,11 +90,11 @@ type WorkloadParameters struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	PullSecrets []string `json:"pullSecrets,omitempty"`
-	// Command takes the place of the image's entrypoint and arguments. No shell reads it.
+	// Command replaces the image's entrypoint and arguments. It is not run in a shell.
 	// +optional
 	// +listType=atomic
 	Command []string `json:"command,omitempty"`
-	// Args take the place of the image's arguments.
+	// Args replace the image's arguments.
 	// +optional
 	// +listType=atomic
 	Args []string `json:"args,omitempty"`
@@ -105,15 +105,15 @@ type WorkloadParameters struct {
 	// TTY gives the process a terminal with open input, which keeps a shell running.
 	// +optional
 	TTY bool `json:"tty,omitempty"`
-	// Init puts an init in front of the command, as docker run --init does. Default: false, but true for an environment that has
-	// a command, or whose image starts only a shell, an interpreter or sleep.
+	// Init runs the command under an init process, as docker run --init does. Default: false, but true for an environment that has a
+	// command, or whose image starts only a shell, an interpreter or sleep.
 	// +optional
 	Init *bool `json:"init,omitempty"`
 	// ShmSize is the size of /dev/shm. Default 64Mi.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule="!quantity(string(self)).isLessThan(quantity('1M')) && !quantity(string(self)).isGreaterThan(quantity('1Ei'))",message="shmSize must be from 1M to 1Ei"
 	ShmSize *resource.Quantity `json:"shmSize,omitempty"`
-	// StopTimeoutSeconds is how long its processes may take to end before they are killed. Default: the provider config's.
+	// StopTimeoutSeconds is how long the workload's processes may take to exit before they are killed. Default: the provider config's.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=600
@@ -124,7 +124,7 @@ type WorkloadParameters struct {
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=256
 	Env []EnvVar `json:"env,omitempty"`
-	// EnvFrom makes a variable of each key. Later sources win.
+	// EnvFrom sets a variable for each key of each source. Later sources take precedence.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -135,14 +135,14 @@ type WorkloadParameters struct {
 	// +listMapKey=path
 	// +kubebuilder:validation:MaxItems=32
 	Files []File `json:"files,omitempty"`
-	// Volumes outlive a replaced container, and belong to its user. With any, each VOLUME of the image is kept too. They are deleted
-	// with the Workload.
+	// Volumes persist when the container is replaced, and are owned by its user. If any volume is listed, each VOLUME of the image also
+	// persists. Volumes are deleted with the Workload.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=16
 	Volumes []Volume `json:"volumes,omitempty"`
-	// AcceptLoss lets the workload go on with empty volumes after its node has lost them. The condition Ready names the value,
+	// AcceptLoss lets the workload continue with empty volumes after its node has lost them. The condition Ready shows the value to set,
 	// which differs for each loss.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
@@ -154,7 +154,7 @@ type WorkloadParameters struct {
 	// +kubebuilder:validation:items:Minimum=1
 	// +kubebuilder:validation:items:Maximum=65535
 	Publish []int32 `json:"publish,omitempty"`
-	// HealthCheck has to pass for the workload to be ready. Failing restarts nothing.
+	// HealthCheck must pass for the workload to be ready. A failing check does not restart the workload.
 	// +optional
 	HealthCheck *HealthCheck `json:"healthCheck,omitempty"`
 
@@ -162,20 +162,20 @@ type WorkloadParameters struct {
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9_.-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?$`
 	User string `json:"user,omitempty"`
-	// Capabilities change docker's default set, less NET_RAW.
+	// Capabilities modify the default set, which is docker's without NET_RAW.
 	// +optional
 	Capabilities *Capabilities `json:"capabilities,omitempty"`
-	// AllowPrivilegeEscalation lets setuid programs such as sudo work.
+	// AllowPrivilegeEscalation lets setuid binaries such as sudo work.
 	// +optional
 	AllowPrivilegeEscalation bool `json:"allowPrivilegeEscalation,omitempty"`
-	// Host opens the machine to the workload. Only operators may set it.
+	// Host gives the workload access to the host machine. Only operators may set it.
 	// +optional
 	Host *HostAccess `json:"host,omitempty"`
 
 	// RunOnce runs the container at most once: it is neither restarted nor replaced, and ends in the state Exited. Immutable.
 	// +optional
 	RunOnce bool `json:"runOnce,omitempty"`
-	// State to keep the container in. A stopped one keeps its files, and a suspended one its memory too.
+	// State is the desired state of the container. A stopped container keeps its files, and a suspended container also keeps its memory.
 	// +optional
 	// +kubebuilder:default=Running
 	// +kubebuilder:validation:Enum=Running;Stopped;Suspended
@@ -197,12 +197,12 @@ type WorkloadEnvironment struct {
 	Identity runtimev1.Identity `json:"identity"`
 	// Claim is the Environment.
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// Version that it runs.
+	// Version that the environment runs.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Caps that it was granted.
+	// Caps are the resource limits that the environment was granted.
 	Caps steading.Resources `json:"caps"`
-	// Setup are the commands that run before the container's own.
+	// Setup lists the commands that run before the container's own command.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -210,7 +210,7 @@ type WorkloadEnvironment struct {
 	// Ready is the check that has to pass for the workload to be ready.
 	// +optional
 	Ready *steading.ReadyCheck `json:"ready,omitempty"`
-	// Ports that it declares, published or not.
+	// Ports that the environment declares, whether or not they are published.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
@@ -233,12 +233,12 @@ type Resources struct {
 	Memory resource.Quantity `json:"memory"`
 }
 
-// WorkloadObservation is what is known of a container.
+// WorkloadObservation is the observed state of a container.
 type WorkloadObservation struct {
-	// Node that it is placed on.
+	// Node on which the workload is placed.
 	// +optional
 	Node string `json:"node,omitempty"`
-	// Granted is what it counts for on that node.
+	// Granted are the resources that the workload counts for on that node.
 	// +optional
 	Granted *Resources `json:"granted,omitempty"`
 	// ID of the container on its node.
@@ -250,30 +250,31 @@ type WorkloadObservation struct {
 	// Image that the container was created from.
 	// +optional
 	Image string `json:"image,omitempty"`
-	// PinnedImage is an environment's image with the digest that its node first had for it. Later containers use that digest,
-	// until the spec names another image.
+	// PinnedImage is an environment's image with the digest that its node first resolved. Later containers use that digest, until the spec
+	// names another image.
 	// +optional
 	PinnedImage string `json:"pinnedImage,omitempty"`
 	// AdoptedUID is the UID of the earlier Workload whose container and volumes an environment has adopted.
 	// +optional
 	AdoptedUID string `json:"adoptedUID,omitempty"`
-	// Resources that it is limited to.
+	// Resources are the container's current limits.
 	// +optional
 	Resources *Resources `json:"resources,omitempty"`
-	// Ports that it is reached at while it runs.
+	// Ports are the container's published ports while it runs.
 	// +optional
 	// +listType=atomic
 	Ports []PublishedPort `json:"ports,omitempty"`
-	// Listening says whether an environment listens on the ports that it declares. Absent: it has none, or that is not known.
+	// Listening reports whether an environment listens on the ports that it declares. Absent if it declares none, or if the state is
+	// unknown.
 	// +optional
 	Listening *runtimev1.Verdict `json:"listening,omitempty"`
-	// Volumes that it had when it last ran.
+	// Volumes that the container had when it last ran.
 	// +optional
 	Volumes *UsedVolumes `json:"volumes,omitempty"`
-	// Lost says which of those volumes the node no longer has, and how to go on.
+	// Lost describes which of those volumes are missing from the node, and how to proceed.
 	// +optional
 	Lost string `json:"lost,omitempty"`
-	// NotKept says which of an environment's files would not outlive its container, and what keeps them.
+	// NotKept describes which of an environment's files would be lost with its container, and how to persist them.
 	// +optional
 	NotKept string `json:"notKept,omitempty"`
 	// StartedAt is when it last started, by the node's clock.
@@ -282,10 +283,10 @@ type WorkloadObservation struct {
 	// ExitCode of a workload that has Exited. It is -1 if the container was lost.
 	// +optional
 	ExitCode *int32 `json:"exitCode,omitempty"`
-	// OutOfMemory says that the kernel killed a workload that has Exited.
+	// OutOfMemory is true if a workload in the state Exited was killed by the kernel for exceeding its memory.
 	// +optional
 	OutOfMemory bool `json:"outOfMemory,omitempty"`
-	// StaleSince is when the node stopped answering. The rest is what was seen before.
+	// StaleSince is when the node stopped responding. The other fields show the state that was observed before then.
 	// +optional
 	StaleSince *metav1.Time `json:"staleSince,omitempty"`
 }
@@ -294,11 +295,11 @@ type WorkloadObservation struct {
 type UsedVolumes struct {
 	// Paths in the container, by the volume's name.
 	Paths map[string]string `json:"paths"`
-	// Run identifies the last run that had them.
+	// Run identifies the last run of the container that had these volumes.
 	Run string `json:"run"`
 }
 
-// A PublishedPort says where a container's port is reached.
+// A PublishedPort maps a container's port to a port on the node.
 type PublishedPort struct {
 	// Port of the container.
 	Port int32 `json:"port"`

@@ -7,28 +7,28 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ProviderConfigSpec is what the operator sets for all runner pools.
+// ProviderConfigSpec contains the operator's settings for all runner pools.
 type ProviderConfigSpec struct {
-	// RunnerImage is the image with the program /bin/forgejo-runner, for Forgejo's pools that name none. Give it by digest:
-	// the image behind a tag may change unseen, and the program in it gets the credential of every runner. Default: none,
-	// and such pools say RunnerImageMissing. A change applies to runners made from then on, and retires idle ones.
+	// RunnerImage is the image with the binary /bin/forgejo-runner, for Forgejo pools that do not specify one. Specify it by digest,
+	// because the image behind a tag may change unnoticed, and the binary receives the credential of every runner. Default: none, and such
+	// pools report RunnerImageMissing. A change applies to new runners, and retires idle ones.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	RunnerImage string `json:"runnerImage,omitempty"`
 
-	// GiteaRunnerImage is the same for Gitea's pools, with the program /usr/local/bin/gitea-runner. Default: none. A change
-	// applies to runners made from then on, and retires idle ones.
+	// GiteaRunnerImage is the equivalent of runnerImage for Gitea pools, with the binary /usr/local/bin/gitea-runner. Default: none. A
+	// change applies to new runners, and retires idle ones.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	GiteaRunnerImage string `json:"giteaRunnerImage,omitempty"`
 
-	// Outbound gives a company's CA and proxy to runners that are pods. Default: neither. A change applies to runners made from then on,
-	// and retires idle ones.
+	// Outbound configures a company's CA and proxy for runners that are pods. Default: neither. A change applies to new runners, and
+	// retires idle ones.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
 
-	// AllowedServers are CIDRs in which the servers of pools may have loopback, link-local or control plane addresses,
-	// which are refused otherwise, and may be reached by plain HTTP. Meant for a server on the same machine or in the same
+	// AllowedServers are CIDRs in which the servers of pools may have loopback, link-local or control plane IP addresses, which are
+	// otherwise rejected. Servers in these CIDRs may also use plain HTTP. It is intended for a server on the same machine or in the same
 	// cluster.
 	// +optional
 	// +listType=set
@@ -97,7 +97,7 @@ type ClusterProviderConfigList struct {
 	Items           []ClusterProviderConfig `json:"items"`
 }
 
-// A ProviderConfigUsage says that a managed resource uses a provider config, which is kept until none does.
+// A ProviderConfigUsage records that a managed resource uses a provider config. The config cannot be deleted while it is in use.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={crossplane,provider,forgejo}

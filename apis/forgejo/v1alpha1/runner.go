@@ -10,8 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Runner is a pool of runners: it watches the queue of a Forgejo server, and makes a RunnerInstance for every job that it
-// serves. It is kept until all of them are gone.
+// A Runner is a pool of runners. It watches the queue of a Forgejo server, and creates a RunnerInstance for every job that it serves. Its
+// deletion waits until all of its RunnerInstances are gone.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -34,13 +34,13 @@ type Runner struct {
 
 // RunnerSpec is the desired state of a Runner.
 type RunnerSpec struct {
-	// ForProvider is what the pool's claim says.
+	// ForProvider is the desired state, taken from the pool's claim.
 	ForProvider RunnerParameters `json:"forProvider"`
 }
 
-// RunnerParameters is what the pool's claim says.
+// RunnerParameters is the desired state of a pool, taken from its claim.
 type RunnerParameters struct {
-	// Identity of the tenant; the UID is the pool's composite's.
+	// Identity of the tenant, with the UID of the pool's composite.
 	Identity runtimev1.Identity `json:"identity"`
 	// Claim that the Runner serves. The token's Secret is read from the claim's namespace.
 	Claim runtimev1.ClaimReference `json:"claim"`
@@ -52,34 +52,34 @@ type RunnerParameters struct {
 type RunnerStatus struct {
 	xpv2.ConditionedStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider steading.RunnerPoolObservation `json:"atProvider,omitempty"`
 
-	// Counted is how many verdicts consecutiveFailures has ever taken into account. Of two versions of this status, the one
-	// with the higher number is the later.
+	// Counted is the total number of runner results that consecutiveFailures has taken into account. Of two versions of this status, the
+	// one with the higher number is newer.
 	// +optional
 	Counted int64 `json:"counted,omitempty"`
 
-	// Raised is the value of counted when consecutiveFailures last grew. Runners that were made before that belong to the
-	// same attempt, and do not raise it again.
+	// Raised is the value of counted when consecutiveFailures last increased. Runners that were created before then belong to the same
+	// attempt, and do not increase it again.
 	// +optional
 	Raised int64 `json:"raised,omitempty"`
 
-	// Namespaces that runners of the pool were made in, the present jobNamespace among them, sorted. A former one stays
-	// until nothing of the pool is left there.
+	// Namespaces in which the pool has created runners, sorted, including the current jobNamespace. A former namespace stays listed until
+	// it contains no objects of the pool.
 	// +optional
 	// +listType=set
 	Namespaces []string `json:"namespaces,omitempty"`
 }
 
-// GetCondition of a type.
+// GetCondition returns the condition of the given type.
 func (r *Runner) GetCondition(t xpv2.ConditionType) xpv2.Condition { return r.Status.GetCondition(t) }
 
 // SetConditions replaces conditions by type.
 func (r *Runner) SetConditions(c ...xpv2.Condition) { r.Status.SetConditions(c...) }
 
-// JobNamespaces are the present one and those in which something of the pool may be left, sorted.
+// JobNamespaces returns the current job namespace and those that may still contain objects of the pool, sorted.
 func (r *Runner) JobNamespaces() []string {
 	all := append(slices.Clone(r.Status.Namespaces), r.Spec.ForProvider.Settings.JobNamespace)
 	slices.Sort(all)

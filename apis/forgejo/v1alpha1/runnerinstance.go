@@ -9,10 +9,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A RunnerInstance is the record of one runner, which takes one job: what it was made with, what it registered as, and how
-// it ended. Its external resource is the registration with Forgejo. A Job or VirtualMachine runs it, with a credential of
-// its own. Once the runner has ended, its registration and credential are deleted; the record and the Job or VirtualMachine
-// are kept as history. Deleting the record kills the runner.
+// A RunnerInstance is the record of one runner, which runs one job. It contains the runner's configuration, registration and result. Its
+// external resource is the registration with Forgejo. A Job or VirtualMachine runs the runner, with its own credential. Once the runner has
+// exited, its registration and credential are deleted, and the record and the Job or VirtualMachine are kept as history. Deleting the
+// record kills the runner.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -37,37 +37,37 @@ type RunnerInstance struct {
 type RunnerInstanceSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what the runner was made with.
+	// ForProvider contains the parameters that the runner was created with.
 	ForProvider RunnerInstanceParameters `json:"forProvider"`
 }
 
-// RunnerInstanceParameters is what the runner was made with.
+// RunnerInstanceParameters are the parameters that a runner was created with.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.job) == has(oldSelf.job) && (!has(self.job) || self.job == oldSelf.job)",message="the job that a runner was made for is immutable"
 // +kubebuilder:validation:XValidation:rule="!has(oldSelf.drain) || !oldSelf.drain || (has(self.drain) && self.drain)",message="drain cannot be taken back"
 type RunnerInstanceParameters struct {
-	// Identity of the tenant; the UID is the pool's composite's.
+	// Identity of the tenant, with the UID of the pool's composite.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
 	Identity runtimev1.Identity `json:"identity"`
 	// Claim of the pool. The token's Secret is read from the claim's namespace.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
 	Claim runtimev1.ClaimReference `json:"claim"`
-	// Pool that made it.
+	// Pool that created the runner.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the identity, claim and pool of a runner are immutable"
 	Pool PoolReference `json:"pool"`
-	// Config that the runner was made with. It keeps it to its end.
+	// Config that the runner was created with. It never changes.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="a runner keeps the config that it was made with"
 	Config RunnerConfig `json:"config"`
-	// Job in the queue that the runner was made for. Absent for spares. Unless the config's assignment is Targeted, the
-	// runner may take another one.
+	// Job is the queued job that the runner was created for. Absent for spare runners. Unless the config's assignment is Targeted, the
+	// runner may take a different job.
 	// +optional
 	Job *QueuedJob `json:"job,omitempty"`
-	// Drain retires the runner, unless it has a job. Its pool sets it.
+	// Drain retires the runner, unless it has a job. The pool sets it.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
 
-// PoolReference names the Runner that made an instance.
+// PoolReference names the Runner that created an instance.
 type PoolReference struct {
 	// Name of the Runner.
 	Name string `json:"name"`
@@ -75,15 +75,15 @@ type PoolReference struct {
 	UID types.UID `json:"uid"`
 }
 
-// RunnerConfig is the part of a pool's settings that a runner is made with. Two runners of equal configs are alike.
+// RunnerConfig is the part of a pool's settings that a runner is created with. Runners with equal configs are equivalent.
 type RunnerConfig struct {
-	// Forgejo is the server that it registers with, unless gitea is.
+	// Forgejo is the server that the runner registers with, unless gitea is set.
 	// +optional
 	Forgejo steading.ForgejoServer `json:"forgejo,omitzero"`
-	// Gitea is the server that it registers with, unless forgejo is.
+	// Gitea is the server that the runner registers with, unless forgejo is set.
 	// +optional
 	Gitea *steading.ForgejoServer `json:"gitea,omitempty"`
-	// Labels that it declares.
+	// Labels that the runner declares.
 	// +listType=set
 	Labels []string `json:"labels"`
 	// Images that the jobs of some labels run in.
@@ -92,15 +92,15 @@ type RunnerConfig struct {
 	// +listType=map
 	// +listMapKey=label
 	Images []steading.LabelImage `json:"images,omitempty"`
-	// JobNamespace that it runs in.
+	// JobNamespace is the namespace in which the runner runs.
 	JobNamespace string `json:"jobNamespace"`
-	// Assignment says which job it takes.
+	// Assignment specifies which job the runner takes.
 	Assignment steading.RunnerAssignment `json:"assignment"`
-	// StartupTimeoutSeconds is how long it may take until the server has seen it.
+	// StartupTimeoutSeconds is how long the runner may take to connect to the server.
 	StartupTimeoutSeconds int32 `json:"startupTimeoutSeconds"`
-	// JobTimeoutSeconds is how long it may live without a job, and how long it may work on one.
+	// JobTimeoutSeconds is how long the runner may wait for a job, and how long it may work on one.
 	JobTimeoutSeconds int32 `json:"jobTimeoutSeconds"`
-	// Pod it runs in. Its runnerImage is the one that applies, be it the claim's or the operator's.
+	// Pod in which the runner runs. Its runnerImage is the effective image, from either the claim or the operator's settings.
 	// +optional
 	Pod *steading.RunnerPod `json:"pod,omitempty"`
 	// Outbound is the operator's CA and proxy for that pod.
@@ -109,10 +109,10 @@ type RunnerConfig struct {
 	// Class of that pod, which the job namespace's label steading.dev/class names. Absent: none.
 	// +optional
 	Class *runtimev1.GrantedClass `json:"class,omitempty"`
-	// VM it runs in.
+	// VM in which the runner runs.
 	// +optional
 	VM *steading.RunnerVM `json:"vm,omitempty"`
-	// Engine it runs on. Its runnerImage is the one that applies.
+	// Engine on which the runner runs. Its runnerImage is the effective image.
 	// +optional
 	Engine *steading.RunnerEngine `json:"engine,omitempty"`
 }
@@ -128,14 +128,14 @@ type QueuedJob struct {
 	Handle string `json:"handle,omitempty"`
 	// ID of the job.
 	ID int64 `json:"id"`
-	// Name of the job, cut at 255 bytes.
+	// Name of the job, truncated to 255 bytes.
 	// +optional
 	// +kubebuilder:validation:MaxLength=255
 	Name string `json:"name,omitempty"`
 	// OwnerID of the repository's owner.
 	// +optional
 	OwnerID int64 `json:"ownerID,omitempty"`
-	// RepositoryID that the job is of.
+	// RepositoryID is the ID of the job's repository.
 	// +optional
 	RepositoryID int64 `json:"repositoryID,omitempty"`
 }
@@ -144,117 +144,118 @@ type QueuedJob struct {
 type RunnerInstanceStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider RunnerInstanceObservation `json:"atProvider,omitempty"`
 }
 
-// RunnerPhase sums up a runner in a word.
+// RunnerPhase summarizes the state of a runner.
 // +kubebuilder:validation:Enum=Pending;Completed;Failed
 type RunnerPhase string
 
-// Phases of a runner. What it does while it is pending Forgejo says.
+// Phases of a runner. While a runner is pending, [ForgejoState] shows what it is doing.
 const (
 	RunnerPending   RunnerPhase = "Pending"
 	RunnerCompleted RunnerPhase = "Completed"
 	RunnerFailed    RunnerPhase = "Failed"
 )
 
-// RunnerReason is the reason of a verdict.
+// RunnerReason is the reason why a runner completed or failed.
 // +kubebuilder:validation:Enum=RunnerConsumed;Drained;JobGone;JobTimeout;StartupTimeout;RunnerExited;RunnerLost;RegistrationLost;CredentialsLost;CreateFailed;JobCancelled;RunnerEvicted
 type RunnerReason string
 
-// Reasons of verdicts.
+// Reasons why a runner completed or failed.
 const (
-	// RunnerConsumed took its job and reported it, whatever the job's result. Completed.
+	// RunnerConsumed means that the runner took its job and reported the result, whatever the result was. The phase is Completed.
 	RunnerConsumed RunnerReason = "RunnerConsumed"
-	// Drained was retired by its pool without a job. Completed.
+	// Drained means that the pool retired the runner before it had a job. The phase is Completed.
 	Drained RunnerReason = "Drained"
-	// JobGone ended since the one job that it was to take does not wait any more: it was cancelled, or another runner took it.
-	// Completed.
+	// JobGone means that the only job that the runner could take is no longer queued, because it was canceled or another runner took it.
+	// The phase is Completed.
 	JobGone RunnerReason = "JobGone"
-	// JobCancelled was stopped since it went on with a job that had ended on the server. Completed.
+	// JobCancelled means that the runner was stopped because it continued a job that had ended on the server. The phase is Completed.
 	JobCancelled RunnerReason = "JobCancelled"
-	// JobTimeout lived longer than jobTimeoutSeconds without a job, or with one. Failed.
+	// JobTimeout means that the runner waited for a job, or worked on one, for longer than jobTimeoutSeconds. The phase is Failed.
 	JobTimeout RunnerReason = "JobTimeout"
-	// StartupTimeout was not registered or not seen by the server within startupTimeoutSeconds. Failed.
-	StartupTimeout RunnerReason = "StartupTimeout"
-	// RunnerExited ended without having reported a job. Failed.
-	RunnerExited RunnerReason = "RunnerExited"
-	// RunnerLost ended during a job. Failed.
-	RunnerLost RunnerReason = "RunnerLost"
-	// RunnerEvicted had its pod evicted, preempted or deleted during a job. Failed.
-	RunnerEvicted RunnerReason = "RunnerEvicted"
-	// RegistrationLost was deleted on the server before it had a job. Failed.
-	RegistrationLost RunnerReason = "RegistrationLost"
-	// CredentialsLost has a registration whose credential is gone before anything could run with it. Failed.
-	CredentialsLost RunnerReason = "CredentialsLost"
-	// CreateFailed could not be made for a reason that trying again does not change: its registration or its Job was refused.
+	// StartupTimeout means that the runner was not registered, or did not connect to the server, within startupTimeoutSeconds. The phase is
 	// Failed.
+	StartupTimeout RunnerReason = "StartupTimeout"
+	// RunnerExited means that the runner exited without reporting a job. The phase is Failed.
+	RunnerExited RunnerReason = "RunnerExited"
+	// RunnerLost means that the runner terminated during a job. The phase is Failed.
+	RunnerLost RunnerReason = "RunnerLost"
+	// RunnerEvicted means that the runner's pod was evicted, preempted or deleted during a job. The phase is Failed.
+	RunnerEvicted RunnerReason = "RunnerEvicted"
+	// RegistrationLost means that the runner was deleted on the server before it had a job. The phase is Failed.
+	RegistrationLost RunnerReason = "RegistrationLost"
+	// CredentialsLost means that the credential of the runner's registration was lost before the runner could use it. The phase is Failed.
+	CredentialsLost RunnerReason = "CredentialsLost"
+	// CreateFailed means that the runner's registration or Job was rejected for a reason that a retry would not fix. The phase is Failed.
 	CreateFailed RunnerReason = "CreateFailed"
 )
 
-// ForgejoState is what the server says of a runner.
+// ForgejoState is the state of a runner as the server reports it.
 // +kubebuilder:validation:Enum=Offline;Idle;Active;Gone
 type ForgejoState string
 
 // States of a runner on the server.
 const (
-	// StateOffline was never seen, or not for a minute.
+	// StateOffline means that the runner has never contacted the server, or not in the last minute.
 	StateOffline ForgejoState = "Offline"
-	// StateIdle waits for a job; or has taken one within the last second or so.
+	// StateIdle means that the runner is waiting for a job, or took one within about the last second.
 	StateIdle ForgejoState = "Idle"
-	// StateActive is running a job.
+	// StateActive means that the runner is running a job.
 	StateActive ForgejoState = "Active"
-	// StateGone is not registered any more.
+	// StateGone means that the runner is no longer registered.
 	StateGone ForgejoState = "Gone"
 )
 
-// RunnerInstanceObservation is what was seen of a runner.
+// RunnerInstanceObservation is the observed state of a runner.
 type RunnerInstanceObservation struct {
-	// Phase sums up the runner in a word.
+	// Phase summarizes the state of the runner.
 	// +optional
 	// +kubebuilder:default=Pending
 	Phase RunnerPhase `json:"phase,omitempty"`
-	// Reason of the verdict. Empty while there is none.
+	// Reason why the runner completed or failed. Empty while it is pending.
 	// +optional
 	Reason RunnerReason `json:"reason,omitempty"`
-	// Message says more of the verdict, or what the runner waits for.
+	// Message gives details of the result, or describes what the runner is waiting for.
 	// +optional
 	Message string `json:"message,omitempty"`
 	// Registration with the server. Absent until there is one. It is kept for information after it was deleted on the
 	// server.
 	// +optional
 	Registration *Registration `json:"registration,omitempty"`
-	// State of the runner on the server, when it was last asked.
+	// State of the runner on the server, as of the last query.
 	// +optional
 	State ForgejoState `json:"state,omitempty"`
-	// Child that runs the runner. Absent until it was made.
+	// Child is the object that runs the runner. Absent until it is created.
 	// +optional
 	Child *ChildReference `json:"child,omitempty"`
-	// StartTime is when the child's pod or machine was seen to run. Absent until then.
+	// StartTime is when the child's pod or machine was first observed running. Absent until then.
 	// +optional
 	StartTime *metav1.Time `json:"startTime,omitempty"`
-	// OnlineTime is when the server was seen to have heard of the runner. Absent until then.
+	// OnlineTime is when the runner was first observed to have connected to the server. Absent until then.
 	// +optional
 	OnlineTime *metav1.Time `json:"onlineTime,omitempty"`
-	// ActiveTime is when the runner was seen to have a job. Absent until then. A short job may never be seen.
+	// ActiveTime is when the runner was first observed to have a job. Absent until then. A short job may never be observed.
 	// +optional
 	ActiveTime *metav1.Time `json:"activeTime,omitempty"`
-	// CompletionTime of the verdict.
+	// CompletionTime is when the runner completed or failed.
 	// +optional
 	CompletionTime *metav1.Time `json:"completionTime,omitempty"`
-	// Released is whether only history is left of a runner that has ended: it is not registered, has no credential, and its
-	// child does not run. Until then it counts as live.
+	// Released is true once a finished runner is cleaned up: it is not registered, has no credential, and its child is not running. Until
+	// then, the runner counts as live.
 	// +optional
 	Released bool `json:"released,omitempty"`
 }
 
-// Registration of a runner with Forgejo. The token that was told with it is in the credential's Secret only.
+// Registration is a runner's registration with Forgejo. The token that the server returned with it is stored only in the credential's
+// Secret.
 type Registration struct {
 	// ID on the server.
 	ID int64 `json:"id"`
-	// UUID that the runner names itself by.
+	// UUID with which the runner identifies itself.
 	// +kubebuilder:validation:MaxLength=128
 	UUID string `json:"uuid"`
 	// OwnerID is the ID on the server of the user whose jobs the runner serves, if the pool's scope is a user. Only that
@@ -263,16 +264,16 @@ type Registration struct {
 	OwnerID int64 `json:"ownerID,omitempty"`
 }
 
-// ChildReference names what runs a runner, in the job namespace.
+// ChildReference names the object in the job namespace that runs a runner.
 type ChildReference struct {
 	// Kind of the child: Job, VirtualMachine or Workload.
 	Kind string `json:"kind"`
-	// Name of it, the instance's.
+	// Name of the child, which is the same as the RunnerInstance's.
 	Name string `json:"name"`
-	// UID of it. An object of the same name with another UID is not the runner's.
+	// UID of the child. An object with the same name but another UID does not belong to the runner.
 	UID types.UID `json:"uid"`
-	// InstanceUID is the UID of the VirtualMachineInstance that was seen to run. KubeVirt makes another if it is deleted, which
-	// is not the runner's. Absent until then, and for a Job.
+	// InstanceUID is the UID of the VirtualMachineInstance that was observed running. If that instance is deleted, KubeVirt creates
+	// another, which does not belong to the runner. Absent until one was observed, and for a Job.
 	// +optional
 	InstanceUID types.UID `json:"instanceUID,omitempty"`
 }

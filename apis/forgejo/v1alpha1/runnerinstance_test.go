@@ -12,7 +12,8 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// TestARunnerIsPendingUntilItIsJudged: also one that a server does not register, of which nothing was seen.
+// TestARunnerIsPendingUntilItIsJudged checks that the phase defaults to Pending, also for a runner that the server has not registered and
+// that has no observation.
 func TestARunnerIsPendingUntilItIsJudged(t *testing.T) {
 	raw, err := os.ReadFile("../../../package/provider-forgejo/crds/forgejo.steading.dev_runnerinstances.yaml")
 	if err != nil {

@@ -6,8 +6,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An AccessRequest asks for a way into an environment or a Workload of its namespace. kubectl steading creates it. The provider answers
-// it once, and deletes it after five minutes.
+// An AccessRequest requests access to an environment or a Workload in its namespace. kubectl steading creates it. The provider answers it
+// once, and deletes it after five minutes.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -24,7 +24,7 @@ type AccessRequest struct {
 	Status AccessRequestStatus `json:"status,omitempty"`
 }
 
-// AccessRequestSpec is what is asked for. It cannot be changed.
+// AccessRequestSpec describes the requested access. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another AccessRequest"
 // +kubebuilder:validation:XValidation:rule="self.type in ['Ticket', 'Logs'] || has(self.recipient) == (self.type == 'Token')",message="set recipient for type Token, and only for that"
 // +kubebuilder:validation:XValidation:rule="self.type == 'Ticket' ? has(self.ticket) && has(self.recipient) : !has(self.ticket)",message="type Ticket needs ticket and recipient, and no other type has a ticket"
@@ -42,43 +42,44 @@ type AccessRequestSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=253
 	Workload string `json:"workload,omitempty"`
-	// Type is Token for a token of the environment's namespace, Relay for a connection through a provider, Ticket for a way past
-	// the login of its addresses, Image for a builder's way into the registry, or Logs for the end of a container's log.
+	// Type is Token for a token for the environment's namespace, Relay for a connection through a provider, Ticket for signing in to the
+	// environment's URLs, Image for a builder's access to the registry, or Logs for the tail of a container's log.
 	Type AccessType `json:"type"`
 	// Recipient is the age public key to which the token or the log is encrypted.
 	// +optional
 	// +kubebuilder:validation:MaxLength=62
 	Recipient string `json:"recipient,omitempty"`
-	// Ticket says who asks for a ticket, and for which kind.
+	// Ticket specifies who requests a ticket, and of which kind.
 	// +optional
 	Ticket *TicketRequest `json:"ticket,omitempty"`
-	// Image says which image of a builder is looked up or pushed.
+	// Image specifies which image of a builder is looked up or pushed.
 	// +optional
 	Image *ImageRequest `json:"image,omitempty"`
 	// Log selects the log for a request of type Logs.
 	// +optional
 	Log *LogRequest `json:"log,omitempty"`
-	// Requester is required of members and viewers, who get only what the environment allows them.
+	// Requester must be set by members and viewers, who get only the access that the environment allows them.
 	// +optional
 	Requester *steading.Requester `json:"requester,omitempty"`
-	// Session is the ID of a session in the Account of the user who asks. A ticket is revoked with that session. Default: with the Account.
+	// Session is the ID of a session in the requesting user's Account. A ticket is revoked with that session. Default: it is revoked with
+	// the Account.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	Session string `json:"session,omitempty"`
 }
 
-// A TicketRequest asks for a link that signs a browser in at one host, or for a token that opens all hosts of the environment.
+// A TicketRequest requests a link that signs a browser in at one host, or a token that is valid for all hosts of the environment.
 type TicketRequest struct {
-	// User who asks, as kubectl auth whoami prints it. Any other name is refused.
+	// User who makes the request, as kubectl auth whoami prints it. Any other name is rejected.
 	// +kubebuilder:validation:MaxLength=512
 	User string `json:"user"`
-	// Groups of that user, all of them.
+	// Groups lists all groups of that user.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=512
 	// +kubebuilder:validation:items:MaxLength=512
 	Groups []string `json:"groups,omitempty"`
-	// Service asks for a link to the host of this exposed service. Without it, the answer is a token.
+	// Service requests a link to the host of this exposed service. If it is not set, the response is a token.
 	// +optional
 	// +kubebuilder:validation:MaxLength=63
 	Service string `json:"service,omitempty"`
@@ -141,7 +142,7 @@ type LogExcerpt struct {
 	InitContainer string `json:"initContainer,omitempty"`
 }
 
-// AccessType is what an AccessRequest asks for.
+// AccessType is the type of access that an AccessRequest requests.
 // +kubebuilder:validation:Enum=Token;Relay;Ticket;Image;Logs
 type AccessType string
 
@@ -168,7 +169,7 @@ type AccessRequestStatus struct {
 	// Log answers a request of type Logs.
 	// +optional
 	Log *LogExcerpt `json:"log,omitempty"`
-	// Refusal says why there is no access, and what to do.
+	// Refusal explains why access was denied, and what to do.
 	// +optional
 	Refusal string `json:"refusal,omitempty"`
 }
@@ -176,12 +177,12 @@ type AccessRequestStatus struct {
 // Answered reports whether the provider has answered.
 func (s AccessRequestStatus) Answered() bool { return s != AccessRequestStatus{} }
 
-// An IssuedToken has the rights of steading:environment-owner in one environment's namespace. For a request of type Ticket, it is
-// the link or the token that was asked for.
+// An IssuedToken has the permissions of steading:environment-owner in one environment's namespace. For a request of type Ticket, it is the
+// requested link or token.
 type IssuedToken struct {
 	// Ciphertext is the bearer token, encrypted with age.
 	Ciphertext []byte `json:"ciphertext"`
-	// ExpiresAt is when the token ends, unless the environment is deleted before.
+	// ExpiresAt is when the token expires, unless the environment is deleted earlier.
 	ExpiresAt metav1.Time `json:"expiresAt"`
 	// Server is the URL of the Context's API server. Absent on the platform's own cluster.
 	// +optional

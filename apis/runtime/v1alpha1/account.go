@@ -4,8 +4,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// An Account binds a user's name to one person: to an invitation, or to whoever first signed in with that name at the identity
-// provider. It gives no role; Tenants do. Deleting it revokes the user's sessions, tokens and open connections, and frees the name.
+// An Account binds a user name to one individual: the holder of an invitation, or the first user who signed in with that name at the
+// identity provider. It grants no role; Tenants grant roles. Deleting it revokes the user's sessions, tokens and open connections, and
+// frees the name.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -22,7 +23,7 @@ type Account struct {
 	Status AccountStatus `json:"status,omitempty"`
 }
 
-// AccountSpec says whose a name is. It cannot be changed.
+// AccountSpec specifies to whom a user name belongs. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: delete the Account to free its name"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) != has(self.invitation)",message="set either provider or invitation"
 type AccountSpec struct {
@@ -30,34 +31,34 @@ type AccountSpec struct {
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^login:.+$`
 	User string `json:"user"`
-	// Provider is the person at the identity provider.
+	// Provider identifies the user at the identity provider.
 	// +optional
 	Provider *ProviderSubject `json:"provider,omitempty"`
-	// Invitation is what kubectl steading invite has written.
+	// Invitation is the invitation that kubectl steading invite created.
 	// +optional
 	Invitation *Invitation `json:"invitation,omitempty"`
 }
 
-// A ProviderSubject is a person as an OIDC provider knows them for good, whatever their address becomes.
+// A ProviderSubject is a user's permanent identity at an OIDC provider. It does not change with the user's email address.
 type ProviderSubject struct {
 	// Issuer is the provider's URL.
 	// +kubebuilder:validation:MaxLength=512
 	Issuer string `json:"issuer"`
-	// Subject is the claim sub.
+	// Subject is the value of the OIDC claim sub.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
 	Subject string `json:"subject"`
 }
 
-// An Invitation lets whoever has its code sign in.
+// An Invitation lets anyone who has its code sign in.
 type Invitation struct {
 	// Digest of the code. The code itself is stored nowhere.
 	// +kubebuilder:validation:MinLength=22
 	// +kubebuilder:validation:MaxLength=22
 	Digest string `json:"digest"`
-	// ExpiresAt is when the code ends. A person who has accepted it by then stays signed in.
+	// ExpiresAt is when the code expires. A user who has accepted the invitation by then stays signed in.
 	ExpiresAt metav1.Time `json:"expiresAt"`
-	// CI makes the code work any number of times until it expires, and in no browser. Default: it works once.
+	// CI allows the code to be used any number of times until it expires, but not in a browser. Default: the code can be used once.
 	// +optional
 	CI bool `json:"ci,omitempty"`
 }
@@ -83,7 +84,7 @@ type AccountStatus struct {
 	// +optional
 	// +listType=atomic
 	Groups []string `json:"groups,omitempty"`
-	// Ended has the IDs of the sessions and sign-in links that v0.5.0 issued and that are no longer valid.
+	// Ended lists the IDs of the sessions and sign-in links that v0.5.0 issued and that are no longer valid.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=256
@@ -126,7 +127,7 @@ type AccountSession struct {
 	Environments []string `json:"environments,omitempty"`
 }
 
-// A SessionType says what holds a session.
+// A SessionType is the kind of client that holds a session.
 // +kubebuilder:validation:Enum=Terminal;Browser;Link
 type SessionType string
 
@@ -141,7 +142,7 @@ const (
 type AccountUse struct {
 	// Name of the ServiceAccount.
 	Name string `json:"name"`
-	// UsedAt is when it last got a token, to the hour.
+	// UsedAt is when a token was last issued for the ServiceAccount, accurate to the hour.
 	UsedAt metav1.Time `json:"usedAt"`
 	// Origin is the ID of the session, or of the Account's epoch, that its tokens depend on. It is empty if v0.5.0 created it.
 	// +optional

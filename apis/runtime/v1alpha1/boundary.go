@@ -8,8 +8,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Boundary is an environment's namespace on its cluster, with what confines it: quota, limits, network policies, the
-// owners' rights and the account that deploys into it. Deleting it deletes the namespace and waits until it is gone.
+// A Boundary is an environment's namespace on its cluster, with the objects that confine it: quota, limits, network policies, the owners'
+// permissions and the deployer's ServiceAccount. Deleting the Boundary deletes the namespace and waits until it is gone.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -31,53 +31,54 @@ type Boundary struct {
 type BoundarySpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what the grant says.
+	// ForProvider is the desired state, taken from the grant.
 	ForProvider BoundaryParameters `json:"forProvider"`
 }
 
-// BoundaryParameters is what the grant says.
+// BoundaryParameters is the desired state of a namespace, taken from the grant.
 type BoundaryParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
 	// Claim that the Boundary serves.
 	Claim ClaimReference `json:"claim"`
-	// Context whose cluster it is on, or "platform".
+	// Context whose cluster contains the namespace, or "platform".
 	Context string `json:"context"`
-	// Namespace to make, <tenant>-<environment>.
+	// Namespace to create, <tenant>-<environment>.
 	Namespace string `json:"namespace"`
-	// Caps of the namespace.
+	// Caps are the resource limits of the namespace.
 	Caps steading.Resources `json:"caps"`
 	// Owners that may read, see logs, exec and port-forward.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Owners []steading.Subject `json:"owners,omitempty"`
-	// Docker is whether the privileged docker sidecar may run. The namespace's Pod Security level depends on it.
+	// Docker is true if the privileged docker sidecar may run. The namespace's Pod Security level depends on it.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
-	// Builder is whether a builder's pod may run, which has neither seccomp nor AppArmor. The Pod Security level depends on it too.
+	// Builder is true if a builder's pod may run, which has neither seccomp nor AppArmor. The Pod Security level depends on it too.
 	// +optional
 	Builder bool `json:"builder,omitempty"`
-	// Class that every pod and volume has to keep to. Absent: none.
+	// Class that every pod and volume must conform to. Absent: none.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`
-	// Reserved is closed to the namespace's workloads. Absent: nothing is, or the class decides.
+	// Reserved lists the taints, RuntimeClasses and resources that the namespace's workloads may not use. Absent if nothing is reserved, or
+	// if the class applies instead.
 	// +optional
 	Reserved *Reserved `json:"reserved,omitempty"`
 	// AllowedImages are the registries, paths and repositories of the images that pods may run. Absent: any image.
 	// +optional
 	// +listType=atomic
 	AllowedImages []string `json:"allowedImages,omitempty"`
-	// Network narrows what pods can connect to. Absent: everything but the metadata services of clouds.
+	// Network restricts the destinations that pods can connect to. Absent: all destinations except the metadata services of clouds.
 	// +optional
 	Network *steading.Network `json:"network,omitempty"`
-	// BehindLogin is whether only the gate may reach the namespace's pods. Admission then refuses other ways in.
+	// BehindLogin is true if only the gate may connect to the namespace's pods. Admission then rejects other ways of exposing them.
 	// +optional
 	BehindLogin bool `json:"behindLogin,omitempty"`
 	// PullSecretRef names the Secret in steading-system to copy for image pulls.
 	// +optional
 	PullSecretRef *steading.LocalSecretReference `json:"pullSecretRef,omitempty"`
-	// Purge has the UIDs of kept volumes to delete.
+	// Purge lists the UIDs of retained volumes to delete.
 	// +optional
 	// +listType=atomic
 	Purge []string `json:"purge,omitempty"`
@@ -89,18 +90,17 @@ const (
 	leastDefaultMemory, mostDefaultMemory = 128 << 20, 512 << 20
 )
 
-// DefaultLimits are the CPU and memory that a container without limits of its own is limited to in a namespace with these
-// caps: a sixteenth of the CPU, from 100m to 500m, and a thirty-second of the memory, from 128Mi to 512Mi. That is far below
-// the caps, so that several of them fit.
+// DefaultLimits returns the CPU and memory limits of a container that sets none, in a namespace with these caps: 1/16 of the CPU, between
+// 100m and 500m, and 1/32 of the memory, between 128Mi and 512Mi. The limits are far below the caps, so that several such containers fit.
 func DefaultLimits(caps steading.Resources) (cpu, memory resource.Quantity) {
 	m := min(max(caps.Memory.Value()/32, leastDefaultMemory), mostDefaultMemory)
 	return *resource.NewMilliQuantity(min(max(caps.CPU.MilliValue()/16, leastDefaultCPU), mostDefaultCPU), resource.DecimalSI),
 		*resource.NewQuantity(m-m%(1<<20), resource.BinarySI)
 }
 
-// LimitsOf a container that requests this and names no limits: 500m and 512Mi, or what it requests if that is more. Zero, where it
-// requests no more than 100m or 128Mi: the default limit of any namespace is enough for that. They do not depend on the caps: what is
-// deployed would have to change with those, and the pods of a Job cannot.
+// LimitsOf returns the limits for a container that has these requests and sets no limits: 500m and 512Mi, or the request if that is higher.
+// A limit is zero if the request is at most 100m or 128Mi, because the default limit of any namespace is then sufficient. The limits do not
+// depend on the caps. Otherwise deployed objects would have to change with the caps, which the pods of a Job cannot.
 func LimitsOf(requests steading.Resources) steading.Resources {
 	var limits steading.Resources
 	if cpu := requests.CPU.MilliValue(); cpu > leastDefaultCPU {
@@ -112,16 +112,16 @@ func LimitsOf(requests steading.Resources) steading.Resources {
 	return limits
 }
 
-// LeastLimits are the CPU and memory that a container is limited to at least. A limit of zero is none to a node, and counts for
-// nothing in a quota.
+// LeastLimits returns the minimum CPU and memory limits of a container. A node treats a limit of zero as unlimited, and a quota does not
+// count it.
 func LeastLimits() steading.Resources {
 	return *steading.MustResources("1m", "4Mi", "0")
 }
 
-// PodCPU is for how much of a namespace's CPU, in thousandths, it may run a pod.
+// PodCPU is the amount of a namespace's CPU, in millicores, that entitles it to one pod.
 const PodCPU = 100
 
-// MostPods are how many pods may run at the same time in a namespace with these caps: 10 for each CPU, and at least 20.
+// MostPods returns the maximum number of pods that may run at the same time in a namespace with these caps: 10 per CPU, and at least 20.
 func MostPods(caps steading.Resources) int64 {
 	return max(caps.CPU.MilliValue()/PodCPU, 20)
 }
@@ -130,16 +130,17 @@ func MostPods(caps steading.Resources) int64 {
 type BoundaryStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider BoundaryObservation `json:"atProvider,omitempty"`
-	// Roster says who could enter the environment when the provider last looked.
+	// Roster lists who had access to the environment at the last reconcile.
 	// +optional
 	Roster *Roster `json:"roster,omitempty"`
-	// Revocation is under way after somebody has lost access. Absent: none is.
+	// Revocation is the revocation in progress after a user has lost access. Absent if there is none.
 	// +optional
 	Revocation *Revocation `json:"revocation,omitempty"`
-	// Sidecars are what the cluster adds to each pod of the namespace. The quota has room for them beyond the caps. Absent: none was seen.
+	// Sidecars describes the containers that the cluster adds to each pod of the namespace. The quota allows for them in addition to the
+	// caps. Absent if none were observed.
 	// +optional
 	Sidecars *Sidecars `json:"sidecars,omitempty"`
 }
@@ -156,20 +157,19 @@ type Sidecars struct {
 	Memory resource.Quantity `json:"memory"`
 }
 
-// BoundaryObservation is what was seen of a Boundary.
+// BoundaryObservation is the observed state of a Boundary.
 type BoundaryObservation struct {
-	// Namespace that was made.
+	// Namespace that was created.
 	// +optional
 	Namespace string `json:"namespace,omitempty"`
-	// Quota is what the cluster reported once it enforced the caps. Absent until then.
+	// Quota is the quota status that the cluster reported once it enforced the caps. Absent until then.
 	// +optional
 	Quota *CountedQuota `json:"quota,omitempty"`
-	// Blockers say what holds up deletion: the namespace's conditions verbatim, and at most three objects with their
-	// finalizers.
+	// Blockers lists what blocks the deletion: the namespace's conditions verbatim, and at most three objects with their finalizers.
 	// +optional
 	// +listType=atomic
 	Blockers []string `json:"blockers,omitempty"`
-	// KeptVolumes are those that removed components have left.
+	// KeptVolumes are the volumes that are retained from removed components.
 	// +optional
 	// +listType=atomic
 	KeptVolumes []steading.KeptVolume `json:"keptVolumes,omitempty"`
@@ -178,7 +178,7 @@ type BoundaryObservation struct {
 	FirstReadyAt *metav1.Time `json:"firstReadyAt,omitempty"`
 }
 
-// A CountedQuota is a quota that the cluster enforces: it admits nothing more that does not fit.
+// A CountedQuota is a quota that the cluster enforces, so that it admits no new objects that would exceed it.
 type CountedQuota struct {
 	// Generation of the Boundary whose caps are enforced.
 	Generation int64 `json:"generation"`

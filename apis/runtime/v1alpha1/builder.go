@@ -1,9 +1,9 @@
 package v1alpha1
 
-// DefaultBuilderImage is BuildKit as its makers publish it, for a user other than root.
+// DefaultBuilderImage is the upstream rootless BuildKit image.
 const DefaultBuilderImage = "docker.io/moby/buildkit:v0.35.1-rootless"
 
-// A GrantedBuilder is what the operator has set for a builder's pod.
+// A GrantedBuilder contains the operator's settings for a builder's pod.
 type GrantedBuilder struct {
 	// Image of BuildKit.
 	Image string `json:"image"`
@@ -13,7 +13,7 @@ type GrantedBuilder struct {
 	InsecureRegistries []string `json:"insecureRegistries,omitempty"`
 }
 
-// An ImageRequest asks about one of a builder's images. With a digest, the provider first pushes that image from the builder.
+// An ImageRequest looks up one of a builder's images. If digest is set, the provider first pushes that image from the builder.
 type ImageRequest struct {
 	// Name of the image among the builder's, such as shop-web.
 	// +kubebuilder:validation:MaxLength=100
@@ -23,7 +23,7 @@ type ImageRequest struct {
 	// +kubebuilder:validation:MaxLength=128
 	// +kubebuilder:validation:Pattern=`^[A-Za-z0-9_][A-Za-z0-9._-]*$`
 	Tag string `json:"tag"`
-	// Digest of the image that the builder has made. Absent: nothing is pushed.
+	// Digest of the image that the builder has built. If it is absent, nothing is pushed.
 	// +optional
 	// +kubebuilder:validation:MaxLength=71
 	// +kubebuilder:validation:Pattern=`^sha256:[0-9a-f]{64}$`
@@ -34,7 +34,7 @@ type ImageRequest struct {
 type BuiltImage struct {
 	// Repository that the platform has chosen.
 	Repository string `json:"repository"`
-	// Digest that the tag has there. Absent: the registry lacks the tag.
+	// Digest of the tag in that repository. Absent if the registry does not have the tag.
 	// +optional
 	Digest string `json:"digest,omitempty"`
 }

@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Class says on which nodes and volumes an environment runs, and in which sandbox. It holds for every pod of the environment.
+// A Class specifies the nodes, the storage and the sandbox that an environment uses. It applies to every pod of the environment.
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.nodeSelector) || self.nodeSelector.all(k, k.matches('^([a-z0-9][-a-z0-9.]*/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))",message="a key of nodeSelector is the name of a label, such as example.com/pool"
 // +kubebuilder:validation:XValidation:rule="!has(self.extendedResources) || self.extendedResources.all(k, k.matches('^[a-z0-9][-a-z0-9.]*/[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$'))",message="an extended resource has a domain, as in nvidia.com/gpu; CPU, memory and storage are set in spec.size of an Environment"
@@ -23,15 +23,15 @@ type Class struct {
 	// +kubebuilder:validation:MaxLength=253
 	Description string `json:"description,omitempty"`
 
-	// ScalesFromZero says that an autoscaler adds the class's nodes when a pod needs one. Default false, and a cluster without such a
-	// node gets no environment of the class.
+	// ScalesFromZero declares that an autoscaler adds the class's nodes when a pod needs one. Default false: no environment of the class is
+	// placed on a cluster that has no such node.
 	// +optional
 	ScalesFromZero bool `json:"scalesFromZero,omitempty"`
 
 	ClassSettings `json:",inline"`
 }
 
-// ClassSettings are what a class gives to pods and volumes.
+// ClassSettings are the settings that a class applies to pods and volumes.
 type ClassSettings struct {
 	// RuntimeClassName names the RuntimeClass of every pod, such as gvisor. Its overhead counts in the environment's size. Default: the
 	// node's own runtime.
@@ -40,42 +40,43 @@ type ClassSettings struct {
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	RuntimeClassName string `json:"runtimeClassName,omitempty"`
 
-	// UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-	// 1.33 on. Default false.
+	// UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+	// or later. Default false.
 	// +optional
 	UserNamespace bool `json:"userNamespace,omitempty"`
 
-	// NodeSelector has the labels of the nodes that pods run on. A chart may add further labels. Default: any node.
+	// NodeSelector contains the labels of the nodes that pods run on. A chart may add more labels. Default: any node.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	NodeSelector map[string]LabelValue `json:"nodeSelector,omitempty"`
 
-	// Tolerations that every pod has. A pod that asks for others is refused. Default: none.
+	// Tolerations that every pod gets. A pod with other tolerations is rejected. Default: none.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=16
 	Tolerations []Toleration `json:"tolerations,omitempty"`
 
-	// PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+	// PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
 	// Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=16
 	PodAnnotations map[string]string `json:"podAnnotations,omitempty"`
 
-	// StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-	// charts name, or else the cluster's default.
+	// StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+	// one that a chart names, or else the cluster's default.
 	// +optional
 	// +kubebuilder:validation:MaxLength=253
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$`
 	StorageClassName string `json:"storageClassName,omitempty"`
 
-	// MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-	// gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+	// MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+	// spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+	// none.
 	// +optional
 	MinVolumeSize steading.Bytes `json:"minVolumeSize,omitempty"`
 
-	// ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-	// count in spec.quota.extendedResources of the Tenant. Default: none.
+	// ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+	// components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
 	// +optional
 	// +kubebuilder:validation:MaxProperties=8
 	ExtendedResources map[string]int64 `json:"extendedResources,omitempty"`
@@ -108,7 +109,7 @@ type Toleration struct {
 	Effect string `json:"effect,omitempty"`
 }
 
-// A GrantedClass is a class as it was when it was granted, with what its RuntimeClass adds on the environment's cluster.
+// A GrantedClass is a snapshot of a class at the time of the grant, including the effects of its RuntimeClass on the environment's cluster.
 type GrantedClass struct {
 	// Name of the class.
 	Name string `json:"name"`
@@ -122,7 +123,7 @@ type GrantedClass struct {
 	RuntimeResources map[string]int64 `json:"runtimeResources,omitempty"`
 }
 
-// RuntimeClassEffects are what a cluster adds to each pod of a RuntimeClass.
+// RuntimeClassEffects are the overhead and the tolerations that a cluster adds to each pod of a RuntimeClass.
 type RuntimeClassEffects struct {
 	// OverheadCPU counts in the quota for each pod.
 	// +optional
@@ -152,7 +153,7 @@ func (c *GrantedClass) GetExtendedResources() map[string]int64 {
 	return c.ExtendedResources
 }
 
-// Reserved is what leads to the nodes of the operator's classes, and so is closed to environments without a class.
+// Reserved lists the settings that give access to the nodes of the operator's classes. Environments without a class may not use them.
 type Reserved struct {
 	// Taints that a class tolerates, each as key=value:effect. An asterisk stands for any.
 	// +optional
@@ -168,7 +169,7 @@ type Reserved struct {
 	ExtendedResources []string `json:"extendedResources,omitempty"`
 }
 
-// An ImageScope says which pods allowedImages holds for.
+// An ImageScope specifies the pods to which allowedImages applies.
 // +kubebuilder:validation:Enum=Runtime;AllPods
 type ImageScope string
 

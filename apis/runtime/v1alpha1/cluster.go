@@ -7,8 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Cluster is the cluster behind a Context: its last good credential, whether it is reached, and the admission
-// policies on it. It is kept until nothing is placed on it any more.
+// A Cluster represents the cluster behind a Context: its last working credential, its reachability, and the admission policies on it. Its
+// deletion waits until no environment is placed on it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -30,33 +30,33 @@ type Cluster struct {
 type ClusterSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what the context's claim says.
+	// ForProvider is the desired state, taken from the context's claim.
 	ForProvider ClusterParameters `json:"forProvider"`
 }
 
-// ClusterParameters is what the context's claim says.
+// ClusterParameters is the desired state of a Cluster, taken from the context's claim.
 type ClusterParameters struct {
-	// Identity of the tenant; the UID is the context's composite's.
+	// Identity of the tenant, with the UID of the context's composite.
 	Identity Identity `json:"identity"`
 	// Claim that the Cluster serves. Its Secrets are read from the claim's namespace.
 	Claim ClaimReference `json:"claim"`
 	// Context by name.
 	Context string `json:"context"`
-	// Server is the API server's address.
+	// Server is the URL of the API server.
 	Server string `json:"server"`
 	// CABundle that the server's certificate is verified against, PEM.
 	CABundle []byte `json:"caBundle"`
-	// Credentials for it.
+	// Credentials for the API server.
 	Credentials steading.ContextCredentials `json:"credentials"`
-	// MaxEnvironments it takes.
+	// MaxEnvironments is the maximum number of environments on the cluster.
 	MaxEnvironments int32 `json:"maxEnvironments"`
-	// Ingress says where exposed services are reached.
+	// Ingress specifies how exposed services are reached.
 	// +optional
 	Ingress *steading.ContextIngress `json:"ingress,omitempty"`
-	// Zone of the exposed services' names.
+	// Zone is the DNS zone of the exposed services' hostnames.
 	// +optional
 	Zone string `json:"zone,omitempty"`
-	// Drain places no more environments there.
+	// Drain stops new environments from being placed on the cluster.
 	// +optional
 	Drain bool `json:"drain,omitempty"`
 }
@@ -65,30 +65,30 @@ type ClusterParameters struct {
 type ClusterStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider ClusterObservation `json:"atProvider,omitempty"`
 }
 
-// ClusterObservation is what was seen of a Cluster.
+// ClusterObservation is the observed state of a Cluster.
 type ClusterObservation struct {
 	// Version of the API server.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Reachable is whether the API server answers, and accepts the credential that is kept.
+	// Reachable is true if the API server responds and accepts the stored credential.
 	// +optional
 	Reachable bool `json:"reachable,omitempty"`
-	// Guarded is whether the admission policies are installed.
+	// Guarded is true if the admission policies are installed.
 	// +optional
 	Guarded bool `json:"guarded,omitempty"`
-	// GuardMessage says why they are not.
+	// GuardMessage explains why the admission policies are not installed.
 	// +optional
 	GuardMessage string `json:"guardMessage,omitempty"`
-	// Credential says from which source, and which generation of it, the kept credential came. It never holds the
-	// credential.
+	// Credential identifies the source of the stored credential, and the generation of that source. It never contains the credential
+	// itself.
 	// +optional
 	Credential string `json:"credential,omitempty"`
-	// Environments that are on it. Written by admission.
+	// Environments that are placed on the cluster. Written by admission.
 	// +optional
 	Environments *steading.ContextUse `json:"environments,omitempty"`
 }

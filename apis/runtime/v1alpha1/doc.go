@@ -1,7 +1,7 @@
-// Package v1alpha1 has the managed resources of provider-runtime, group runtime.steading.dev.
+// Package v1alpha1 contains the managed resources of provider-runtime, in the group runtime.steading.dev.
 //
-// A Tenant is a Home. An Environment is a Placement, then a Boundary, then a Release. All of them live in the
-// namespace steading-system and are composed by function-steading; nobody writes them by hand.
+// A Tenant is composed into a Home. An Environment is composed into a Placement, then a Boundary, then a Release. function-steading
+// composes all of them in the namespace steading-system; they are never written by hand.
 //
 // +kubebuilder:object:generate=true
 // +groupName=runtime.steading.dev

@@ -13,8 +13,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An Edge makes services of an environment reachable: names and a certificate on the control plane, a route and the
-// certificate's copy in the environment. It never holds back the environment's readiness.
+// An Edge exposes the services of an environment. It manages DNS names and a certificate on the control plane, and a route and a copy of
+// the certificate in the environment. It never blocks the environment's readiness.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -35,11 +35,11 @@ type Edge struct {
 type EdgeSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what to expose.
+	// ForProvider specifies the services to expose.
 	ForProvider EdgeParameters `json:"forProvider"`
 }
 
-// EdgeParameters is what to expose.
+// EdgeParameters specify the services to expose.
 type EdgeParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
@@ -57,28 +57,29 @@ type EdgeParameters struct {
 	Services []ExposedService `json:"services"`
 	// CertificateSecret is the name of the TLS Secret in the environment's namespace.
 	CertificateSecret string `json:"certificateSecret"`
-	// Gate is what the services need of the gate. Absent: their routes lead to them directly.
+	// Gate contains the settings of the gate, the auth proxy in front of the services. If it is absent, the routes lead directly to the
+	// services.
 	// +optional
 	Gate *EdgeGate `json:"gate,omitempty"`
-	// Invited pass the login as owners do, while they are members or viewers of the tenant.
+	// Invited lists the users who can sign in like owners, as long as they are members or viewers of the tenant.
 	// +optional
 	// +listType=atomic
 	Invited []steading.Colleague `json:"invited,omitempty"`
-	// Routes are the claim's, after the tenant's defaults and limits. Each has its access and wake, and each host has one for /.
-	// Absent: all hosts are as gate says.
+	// Routes are the claim's routes, with the tenant's defaults and limits applied. Each route has access and wake set, and each host has a
+	// route for /. If it is absent, the settings in gate apply to all hosts.
 	// +optional
 	// +listType=atomic
 	Routes []steading.Route `json:"routes,omitempty"`
 }
 
-// EdgeGate is what an environment needs of the gate, after its tenant's defaults and limits.
+// EdgeGate contains an environment's gate settings, with its tenant's defaults and limits applied.
 type EdgeGate struct {
-	// Access says who may pass. No route's access is narrower.
+	// Access specifies who may open the URLs. No route has a narrower access.
 	Access steading.Access `json:"access"`
-	// Wake is whether a request starts an idle environment. It is true if any route wakes.
+	// Wake is true if a request starts an idle environment, which is the case if any route has wake set.
 	// +optional
 	Wake bool `json:"wake,omitempty"`
-	// WakeOutsideHours is whether it also starts one that is outside its hours.
+	// WakeOutsideHours is true if a request also starts an environment that is outside its hours.
 	// +optional
 	WakeOutsideHours bool `json:"wakeOutsideHours,omitempty"`
 }
@@ -86,18 +87,18 @@ type EdgeGate struct {
 // NeedsLogin reports whether visitors have to sign in. It is false for nil.
 func (g *EdgeGate) NeedsLogin() bool { return g != nil && g.Access.NeedsLogin() }
 
-// Exposure says how services on a context are reached.
+// Exposure specifies how services on a context are reached.
 type Exposure struct {
-	// Zone of their names.
+	// Zone is the DNS zone of the services' hostnames.
 	Zone string `json:"zone"`
-	// Ingress they are reached through.
+	// Ingress through which the services are reached.
 	Ingress steading.ContextIngress `json:"ingress"`
 }
 
 // Flat reports whether hosts have one label below the zone, and share the ingress controller's certificate.
 func (x Exposure) Flat() bool { return x.Ingress.WildcardCertificate }
 
-// Host is where a service of an environment is reached.
+// Host returns the hostname of a service of an environment.
 func (x Exposure) Host(service string, id Identity) string {
 	if x.Flat() {
 		return names.FlatHost(service, id.Tenant, id.Environment, x.Zone)
@@ -105,7 +106,7 @@ func (x Exposure) Host(service string, id Identity) string {
 	return names.Host(service, id.Tenant, id.Environment, x.Zone)
 }
 
-// HostSuffix is what every host of an environment ends in.
+// HostSuffix returns the suffix of all hostnames of an environment.
 func (x Exposure) HostSuffix(id Identity) string {
 	if x.Flat() {
 		return names.FlatHostSuffix(id.Tenant, id.Environment, x.Zone)
@@ -113,8 +114,8 @@ func (x Exposure) HostSuffix(id Identity) string {
 	return names.HostSuffix(id.Tenant, id.Environment, x.Zone)
 }
 
-// Link returns the URL of a host. A login needs TLS, so its links assume it even where a load balancer has the certificate. Browsers
-// trust the hosts of localhost without TLS.
+// Link returns the URL of a host. Sign-in requires TLS, so the URL of a host with sign-in uses https even if only a load balancer has the
+// certificate. Hosts below localhost are an exception, because browsers trust them without TLS.
 func (x Exposure) Link(host string, certified, login bool) string {
 	u, usual := url.URL{Scheme: "http", Host: host}, int32(80)
 	port := x.Ingress.Port
@@ -129,9 +130,9 @@ func (x Exposure) Link(host string, certified, login bool) string {
 
 // An ExposedService is a service and its host.
 type ExposedService struct {
-	// Name as the claim has it.
+	// Name of the service in the claim.
 	Name string `json:"name"`
-	// Host it is reached at.
+	// Host is the hostname of the service.
 	Host string `json:"host"`
 	// Service in the environment's namespace.
 	Service string `json:"service"`
@@ -144,30 +145,30 @@ type ExposedService struct {
 type EdgeStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider EdgeObservation `json:"atProvider,omitempty"`
 }
 
-// EdgeObservation is what was seen of an Edge.
+// EdgeObservation is the observed state of an Edge.
 type EdgeObservation struct {
 	// Hosts that are routed.
 	// +optional
 	// +listType=atomic
 	Hosts []string `json:"hosts,omitempty"`
-	// Exposed is whether names and routes stand.
+	// Exposed reports whether the DNS names and the routes are in place.
 	// +optional
 	Exposed Verdict `json:"exposed,omitempty"`
-	// Certificate is whether the certificate is issued and copied.
+	// Certificate reports whether the certificate is issued and copied.
 	// +optional
 	Certificate Verdict `json:"certificate,omitempty"`
 	// URL of the first host that is routed.
 	// +optional
 	URL string `json:"url,omitempty"`
-	// Gate is whether the routes lead to a gate that is ready. Absent: the Edge has nothing in the gate's namespace.
+	// Gate reports whether the routes lead to a gate that is ready. Absent if the Edge has no objects in the gate's namespace.
 	// +optional
 	Gate *Verdict `json:"gate,omitempty"`
-	// Closed is true while the hosts answer 503 for a restore.
+	// Closed is true while the hosts respond with 503 during a restore.
 	// +optional
 	Closed bool `json:"closed,omitempty"`
 	// LastVisit is the last request that the gate has reported.
@@ -177,21 +178,21 @@ type EdgeObservation struct {
 
 // A Visit is a request that the gate has reported.
 type Visit struct {
-	// Mark is what the gate wrote. It differs for each report.
+	// Mark is the value that the gate wrote. It differs for each report.
 	Mark string `json:"mark"`
 	// SeenAt is when the provider saw the mark. The gate's clock may differ.
 	SeenAt metav1.Time `json:"seenAt"`
 }
 
-// A Verdict is true, or false for a reason.
+// A Verdict is the result of a check, with a reason if the check failed.
 type Verdict struct {
-	// OK is whether it is so.
+	// OK is true if the check passed.
 	// +optional
 	OK bool `json:"ok,omitempty"`
-	// Reason in a word.
+	// Reason is a machine-readable, one-word cause.
 	// +optional
 	Reason string `json:"reason,omitempty"`
-	// Message in a sentence.
+	// Message is a human-readable explanation.
 	// +optional
 	Message string `json:"message,omitempty"`
 }

@@ -4,10 +4,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// An EdgeRemainder is what a deleted Edge could not clean up within a minute: a DNS record, a certificate or a route that
-// something holds on to, or a cluster that does not answer. It has no owner. The cleanup is tried again after 5 minutes and
-// then up to every 2 hours, and at once when something is seen to change. When all is clean, the EdgeRemainder is deleted.
-// Deleting it by hand gives up what is left.
+// An EdgeRemainder records the objects that a deleted Edge could not clean up within a minute: a DNS record, a certificate or a route whose
+// deletion is blocked, or objects on an unreachable cluster. It has no owner. The cleanup is retried after 5 minutes, then at intervals of
+// up to 2 hours, and immediately when a change is observed. The EdgeRemainder is deleted when the cleanup is complete. Deleting it by hand
+// abandons the remaining objects.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -20,17 +20,17 @@ type EdgeRemainder struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// Spec is where to look.
+	// Spec identifies the location of the remaining objects.
 	// +kubebuilder:validation:XValidation:rule="self == oldSelf",message="the spec of an EdgeRemainder is immutable"
 	Spec EdgeRemainderSpec `json:"spec"`
-	// Status is what is left.
+	// Status lists the remaining objects.
 	// +optional
 	Status EdgeRemainderStatus `json:"status,omitempty"`
 }
 
-// EdgeRemainderSpec says where to look for what an Edge left, and whose it is.
+// EdgeRemainderSpec identifies the location and the owner of the objects that an Edge left behind.
 type EdgeRemainderSpec struct {
-	// Identity of the environment. Only what carries it is deleted.
+	// Identity of the environment. Only objects with this identity are deleted.
 	Identity Identity `json:"identity"`
 	// Claim that the Edge served.
 	Claim ClaimReference `json:"claim"`
@@ -42,15 +42,15 @@ type EdgeRemainderSpec struct {
 	Domain string `json:"domain"`
 }
 
-// EdgeRemainderStatus is what is left of an Edge.
+// EdgeRemainderStatus lists the remaining objects of an Edge.
 type EdgeRemainderStatus struct {
-	// Left are the objects that are left, with their finalizers, and what could not be checked.
+	// Left lists the remaining objects with their finalizers, and anything that could not be checked.
 	// +optional
 	// +listType=atomic
 	Left []string `json:"left,omitempty"`
 }
 
-// EdgeRemainderList is a list of what edges left.
+// EdgeRemainderList is a list of EdgeRemainders.
 //
 // +kubebuilder:object:root=true
 type EdgeRemainderList struct {

@@ -7,8 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Home is a tenant's namespace on the control plane: its owners' rights, its backstop quota, its network policy, and
-// the tenant's settings that admission reads.
+// A Home is a tenant's namespace on the control plane, with its owners' permissions, its backstop quota, its network policy, and the
+// tenant's settings that admission reads.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -30,17 +30,17 @@ type Home struct {
 type HomeSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what the tenant's claim says.
+	// ForProvider is the desired state, taken from the tenant's claim.
 	ForProvider HomeParameters `json:"forProvider"`
 }
 
-// HomeParameters is what the tenant's claim says.
+// HomeParameters is the desired state of a Home, taken from the tenant's claim.
 type HomeParameters struct {
 	// Identity of the tenant.
 	Identity Identity `json:"identity"`
 	// Claim that the Home serves.
 	Claim ClaimReference `json:"claim"`
-	// Namespace to make, tenant-<tenant>.
+	// Namespace to create, tenant-<tenant>.
 	Namespace string `json:"namespace"`
 	// Settings of the tenant.
 	Settings steading.TenantSpec `json:"settings"`
@@ -50,20 +50,20 @@ type HomeParameters struct {
 type HomeStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider HomeObservation `json:"atProvider,omitempty"`
 }
 
-// HomeObservation is what was seen of a Home.
+// HomeObservation is the observed state of a Home.
 type HomeObservation struct {
-	// Namespace that was made.
+	// Namespace that was created.
 	// +optional
 	Namespace string `json:"namespace,omitempty"`
 	// Environments counts the tenant's environments. Written by admission.
 	// +optional
 	Environments *steading.EnvironmentCounts `json:"environments,omitempty"`
-	// Usage is what admission counts with. Written by admission.
+	// Usage is the resource usage that admission counts against the quota. Written by admission.
 	// +optional
 	Usage *steading.Usage `json:"usage,omitempty"`
 	// Classes that the tenant's environments may have. Written by admission.

@@ -11,14 +11,14 @@ import (
 type FoundHooks struct {
 	// Of is the name of the component or the service, or devops for the runtime.
 	Of string `json:"of"`
-	// Workload in one of whose pods they run, as kind/name. Absent if there is a problem.
+	// Workload is the workload, as kind/name, in one of whose pods the hooks run. Absent if there is a problem.
 	// +optional
 	Workload string `json:"workload,omitempty"`
-	// Needs are the workloads of what the declaration needs, as kind/name.
+	// Needs lists the workloads that the hook declaration depends on, as kind/name.
 	// +listType=atomic
 	// +optional
 	Needs []string `json:"needs,omitempty"`
-	// Problem says why they cannot run.
+	// Problem explains why the hooks cannot run.
 	// +optional
 	Problem string `json:"problem,omitempty"`
 }
@@ -27,14 +27,14 @@ type FoundHooks struct {
 type HookReference struct {
 	// Of is the name of the component or the service, or devops for the runtime.
 	Of string `json:"of"`
-	// Event for which it runs.
+	// Event for which the hook runs.
 	Event steading.HookEvent `json:"event"`
 }
 
-// Describe names the hook for people.
+// Describe returns a human-readable name of the hook.
 func (r HookReference) Describe() string { return "hook " + string(r.Event) + " of " + r.Of }
 
-// A HookCall asks for one hook.
+// A HookCall requests one run of a hook.
 type HookCall struct {
 	HookReference `json:",inline"`
 
@@ -44,29 +44,30 @@ type HookCall struct {
 	Variables []string `json:"variables,omitempty"`
 }
 
-// HookObservation is how far a hook is. Each state is written before its work begins.
+// HookObservation is the progress of a hook. Each state is recorded before its work begins.
 type HookObservation struct {
 	HookReference `json:",inline"`
 
-	// State is Waiting for a pod or another try, Running, Stopping while a command that may still run loses its pod, Succeeded or Failed.
+	// State is Waiting (for a pod or a retry), Running, Stopping (the pod of a command that may still be running is being removed),
+	// Succeeded or Failed.
 	State HookState `json:"state"`
 	// Since is when the hook was first due.
 	Since metav1.Time `json:"since"`
 	// Tries counts the starts of the command.
 	// +optional
 	Tries int32 `json:"tries,omitempty"`
-	// Pod of the last try.
+	// Pod of the last attempt.
 	// +optional
 	Pod string `json:"pod,omitempty"`
-	// PodUID tells that pod from a later one of the same name.
+	// PodUID distinguishes that pod from a later pod of the same name.
 	// +optional
 	PodUID types.UID `json:"podUID,omitempty"`
-	// Message says why the last try has failed.
+	// Message explains why the last attempt failed.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
 
-// HookState is how far a hook is.
+// HookState is the state of a hook.
 // +kubebuilder:validation:Enum=Waiting;Running;Stopping;Succeeded;Failed
 type HookState string
 
@@ -92,7 +93,7 @@ func (o *TaskObservation) AllHooks() (all []*HookObservation) {
 	return all
 }
 
-// Hook returns what was seen of a hook, or nil.
+// Hook returns the observed state of a hook, or nil.
 func (o *TaskObservation) Hook(of string, event steading.HookEvent) *HookObservation {
 	for _, h := range o.AllHooks() {
 		if h.Of == of && h.Event == event {

@@ -4,7 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// ClaimReference names the claim that a managed resource serves. Events go to it.
+// ClaimReference names the claim that a managed resource serves. Events are recorded on that claim.
 type ClaimReference struct {
 	// Namespace of the claim.
 	Namespace string `json:"namespace"`
@@ -12,12 +12,12 @@ type ClaimReference struct {
 	Name string `json:"name"`
 }
 
-// Identity says to which tenant and environment something belongs. What Steading creates carries it in labels and
-// annotations. What carries another identity, or none, is never changed or deleted.
+// Identity identifies the tenant and the environment that an object belongs to. Objects that Steading creates carry it in labels and
+// annotations. Steading never changes or deletes an object that has another identity, or none.
 type Identity struct {
 	// Tenant by name.
 	Tenant string `json:"tenant"`
-	// Environment by name. Empty for what belongs to the tenant as a whole.
+	// Environment by name. Empty for objects that belong to the tenant as a whole.
 	// +optional
 	Environment string `json:"environment,omitempty"`
 	// UID of the composite.

@@ -7,8 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Ledger records what a tenant was granted, with one entry for each Placement. It has the tenant's name. Admission writes
-// here first, with the resourceVersion that it read: of two writers one gets a conflict, and decides again.
+// A Ledger records a tenant's grants, with one entry for each Placement. It has the tenant's name. Admission writes the Ledger first, with
+// the resourceVersion that it read, so that one of two concurrent writers gets a conflict and decides again.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={steading,runtime}
@@ -30,13 +30,13 @@ type LedgerEntry struct {
 	UID types.UID `json:"uid"`
 	// Placement by name.
 	Placement string `json:"placement"`
-	// Grant it holds.
+	// Grant that the Placement holds.
 	Grant Grant `json:"grant"`
-	// Reserved counts in the tenant's total instead of the grant's caps, from when they are lowered until the cluster
-	// reports that what is in use fits them. Absent: the caps count.
+	// Reserved is counted in the tenant's total instead of the grant's caps after the caps are lowered, until the cluster reports that the
+	// usage fits the new caps. If it is absent, the caps are counted.
 	// +optional
 	Reserved *steading.Resources `json:"reserved,omitempty"`
-	// Request that the grant answers. A Placement that asks for the same again is not decided again.
+	// Request for which the grant was issued. A Placement that repeats the same request is not evaluated again.
 	// +optional
 	Request *Request `json:"request,omitempty"`
 }

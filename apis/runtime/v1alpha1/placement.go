@@ -13,8 +13,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Placement asks admission for a cluster and a size, and holds the answer: what was granted, and why the current request
-// was refused. It is the first part of an environment to be made and the last to be deleted.
+// A Placement requests a cluster and a size from admission, and records the decision: the grant, and the reason if the current request was
+// rejected. It is the first resource of an environment to be created, and the last to be deleted.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -37,11 +37,11 @@ type Placement struct {
 type PlacementSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what the environment's claim asks for.
+	// ForProvider is the request of the environment's claim.
 	ForProvider PlacementParameters `json:"forProvider"`
 }
 
-// PlacementParameters is what the environment's claim asks for.
+// PlacementParameters contains the request of the environment's claim.
 type PlacementParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
@@ -58,30 +58,31 @@ type Request struct {
 	// Version of the runtime. Empty: the environment is a record, which is counted but not deployed.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Stopped is whether the claim asks for that. It counts in full, unless the tenant's policy is GiveBack.
+	// Stopped is true if the claim requests a stop. A stopped environment counts in full against the quota, unless the tenant's policy is
+	// GiveBack.
 	// +optional
 	Stopped bool `json:"stopped,omitempty"`
-	// Context asked for by name. Empty: admission chooses.
+	// Context is the name of the requested context. If it is empty, admission chooses one.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// Size asked for. Absent: the tenant's quota.perEnvironment.
+	// Size is the requested size. Default: the tenant's quota.perEnvironment.
 	// +optional
 	Size *steading.Resources `json:"size,omitempty"`
-	// Class asked for by name. Empty: the tenant's default, if it has one.
+	// Class is the name of the requested class. Default: the tenant's default class, if it has one.
 	// +optional
 	Class string `json:"class,omitempty"`
-	// Docker asks for the docker sidecar.
+	// Docker requests the docker sidecar.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
-	// Builder asks for a builder. Admission takes its image, size, class and idle period from the operator's settings.
+	// Builder requests a builder. Admission takes its image, size, class and idle period from the operator's settings.
 	// +optional
 	Builder bool `json:"builder,omitempty"`
-	// Components to deploy beside the runtime. In a Ledger they are left out: the grant tells what was asked for.
+	// Components to deploy alongside the runtime. They are omitted in a Ledger, where the grant shows what was requested.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	Components []ComponentRequest `json:"components,omitempty"`
-	// Workspace asked for. Absent: the claim has neither runtime nor repository. It is left out in a Ledger.
+	// Workspace is the requested workspace. Absent if the claim has neither runtime nor repository. It is omitted in a Ledger.
 	// +optional
 	Workspace *WorkspaceRequest `json:"workspace,omitempty"`
 	// Schedule of the claim. It is left out in a Ledger.
@@ -91,7 +92,8 @@ type Request struct {
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Schedule *ScheduleRequest `json:"schedule,omitempty"`
-	// ClusterOnly names further settings of the claim that a machine cannot honour. It is empty if no machine is in question.
+	// ClusterOnly names other settings of the claim that a machine does not support. It is empty if the environment cannot be placed on a
+	// machine anyway.
 	// +optional
 	// +listType=atomic
 	ClusterOnly []string `json:"clusterOnly,omitempty"`
@@ -101,7 +103,7 @@ type Request struct {
 	// PlanFor names the environment of the same tenant that a dry run decides for. Default: this one.
 	// +optional
 	PlanFor string `json:"planFor,omitempty"`
-	// Person against whose limit it counts. Absent: nobody's.
+	// Person is the user against whose limit the environment counts. Absent: none.
 	// +optional
 	Person string `json:"person,omitempty"`
 }
@@ -120,17 +122,17 @@ type ComponentRequest struct {
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Values *apiextensionsv1.JSON `json:"values,omitempty"`
-	// MoreValues is whether Secrets or ConfigMaps hold further values. Admission does not read them, so what the chart needs
-	// because of them is not counted.
+	// MoreValues is true if Secrets or ConfigMaps contain additional values. Admission does not read them, so resources that the chart
+	// needs because of those values are not counted.
 	// +optional
 	MoreValues bool `json:"moreValues,omitempty"`
 }
 
-// CanonicalValues are the values as JSON that is written the same however they were given. None are {}.
+// CanonicalValues returns the values as canonical JSON, regardless of their original formatting. It returns {} if there are none.
 func (r ComponentRequest) CanonicalValues() string {
 	values := map[string]any{}
 	if r.Values != nil {
-		// The API server takes objects only.
+		// The API server accepts only objects here.
 		_ = json.Unmarshal(r.Values.Raw, &values)
 	}
 	raw, err := json.Marshal(values)
@@ -140,7 +142,7 @@ func (r ComponentRequest) CanonicalValues() string {
 	return string(raw)
 }
 
-// GrantedBy reports whether a grant answers the request.
+// GrantedBy reports whether a grant satisfies the request.
 func (r ComponentRequest) GrantedBy(g GrantedComponent) bool {
 	return r.pinnedBy(g) && g.Values == r.valuesDigest()
 }
@@ -150,7 +152,7 @@ func (r ComponentRequest) pinnedBy(g GrantedComponent) bool {
 	return r.Name == g.Name && r.Chart == g.ChartName && r.Version == g.Chart.Version
 }
 
-// Pin is the chart that a grant holds for the request, be it for other values, or nil.
+// Pin returns the chart that a grant has pinned for the request, even if the grant is for other values, or nil.
 func (r ComponentRequest) Pin(g *GrantedComponent) *Chart {
 	if g == nil || !r.pinnedBy(*g) {
 		return nil
@@ -158,7 +160,7 @@ func (r ComponentRequest) Pin(g *GrantedComponent) *Chart {
 	return &g.Chart
 }
 
-// Granted is the grant of the request with its chart pinned.
+// Granted returns the grant for the request, with its chart pinned.
 func (r ComponentRequest) Granted(c Chart) GrantedComponent {
 	return GrantedComponent{Name: r.Name, ChartName: r.Chart, Values: r.valuesDigest(), Chart: c}
 }
@@ -172,62 +174,63 @@ func (r ComponentRequest) valuesDigest() string {
 type PlacementStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what admission decided.
+	// AtProvider is admission's decision.
 	// +optional
 	AtProvider PlacementObservation `json:"atProvider,omitempty"`
 }
 
-// PlacementObservation is what admission decided.
+// PlacementObservation is admission's decision.
 type PlacementObservation struct {
 	// DecidedGeneration is the generation of the Placement that the last decision was about.
 	// +optional
 	DecidedGeneration int64 `json:"decidedGeneration,omitempty"`
-	// Grant that holds. A refusal leaves it as it was.
+	// Grant is the grant in effect. A refusal does not change it.
 	// +optional
 	Grant *Grant `json:"grant,omitempty"`
-	// Refusal of what is asked for now. Absent when all of it was granted.
+	// Refusal explains why the current request was rejected. Absent if the whole request was granted.
 	// +optional
 	Refusal *Refusal `json:"refusal,omitempty"`
-	// Plan says, for a dry run, what would happen, in order.
+	// Plan lists, for a dry run, the actions that would be taken, in order.
 	// +optional
 	// +listType=atomic
 	Plan []string `json:"plan,omitempty"`
-	// PlanVerdict says, for a dry run, whether the request would be granted.
+	// PlanVerdict reports, for a dry run, whether the request would be granted.
 	// +optional
 	PlanVerdict *steading.PlanVerdict `json:"planVerdict,omitempty"`
-	// Tenant has the tenant's settings that the environment's other parts need.
+	// Tenant contains the tenant's settings that the environment's other resources need.
 	// +optional
 	Tenant *TenantSettings `json:"tenant,omitempty"`
-	// Schedule says whether the environment may run now. Absent: it always may.
+	// Schedule reports whether the environment may run now. Absent if it may always run.
 	// +optional
 	Schedule *steading.ScheduleStatus `json:"schedule,omitempty"`
-	// Deployed is what last served on a machine, and has its usage events. Its revision is the Workload's generation.
+	// Deployed is the last deployment that became ready on a machine and whose usage events are recorded. Its revision is the Workload's
+	// generation.
 	// +optional
 	Deployed *Deployed `json:"deployed,omitempty"`
 	// Exposure of the granted context. Absent when it has no ingress or no zone.
 	// +optional
 	Exposure *Exposure `json:"exposure,omitempty"`
-	// Certificates is whether the platform issues certificates for that exposure.
+	// Certificates is true if the platform issues certificates for that exposure.
 	// +optional
 	Certificates bool `json:"certificates,omitempty"`
 	// PlacedAt is when a context was granted.
 	// +optional
 	PlacedAt *metav1.Time `json:"placedAt,omitempty"`
-	// FirstDeployedAt is when the environment first served on its machine.
+	// FirstDeployedAt is when the environment first became ready on its machine.
 	// +optional
 	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
 }
 
-// A Grant is what an environment may have. Each field is kept until another value is granted: nothing that was granted is
-// taken back.
+// A Grant lists the resources and settings that an environment may use. Each field keeps its value until another value is granted; a grant
+// is never revoked.
 type Grant struct {
 	// Context to run on, or "platform". Empty for records, which run nowhere.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// Reason for the context.
+	// Reason why the context was chosen.
 	// +optional
 	Reason steading.PlacementReason `json:"reason,omitempty"`
-	// Caps are the size. Absent for records.
+	// Caps are the granted size. Absent for records.
 	// +optional
 	Caps *steading.Resources `json:"caps,omitempty"`
 	// Version of the runtime.
@@ -236,10 +239,10 @@ type Grant struct {
 	// Class that was granted. Absent: the environment has none.
 	// +optional
 	Class *GrantedClass `json:"class,omitempty"`
-	// Docker is whether the docker sidecar was granted.
+	// Docker is true if the docker sidecar was granted.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
-	// Builder that was granted. Absent: the environment is none.
+	// Builder that was granted. Absent if the environment is not a builder.
 	// +optional
 	Builder *GrantedBuilder `json:"builder,omitempty"`
 	// Chart to deploy.
@@ -248,15 +251,16 @@ type Grant struct {
 	// Image to run on a machine, in place of a chart.
 	// +optional
 	Image *steading.ChosenImage `json:"image,omitempty"`
-	// Components to deploy beside the runtime.
+	// Components to deploy alongside the runtime.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	Components []GrantedComponent `json:"components,omitempty"`
-	// Workspace that was granted. Absent: the runtime is as its chart has it.
+	// Workspace that was granted. If it is absent, the runtime uses its chart's defaults.
 	// +optional
 	Workspace *GrantedWorkspace `json:"workspace,omitempty"`
-	// GivenBack is whether CPU, memory and extended resources are free for others. The environment stays stopped while they are.
+	// GivenBack is true if the environment's CPU, memory and extended resources are released for others to use. The environment stays
+	// stopped while they are released.
 	// +optional
 	GivenBack bool `json:"givenBack,omitempty"`
 }
@@ -264,7 +268,7 @@ type Grant struct {
 // OnMachine reports whether the grant is for a machine. It is false for nil.
 func (g *Grant) OnMachine() bool { return g != nil && g.Image != nil }
 
-// Component of the grant by name, or nil.
+// Component returns the granted component with the given name, or nil.
 func (g *Grant) Component(name string) *GrantedComponent {
 	if g == nil {
 		return nil
@@ -281,13 +285,14 @@ func (g *Grant) Component(name string) *GrantedComponent {
 type GrantedComponent struct {
 	// Name of the component.
 	Name string `json:"name"`
-	// ChartName is the chart's name as the claim has it.
+	// ChartName is the chart's name in the claim.
 	ChartName string `json:"chartName"`
 	// Values is a digest of the claim's values that were admitted. Other values have to be admitted again.
 	Values string `json:"values"`
 	// Chart to deploy.
 	Chart Chart `json:"chart"`
-	// DefaultMemory is the limit of those containers of its Deployments and StatefulSets that set none. Absent: the namespace's.
+	// DefaultMemory is the memory limit for containers of the component's Deployments and StatefulSets that set none. Absent: the
+	// namespace's default.
 	// +optional
 	DefaultMemory *resource.Quantity `json:"defaultMemory,omitempty"`
 }
@@ -302,13 +307,13 @@ type Chart struct {
 	Digest string `json:"digest"`
 }
 
-// A Refusal says why a request was not granted.
+// A Refusal explains why a request was not granted.
 type Refusal struct {
-	// Reason in a word, one of the reasons of the Admitted and Placed conditions.
+	// Reason is one of the reasons of the Admitted and Placed conditions.
 	Reason string `json:"reason"`
-	// Message with the numbers and what to do.
+	// Message states the relevant amounts and the remedy.
 	Message string `json:"message"`
-	// Placing is whether the request failed for lack of a context, and not of quota.
+	// Placing is true if the request failed because no context was available, rather than because of the quota.
 	// +optional
 	Placing bool `json:"placing,omitempty"`
 }
@@ -320,7 +325,7 @@ type TenantSettings struct {
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Owners []steading.Subject `json:"owners,omitempty"`
-	// Team has the tenant's members and viewers.
+	// Team lists the tenant's members and viewers.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=128
@@ -338,16 +343,16 @@ type TenantSettings struct {
 	// +optional
 	// +listType=atomic
 	AllowedImages []string `json:"allowedImages,omitempty"`
-	// AllowedImagesFor says which pods allowedImages holds for.
+	// AllowedImagesFor specifies the pods to which allowedImages applies.
 	// +optional
 	AllowedImagesFor ImageScope `json:"allowedImagesFor,omitempty"`
-	// Reserved is closed to the tenant's environments without a class. Absent: nothing is.
+	// Reserved lists the settings that the tenant's environments without a class may not use. Absent if nothing is reserved.
 	// +optional
 	Reserved *Reserved `json:"reserved,omitempty"`
-	// Expose is the tenant's policy for addresses.
+	// Expose is the tenant's policy for the URLs of its environments.
 	// +optional
 	Expose *steading.ExposePolicy `json:"expose,omitempty"`
-	// KeepDeleted is how long the bundle of an export before a deletion stays. Absent: there is no such export.
+	// KeepDeleted is how long the backup that is taken before a deletion is retained. If it is absent, no such backup is taken.
 	// +optional
 	KeepDeleted steading.Period `json:"keepDeleted,omitempty"`
 }

@@ -7,10 +7,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// ProviderConfigSpec is what the operator sets for the whole platform.
+// ProviderConfigSpec contains the operator's settings for the whole platform.
 type ProviderConfigSpec struct {
-	// RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version,
-	// size, runtime or repository. One that has spec.runtime, spec.repository or stopAfterIdle also takes a newer chart with its next
+	// RuntimeChart is the chart that environments are deployed from. A change applies to an environment when its version, size, runtime or
+	// repository next changes. An environment with spec.runtime, spec.repository or stopAfterIdle also gets a newer chart at its next
 	// start.
 	RuntimeChart ChartSource `json:"runtimeChart"`
 
@@ -19,8 +19,8 @@ type ProviderConfigSpec struct {
 	// +kubebuilder:validation:MinLength=1
 	CanonicalImage string `json:"canonicalImage"`
 
-	// AgentImage is the image that the runtime chart copies into pods, without tag: registry.internal/copies/agent. Set it for a
-	// mirror. Default: the one in the registry that the chart was built for. An environment takes a change up with its next deployment.
+	// AgentImage is the agent image that the runtime chart copies into pods, without tag, such as registry.internal/copies/agent. Set it
+	// for a mirror. Default: the image in the registry that the chart was built for. A change applies at an environment's next deployment.
 	// +optional
 	AgentImage string `json:"agentImage,omitempty"`
 
@@ -29,32 +29,31 @@ type ProviderConfigSpec struct {
 	// +optional
 	BuilderImage string `json:"builderImage,omitempty"`
 
-	// AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from:
-	// docker.io/library, ghcr.io/acme/tools. A tenant's own registry is always allowed to it. Default: no others. Removing
-	// one stops nothing that runs.
+	// AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from, such as
+	// docker.io/library or ghcr.io/acme/tools. A tenant may always use its own registry. Default: no others. Removing an entry does not
+	// stop running environments.
 	// +optional
 	// +listType=set
 	// +kubebuilder:validation:items:MinLength=1
 	AllowedImages []string `json:"allowedImages,omitempty"`
 
-	// AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment names
-	// those that allowedImages does not cover. With AllPods, new pods with such an image are refused. Default Runtime.
+	// AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment lists the
+	// images that allowedImages does not cover. With AllPods, new pods with such an image are rejected. Default Runtime.
 	// +optional
 	AllowedImagesFor ImageScope `json:"allowedImagesFor,omitempty"`
 
-	// Classes that Tenants may allow. An environment takes a change of its class up when it next stops. Removing a class stops nothing.
-	// Default: none.
+	// Classes that Tenants may allow. A change to a class applies to an environment when it next stops. Removing a class stops no
+	// environment. Default: none.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
 	// +kubebuilder:validation:MaxItems=64
 	Classes []Class `json:"classes,omitempty"`
 
-	// PlatformTenant is the name under which the platform's operators publish the image of their own tenant, the one with
-	// operations: true, if that is not the tenant's name: <registry prefix>/<platformTenant>-devops. When the canonical
-	// image runs because the tenant's own does not exist, and an image exists under this name, status.image of its
-	// environments says so. Nothing else depends on it. Default: none. An environment takes a change up with its next
-	// version.
+	// PlatformTenant is the name under which the platform's operators publish the image of their own tenant (the one with operations:
+	// true), if it differs from that tenant's name: <registry prefix>/<platformTenant>-devops. If the canonical image runs because the
+	// tenant's own image does not exist, but an image exists under this name, status.image of the tenant's environments reports that. It
+	// has no other effect. Default: none. A change applies with an environment's next version.
 	// +optional
 	// +kubebuilder:validation:Pattern=`^[a-z0-9]{1,20}$`
 	PlatformTenant string `json:"platformTenant,omitempty"`
@@ -70,21 +69,21 @@ type ProviderConfigSpec struct {
 	// +listType=set
 	InsecureRegistries []string `json:"insecureRegistries,omitempty"`
 
-	// PlatformCluster says how the platform's own cluster is used by environments.
+	// PlatformCluster specifies how environments use the platform's own cluster.
 	// +optional
 	PlatformCluster *PlatformCluster `json:"platformCluster,omitempty"`
 
-	// MachineFloor is the least size of an environment that runs the default image on a machine: what that image needs.
-	// Default: 50m CPU, 64Mi memory, no storage. Raising it stops nothing that runs.
+	// MachineFloor is the minimum size of an environment that runs the default image on a machine, which is the size that this image needs.
+	// Default: 50m CPU, 64Mi memory, no storage. Raising it does not stop running environments.
 	// +optional
 	MachineFloor *steading.Resources `json:"machineFloor,omitempty"`
 
-	// Certificates says who issues the certificates of exposed services. Default: none, and they have no certificates.
+	// Certificates specifies the issuer of the certificates of exposed services. Default: none, and exposed services have no certificates.
 	// +optional
 	Certificates *Certificates `json:"certificates,omitempty"`
 
-	// AllowedTargets are CIDRs of loopback, link-local or control plane addresses that contexts may use. Others of these
-	// kinds are refused. Meant for a cluster on the same machine.
+	// AllowedTargets are CIDRs of loopback, link-local or control plane IP addresses that contexts may use. All other such addresses are
+	// rejected. It is intended for a cluster on the same machine.
 	// +optional
 	// +listType=set
 	AllowedTargets []string `json:"allowedTargets,omitempty"`
@@ -101,14 +100,14 @@ type ProviderConfigSpec struct {
 	// +optional
 	SchedulingPatience steading.Period `json:"schedulingPatience,omitempty"`
 
-	// Requests make the runtime and the services request a part of their limits, so that the scheduler and autoscalers count what they
-	// may use. An environment takes a change up with its next start or change. Default: the runtime requests a quarter, and at most 250m
-	// CPU and 1Gi, and a service at most 25m and 128Mi.
+	// Requests sets the resource requests of the runtime and the services as a fraction of their limits, so that the scheduler and
+	// autoscalers account for what they may use. A change applies at an environment's next start or change. Default: the runtime requests a
+	// quarter, but at most 250m CPU and 1Gi, and a service at most 25m and 128Mi.
 	// +optional
 	Requests RequestSettings `json:"requests,omitzero"`
 
-	// Outbound gives a company's CA and proxy to the runtime, the services, the clone and backups. On a tenant's own cluster they get only
-	// the CA. An environment takes a change up with its next start or change. Default: neither.
+	// Outbound configures a company's CA and proxy for the runtime, the services, the repository clone and backups. On a tenant's own
+	// cluster, only the CA applies. A change applies at an environment's next start or change. Default: neither.
 	// +optional
 	Outbound steading.Outbound `json:"outbound,omitzero"`
 
@@ -116,47 +115,48 @@ type ProviderConfigSpec struct {
 	// +optional
 	HookTimeout steading.Period `json:"hookTimeout,omitempty"`
 
-	// DNSPolicy is the --policy that external-dns runs with: sync, or upsert-only, by which it deletes no record. Names that
-	// are given up are then made to lead nowhere. Default sync.
+	// DNSPolicy is the --policy that external-dns runs with: sync, or upsert-only, with which it never deletes records. With upsert-only,
+	// hostnames that are no longer used are pointed at an unreachable target instead. Default sync.
 	// +optional
 	// +kubebuilder:validation:Enum=sync;upsert-only
 	DNSPolicy string `json:"dnsPolicy,omitempty"`
 
-	// KeepUsageEvents is how long a usage event stays, such as 90d. What it counts for stays in the UsageDays, and a living
-	// environment keeps its last Provisioned. Default: for ever.
+	// KeepUsageEvents is how long a usage event is retained, such as 90d. Its usage remains in the UsageDays, and an existing environment
+	// keeps its last Provisioned event. Default: forever.
 	// +optional
 	KeepUsageEvents steading.Period `json:"keepUsageEvents,omitempty"`
 
-	// Report turns on one signed report a day. kubectl steading report shows it beforehand. Only the ClusterProviderConfig
-	// default is read for it. Default: none, and nothing is sent.
+	// Report enables one signed report per day. kubectl steading report previews it. It applies only in the ClusterProviderConfig named
+	// default. Default: none, and nothing is sent.
 	// +optional
 	Report *ReportSettings `json:"report,omitempty"`
 
-	// Gate turns on the proxy that expose.access and expose.wake need; {} is enough. It is installed on a cluster when the first
-	// environment there needs it. Default: none, and addresses that ask for a login stay closed.
+	// Gate enables the auth proxy that expose.access and expose.wake need; {} is enough. The proxy is installed on a cluster when the first
+	// environment there needs it. Default: none, and URLs that require sign-in stay unavailable.
 	// +optional
 	Gate *GateSettings `json:"gate,omitempty"`
 }
 
-// RequestSettings say how much of its limits a container requests. It never requests less than by default.
+// RequestSettings specify the fraction of its limits that a container requests. A container never requests less than the default.
 type RequestSettings struct {
-	// CPUPercent of the limit, such as 10.
+	// CPUPercent is the CPU request as a percentage of the limit, such as 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	CPUPercent int32 `json:"cpuPercent,omitempty"`
 
-	// MemoryPercent of the limit, such as 50. With 100, no container that stays within its limit is evicted before others.
+	// MemoryPercent is the memory request as a percentage of the limit, such as 50. With 100, no container that stays within its limit is
+	// evicted before others.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=100
 	MemoryPercent int32 `json:"memoryPercent,omitempty"`
 }
 
-// GateSettings say how the gate runs on each cluster.
+// GateSettings specify how the gate runs on each cluster.
 type GateSettings struct {
-	// LoginURL is where browsers reach the login of the Helm chart: https://login.services.example.com. Default: none, and people
-	// sign in by kubectl steading open.
+	// LoginURL is the URL at which browsers reach the Helm chart's login service, such as https://login.services.example.com. Default:
+	// none, and users sign in with kubectl steading open.
 	// +optional
 	// +kubebuilder:validation:MaxLength=300
 	// +kubebuilder:validation:XValidation:rule="self.matches('^(https://[-a-z0-9.]+|http://[-a-z0-9.]*localhost)(:[0-9]+)?$')",message="write https://host or https://host:port, without a path"
@@ -170,9 +170,9 @@ type GateSettings struct {
 // DNSUpsertOnly is the policy of an external-dns that deletes no record.
 const DNSUpsertOnly = "upsert-only"
 
-// Certificates says who issues the certificates of exposed services.
+// Certificates specifies the issuer of the certificates of exposed services.
 type Certificates struct {
-	// IssuerRef names cert-manager's issuer. Certificates are made in namespace steading-edge of the control plane.
+	// IssuerRef names the cert-manager issuer. Certificates are created in the namespace steading-edge of the control plane.
 	IssuerRef IssuerReference `json:"issuerRef"`
 	// Challenge is how the issuer checks a name. With DNS01 each environment gets a wildcard certificate. With HTTP01 its certificate
 	// lists its hosts, and is issued again for a new host. Only hosts on the platform's own cluster can answer HTTP01. Default DNS01.
@@ -181,7 +181,7 @@ type Certificates struct {
 	Challenge string `json:"challenge,omitempty"`
 }
 
-// ChallengeHTTP01 is the challenge of an issuer that asks each host over http, and so issues no wildcard certificates.
+// ChallengeHTTP01 is the challenge of an issuer that validates each host over HTTP, and therefore issues no wildcard certificates.
 const ChallengeHTTP01 = "HTTP01"
 
 // IssuerReference names an issuer of cert-manager.
@@ -208,12 +208,12 @@ type ChartSource struct {
 	// Repository without scheme and tag: ghcr.io/steading-dev/charts/runtime.
 	// +kubebuilder:validation:MinLength=1
 	Repository string `json:"repository"`
-	// Version of the chart, exactly. It is resolved to a digest for each version of an environment that is admitted.
+	// Version is the exact version of the chart. It is resolved to a digest each time a version of an environment is admitted.
 	// +kubebuilder:validation:MinLength=1
 	Version string `json:"version"`
 }
 
-// PlatformCluster says how the platform's own cluster is used by environments.
+// PlatformCluster specifies how environments use the platform's own cluster.
 type PlatformCluster struct {
 	// MaxEnvironments is how many environments each tenant may have on the platform's own cluster. Default: only the
 	// tenant's own limit.
@@ -221,7 +221,7 @@ type PlatformCluster struct {
 	// +kubebuilder:validation:Minimum=0
 	MaxEnvironments *int32 `json:"maxEnvironments,omitempty"`
 
-	// Exposure says how environments on the platform's own cluster are exposed. Default: they are not.
+	// Exposure specifies how environments on the platform's own cluster are exposed. Default: they are not exposed.
 	// +optional
 	Exposure *Exposure `json:"exposure,omitempty"`
 }
@@ -230,7 +230,7 @@ type PlatformCluster struct {
 type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
 
-	// Report is the last daily report, and what became of it.
+	// Report is the last daily report and its outcome.
 	// +optional
 	Report *ReportStatus `json:"report,omitempty"`
 }
@@ -292,7 +292,7 @@ type ClusterProviderConfigList struct {
 	Items           []ClusterProviderConfig `json:"items"`
 }
 
-// A ProviderConfigUsage says that a managed resource uses a provider config, which is kept until none does.
+// A ProviderConfigUsage records that a managed resource uses a provider config. The config cannot be deleted while it is in use.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={crossplane,provider,runtime}

@@ -35,11 +35,11 @@ type Release struct {
 type ReleaseSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what to deploy.
+	// ForProvider specifies what to deploy.
 	ForProvider ReleaseParameters `json:"forProvider"`
 }
 
-// ReleaseParameters is what to deploy: the runtime at a version, or a component.
+// ReleaseParameters specify what to deploy: the runtime at a version, or a component.
 //
 // +kubebuilder:validation:XValidation:rule="has(self.component) != has(self.version)",message="a Release is either the runtime, with a version, or a component"
 type ReleaseParameters struct {
@@ -47,7 +47,7 @@ type ReleaseParameters struct {
 	Identity Identity `json:"identity"`
 	// Claim that the Release serves.
 	Claim ClaimReference `json:"claim"`
-	// Context whose cluster it is on, or "platform".
+	// Context whose cluster the environment is on, or "platform".
 	Context string `json:"context"`
 	// Namespace to deploy into.
 	Namespace string `json:"namespace"`
@@ -62,34 +62,34 @@ type ReleaseParameters struct {
 	// Component to deploy. Absent for the runtime.
 	// +optional
 	Component *ReleaseComponent `json:"component,omitempty"`
-	// Workspace shapes the runtime. Absent: it is as its chart has it.
+	// Workspace customizes the runtime. If it is absent, the runtime uses its chart's defaults.
 	// +optional
 	Workspace *Workspace `json:"workspace,omitempty"`
-	// StopAfterIdle is after how long without use the workspace is reported as idle. A change redeploys nothing.
+	// StopAfterIdle is how long the workspace must be unused before it is reported as idle. A change redeploys nothing.
 	// +optional
 	StopAfterIdle steading.Period `json:"stopAfterIdle,omitempty"`
-	// Restarts are what the claim's annotations ask of single containers. They are no change that could be rolled back.
+	// Restarts are the restarts, holds and stops of single containers that the claim's annotations request. They are never rolled back.
 	// +optional
 	Restarts *Restarts `json:"restarts,omitempty"`
 	// RollbackNotBefore delays the rollback of a failing change. A change redeploys nothing.
 	// +optional
 	RollbackNotBefore *metav1.Time `json:"rollbackNotBefore,omitempty"`
-	// AcceptLoss gives up the data of lost volumes, if it equals status.atProvider.volumes.loss. A change redeploys nothing.
+	// AcceptLoss accepts the loss of the data of lost volumes, if it equals status.atProvider.volumes.loss. A change redeploys nothing.
 	// +optional
 	// +kubebuilder:validation:MaxLength=64
 	AcceptLoss string `json:"acceptLoss,omitempty"`
 	// Power is Running, or Stopped for zero replicas.
 	Power steading.Power `json:"power"`
-	// Caps of the namespace. The runtime's chart sizes its containers by them. A component is not redeployed when they
-	// change.
+	// Caps are the resource limits of the namespace. The runtime's chart sizes its containers from them. A component is not redeployed when
+	// they change.
 	Caps steading.Resources `json:"caps"`
-	// Docker is whether the privileged docker sidecar may run in the namespace. The runtime's chart then has it.
+	// Docker is true if the privileged docker sidecar may run in the namespace. The runtime's chart then includes the sidecar.
 	// +optional
 	Docker bool `json:"docker,omitempty"`
-	// BehindLogin is whether only the gate may reach the namespace's pods. The chart's network policies then open no port.
+	// BehindLogin is true if only the gate may reach the namespace's pods. The chart's network policies then open no port.
 	// +optional
 	BehindLogin bool `json:"behindLogin,omitempty"`
-	// Addresses are the variables with the environment's addresses, for the runtime and the services. Absent: it has none.
+	// Addresses are the variables with the environment's URLs and hostnames, for the runtime and the services. Absent if it has none.
 	// +optional
 	Addresses *map[string]string `json:"addresses,omitempty"` // A pointer keeps the struct comparable.
 	// Class that its pods and volumes get. Absent: none.
@@ -109,21 +109,21 @@ type ReleaseParameters struct {
 	Values *apiextensionsv1.JSON `json:"values,omitempty"`
 }
 
-// Restarts give containers new pods, or take their pods away. The keys are the containers' names.
+// Restarts replace or remove the pods of single containers. The keys are the containers' names.
 type Restarts struct {
-	// Asked has a value that changes with each restart.
+	// Asked contains, for each container, a value that changes with each requested restart.
 	// +optional
 	Asked map[string]string `json:"asked,omitempty"`
-	// Held has the time at which somebody has asked that the container's command wait for a one-off command.
+	// Held contains, for each container, the time at which a user requested that its command wait for a one-off command.
 	// +optional
 	Held map[string]string `json:"held,omitempty"`
-	// Stopped are the services that have no pod while the others run. They keep their parts of the size.
+	// Stopped lists the services that have no pod while the others run. They keep their shares of the size.
 	// +optional
 	// +listType=atomic
 	Stopped []string `json:"stopped,omitempty"`
 }
 
-// ReleaseComponent is what only a component has.
+// ReleaseComponent contains the settings that apply only to a component.
 type ReleaseComponent struct {
 	// Name of the component.
 	Name string `json:"name"`
@@ -131,10 +131,11 @@ type ReleaseComponent struct {
 	// +optional
 	// +listType=atomic
 	ValuesFrom []steading.ValuesFrom `json:"valuesFrom,omitempty"`
-	// DefaultMemory is the limit of those containers of its Deployments and StatefulSets that set none. Absent: the namespace's.
+	// DefaultMemory is the memory limit for containers of the component's Deployments and StatefulSets that set none. Absent: the
+	// namespace's default.
 	// +optional
 	DefaultMemory *resource.Quantity `json:"defaultMemory,omitempty"`
-	// KeepVolumes spares its volume claims and Secrets when it is uninstalled. A change redeploys nothing.
+	// KeepVolumes retains the component's volume claims and Secrets when it is uninstalled. A change redeploys nothing.
 	// +optional
 	KeepVolumes bool `json:"keepVolumes,omitempty"`
 }
@@ -143,12 +144,12 @@ type ReleaseComponent struct {
 type ReleaseStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider ReleaseObservation `json:"atProvider,omitempty"`
 }
 
-// ReleaseState is where a Release stands.
+// ReleaseState is the state of a Release.
 // +kubebuilder:validation:Enum=Deploying;RollingOut;Deployed;Failed;RolledBack;Deleting
 type ReleaseState string
 
@@ -168,9 +169,9 @@ const (
 	ReleaseDeleting ReleaseState = "Deleting"
 )
 
-// ReleaseObservation is what was seen of a Release.
+// ReleaseObservation is the observed state of a Release.
 type ReleaseObservation struct {
-	// State in a word.
+	// State of the Release.
 	// +optional
 	State ReleaseState `json:"state,omitempty"`
 	// Reason for a state other than Deployed: one of the reasons of the Deployed condition.
@@ -182,28 +183,28 @@ type ReleaseObservation struct {
 	// Revision of the Helm release.
 	// +optional
 	Revision int64 `json:"revision,omitempty"`
-	// Deployed is what serves: the last deployment that succeeded.
+	// Deployed is the last successful deployment, which is the one that currently serves.
 	// +optional
 	Deployed *Deployed `json:"deployed,omitempty"`
-	// Ran is what ran last, while the release is stopped. A start that fails is rolled back to it.
+	// Ran is the deployment that last ran, while the release is stopped. A failed start is rolled back to it.
 	// +optional
 	Ran *Deployed `json:"ran,omitempty"`
-	// Image chosen for the version asked for.
+	// Image that was chosen for the requested version.
 	// +optional
 	Image *steading.ChosenImage `json:"image,omitempty"`
-	// Workspace is what was seen of the workspace, if there is one.
+	// Workspace is the observed state of the workspace, if there is one.
 	// +optional
 	Workspace *WorkspaceObservation `json:"workspace,omitempty"`
-	// Volumes that hold its data. While one is not intact, the Release deploys nothing but a stop.
+	// Volumes that contain the Release's data. While any of them is not intact, the only change that the Release deploys is a stop.
 	// +optional
 	Volumes *VolumeRecord `json:"volumes,omitempty"`
-	// Paused says for what and until when a Task holds the environment. Meanwhile the rest of the status stays as it was.
+	// Paused describes why and until when a Task pauses the environment. The rest of the status is not updated during the pause.
 	// +optional
 	Paused string `json:"paused,omitempty"`
 	// PausedBy is the holder of that Task.
 	// +optional
 	PausedBy *steading.Holder `json:"pausedBy,omitempty"`
-	// Digests are what the tags of its images stood for when they were first seen, by image.
+	// Digests maps each image to the digest that its tag resolved to when it was first observed.
 	// +optional
 	Digests *map[string]string `json:"digests,omitempty"` // A pointer keeps the type comparable.
 	// Repositories of the images that the last deployment names, ready or not, such as docker.io/library/postgres.
@@ -213,15 +214,16 @@ type ReleaseObservation struct {
 	// FailedRequest is a digest of the request that failed and was rolled back; the same request is not tried again.
 	// +optional
 	FailedRequest string `json:"failedRequest,omitempty"`
-	// Rollback says why the failed request was rolled back. Absent if that is not known.
+	// Rollback explains why the failed request was rolled back. Absent if the cause is unknown.
 	// +optional
 	Rollback steading.Rollback `json:"rollback,omitzero"`
-	// FirstDeployedAt is when the release first served.
+	// FirstDeployedAt is when the release first became ready.
 	// +optional
 	FirstDeployedAt *metav1.Time `json:"firstDeployedAt,omitempty"`
 }
 
-// MovedPrefix followed by an image is the key in Digests of what its tag stands for on the node, once that has changed.
+// MovedPrefix followed by an image is the key in Digests of the digest that the image's tag now resolves to on the node, once that digest
+// has changed.
 const MovedPrefix = "now:"
 
 // RunningDigest returns the digest with which a node was last seen to run a tag, or "".
@@ -232,15 +234,15 @@ func (o *ReleaseObservation) RunningDigest(image string) string {
 	return cmp.Or((*o.Digests)[MovedPrefix+image], (*o.Digests)[image])
 }
 
-// Deployed is what serves.
+// Deployed describes a successful deployment.
 type Deployed struct {
 	// Version of the runtime, or of the component's chart.
 	Version string `json:"version"`
-	// Power it is in.
+	// Power state of the deployment.
 	Power steading.Power `json:"power"`
-	// Caps it was deployed with.
+	// Caps are the resource limits of the deployment.
 	Caps steading.Resources `json:"caps"`
-	// Class it was deployed in.
+	// Class of the deployment.
 	// +optional
 	Class string `json:"class,omitempty"`
 	// ExtendedResources that the environment had by its class.
@@ -248,13 +250,13 @@ type Deployed struct {
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
 	// Revision of the Helm release that was deployed.
 	Revision int64 `json:"revision"`
-	// Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
-	// again: they are then counted from 1 again.
+	// Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
+	// revision numbers then restart at 1.
 	// +optional
 	Made *metav1.Time `json:"made,omitempty"`
 }
 
-// StepTo describes the way from what is deployed, which is nil at first, to a version and a power state.
+// StepTo describes the transition from the current deployment, which is nil before the first one, to a version and a power state.
 func (d *Deployed) StepTo(version string, power steading.Power) string {
 	switch stopped := power == steading.PowerStopped; {
 	case d == nil:

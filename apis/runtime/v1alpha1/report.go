@@ -2,20 +2,20 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// ReportSettings say where the platform's daily report goes.
+// ReportSettings specify where the platform's daily report is sent.
 type ReportSettings struct {
 	// URL that the report is posted to. A redirect is not followed.
 	// +kubebuilder:validation:MaxLength=500
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https://[^/@?#]+([/?].*)?$')",message="write https://host/path, without a user or a password"
 	URL string `json:"url"`
 
-	// CABundle has the PEM certificates that the receiver's is checked with. Default: the public authorities.
+	// CABundle contains the PEM certificates that verify the receiver's certificate. Default: the public certificate authorities.
 	// +optional
 	// +kubebuilder:validation:MaxLength=65536
 	CABundle string `json:"caBundle,omitempty"`
 }
 
-// ReportStatus is the last report, and what became of it.
+// ReportStatus is the last report and its outcome.
 type ReportStatus struct {
 	// Attempt is the last attempt to send a report.
 	Attempt ReportAttempt `json:"attempt"`
@@ -26,16 +26,16 @@ type ReportStatus struct {
 
 // A ReportAttempt is one attempt to send a report.
 type ReportAttempt struct {
-	// URL that it was for.
+	// URL to which the report was sent.
 	URL string `json:"url"`
-	// At is when it began.
+	// At is when the attempt began.
 	At metav1.Time `json:"at"`
 	// Outcome is sending, accepted, failed (refused or not delivered) or not-sent (there was no report to send).
 	Outcome ReportOutcome `json:"outcome"`
-	// HTTPStatus of the answer, if there was one.
+	// HTTPStatus of the response, if there was one.
 	// +optional
 	HTTPStatus int `json:"httpStatus,omitempty"`
-	// Error says why it was not accepted.
+	// Error explains why the report was not accepted.
 	// +optional
 	Error string `json:"error,omitempty"`
 	// Failures counts the attempts in a row that were not accepted.
@@ -45,7 +45,7 @@ type ReportAttempt struct {
 	NextAt metav1.Time `json:"nextAt"`
 }
 
-// ReportOutcome is what became of a report.
+// ReportOutcome is the outcome of an attempt to send a report.
 type ReportOutcome string
 
 // Outcomes of an attempt.

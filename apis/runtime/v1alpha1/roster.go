@@ -2,7 +2,7 @@ package v1alpha1
 
 import metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-// A Roster says who may enter an environment: the owners, and whoever is both a member and a worker.
+// A Roster lists who has access to an environment: the owners, and all users who are both members and workers.
 type Roster struct {
 	// Owners of the tenant.
 	// +optional
@@ -10,7 +10,7 @@ type Roster struct {
 	// Members of the tenant. Empty if there are no workers.
 	// +optional
 	Members Principals `json:"members,omitempty"`
-	// Workers are the environment's person, and those with whom it is shared for work.
+	// Workers are the environment's person, and the users and groups with whom it is shared for work.
 	// +optional
 	Workers Principals `json:"workers,omitempty"`
 	// Accounts identifies the Accounts of those users, each with its epoch. If one is deleted or replaced, all connections are closed.
@@ -31,15 +31,15 @@ type Principals struct {
 	Groups []string `json:"groups,omitempty"`
 }
 
-// A Revocation ends an environment's tokens, and then its connections.
+// A Revocation revokes an environment's tokens, and then closes its connections.
 type Revocation struct {
-	// Next is what ends next: Tokens or Connections.
+	// Next is the next step: Tokens or Connections.
 	Next RevocationStep `json:"next"`
-	// Due is when.
+	// Due is when the next step is due.
 	Due metav1.Time `json:"due"`
 }
 
-// A RevocationStep names what a revocation ends.
+// A RevocationStep is one step of a revocation.
 // +kubebuilder:validation:Enum=Tokens;Connections
 type RevocationStep string
 

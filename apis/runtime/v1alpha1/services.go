@@ -6,7 +6,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A ServicesRequest is what admission needs to know of a claim's services and volumes.
+// A ServicesRequest is the part of a claim's services and volumes that admission evaluates.
 type ServicesRequest struct {
 	// Services in the claim's order.
 	// +optional
@@ -14,47 +14,47 @@ type ServicesRequest struct {
 	Services []ServiceRequest `json:"services,omitempty"`
 	// Storage is the sum of the volumes' sizes.
 	Storage resource.Quantity `json:"storage"`
-	// VolumeSizes are the parts of storage, each of which a class may raise.
+	// VolumeSizes are the individual sizes that add up to storage. A class may raise each of them.
 	// +optional
 	// +listType=atomic
 	VolumeSizes []steading.Bytes `json:"volumeSizes,omitempty"`
-	// Alone is whether the environment has no runtime.
+	// Alone is true if the environment has no runtime.
 	// +optional
 	Alone bool `json:"alone,omitempty"`
-	// Clones is whether the claim has a repository. Without a runtime, a small pod keeps the clone.
+	// Clones is true if the claim has a repository. Without a runtime, a small pod maintains the clone.
 	// +optional
 	Clones bool `json:"clones,omitempty"`
-	// RuntimeLinked is whether the runtime's pod has the container that keeps names and local ports.
+	// RuntimeLinked is true if the runtime's pod has the container that maintains host aliases and local ports.
 	// +optional
 	RuntimeLinked bool `json:"runtimeLinked,omitempty"`
-	// Problem says why the services cannot be deployed as they are written.
+	// Problem explains why the services cannot be deployed as specified.
 	// +optional
 	Problem string `json:"problem,omitempty"`
 }
 
-// A ServiceRequest is what admission needs to know of a service.
+// A ServiceRequest is the part of a service that admission evaluates.
 type ServiceRequest struct {
 	// Name of the service.
 	Name string `json:"name"`
-	// Image that it runs. It is empty for the pod of a synced volume, which runs the platform's agent.
+	// Image that the service runs. It is empty for the pod of a synced volume, which runs the platform's agent.
 	Image string `json:"image"`
-	// Share is its weight.
+	// Share is the service's weight when the size is divided.
 	Share steading.ServiceShare `json:"share"`
-	// CPU that it asks for. Absent: by its share.
+	// CPU that the service requests. If it is absent, the share determines the amount.
 	// +optional
 	CPU *resource.Quantity `json:"cpu,omitempty"`
-	// Memory that it asks for. Absent: by its share.
+	// Memory that the service requests. If it is absent, the share determines the amount.
 	// +optional
 	Memory *resource.Quantity `json:"memory,omitempty"`
-	// ExtendedResources that it asks for.
+	// ExtendedResources that the service requests.
 	// +optional
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
-	// Linked is whether its pod has the container that keeps names and local ports.
+	// Linked is true if the service's pod has the container that maintains host aliases and local ports.
 	// +optional
 	Linked bool `json:"linked,omitempty"`
 }
 
-// LinkLimits are the limits of the container that keeps names and local ports.
+// LinkLimits returns the limits of the container that maintains host aliases and local ports.
 func LinkLimits() steading.Resources { return *steading.MustResources("100m", "48Mi", "0") }
 
 // A GrantedService is a service's part of the size.
@@ -65,17 +65,18 @@ type GrantedService struct {
 	CPU resource.Quantity `json:"cpu"`
 	// Memory limit of its container.
 	Memory resource.Quantity `json:"memory"`
-	// Asked identifies the share and amounts that it asked for. While they and the size stay, it keeps its part if that fits.
+	// Asked identifies the share and the amounts that the service requested. While they and the size are unchanged, the service keeps its
+	// part, provided that it fits.
 	// +optional
 	Asked string `json:"asked,omitempty"`
 }
 
 // A Stack is the services and volumes that are deployed in the runtime's release.
 type Stack struct {
-	// Services as the claim has them.
+	// Services as specified in the claim.
 	// +optional
 	Services []steading.Service `json:"services,omitempty"`
-	// Volumes as the claim has them.
+	// Volumes as specified in the claim.
 	// +optional
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=32
@@ -84,7 +85,7 @@ type Stack struct {
 	// +optional
 	// +listType=atomic
 	Shares []GrantedService `json:"shares,omitempty"`
-	// Alone is whether the environment has no runtime.
+	// Alone is true if the environment has no runtime.
 	// +optional
 	Alone bool `json:"alone,omitempty"`
 }

@@ -4,8 +4,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A SignIn is the login's word on who somebody is, in steading-system. If a Tenant names that person, the provider answers with a token
-// that may act as them. It deletes the SignIn after a minute.
+// A SignIn is the login service's assertion of a user's identity, in steading-system. If a Tenant lists that user, the provider responds
+// with a token that may impersonate the user. The provider deletes the SignIn after a minute.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -21,7 +21,7 @@ type SignIn struct {
 	Status SignInStatus `json:"status,omitempty"`
 }
 
-// SignInSpec says who has signed in, and how. It cannot be changed.
+// SignInSpec specifies who has signed in, and how. It cannot be changed.
 // +kubebuilder:validation:XValidation:rule="self == oldSelf",message="spec cannot be changed: create another SignIn"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) != has(self.invitation)",message="set either provider or invitation"
 // +kubebuilder:validation:XValidation:rule="has(self.provider) || !has(self.groups)",message="only a provider gives groups"
@@ -37,10 +37,10 @@ type SignInSpec struct {
 	// +kubebuilder:validation:items:MaxLength=253
 	// +kubebuilder:validation:items:Pattern=`^login:.+$`
 	Groups []string `json:"groups,omitempty"`
-	// Provider is the person at the identity provider. The first SignIn binds the name to it.
+	// Provider identifies the user at the identity provider. The first SignIn binds the user name to this identity.
 	// +optional
 	Provider *ProviderSubject `json:"provider,omitempty"`
-	// Invitation is the digest that the user's Account has.
+	// Invitation is the invitation digest in the user's Account.
 	// +optional
 	// +kubebuilder:validation:MaxLength=22
 	Invitation string `json:"invitation,omitempty"`
@@ -58,17 +58,17 @@ type SignInStatus struct {
 	// Token is a bearer token, encrypted with age. It may impersonate the user and the groups, and do nothing else.
 	// +optional
 	Token []byte `json:"token,omitempty"`
-	// ExpiresAt is when the token ends.
+	// ExpiresAt is when the token expires.
 	// +optional
 	ExpiresAt *metav1.Time `json:"expiresAt,omitempty"`
 	// Groups that the token may impersonate.
 	// +optional
 	// +listType=atomic
 	Groups []string `json:"groups,omitempty"`
-	// Refusal tells the person why there is no token, and what to do.
+	// Refusal explains to the user why no token was issued, and what to do.
 	// +optional
 	Refusal string `json:"refusal,omitempty"`
-	// Failure tells the operator why no token could be made.
+	// Failure explains to the operator why a token could not be created.
 	// +optional
 	Failure string `json:"failure,omitempty"`
 }

@@ -11,8 +11,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A Task is work on an environment's data: provider-backup writes it, and provider-runtime carries it out on the environment's
-// cluster. It has the name of the environment's Boundary, so an environment has one at a time.
+// A Task is an operation on an environment's data. provider-backup creates it, and provider-runtime carries it out on the environment's
+// cluster. It has the name of the environment's Boundary, so an environment has at most one Task at a time.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -33,7 +33,7 @@ type Task struct {
 type TaskSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what is asked for.
+	// ForProvider is the desired state.
 	ForProvider TaskParameters `json:"forProvider"`
 }
 
@@ -41,31 +41,31 @@ type TaskSpec struct {
 type TaskStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what was seen.
+	// AtProvider is the observed state.
 	// +optional
 	AtProvider TaskObservation `json:"atProvider,omitempty"`
 }
 
-// TaskParameters say what to hold and what to run.
+// TaskParameters specify which workloads to pause and which steps to run.
 type TaskParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
 	// Claim of the environment.
 	Claim ClaimReference `json:"claim"`
-	// Context whose cluster it is on, or "platform".
+	// Context whose cluster the environment is on, or "platform".
 	Context string `json:"context"`
 	// Holder is the UID of the export or restore that the Task works for.
 	Holder types.UID `json:"holder"`
 	// Purpose is the holder's kind and name, with a space between them: TenantExport nightly.
 	Purpose string `json:"purpose"`
-	// RenewedUntil is when the Task ends unless its holder renews it. A step that runs may finish first.
+	// RenewedUntil is when the Task expires unless its holder renews it. A running step may finish first.
 	RenewedUntil metav1.Time `json:"renewedUntil"`
-	// UnitImage has the program that steps run. Default: the one beside the runtime chart.
+	// UnitImage is the image with the binary that steps run. Default: the image that is published with the runtime chart.
 	// +optional
 	UnitImage string `json:"unitImage,omitempty"`
 	// StorePort is the TCP port of the S3 server, which steps may reach from an isolated environment.
 	StorePort int32 `json:"storePort"`
-	// StoreNetworks are the CIDRs in which they may reach that port. Default: all.
+	// StoreNetworks are the CIDRs in which steps may connect to that port. Default: all.
 	// +listType=atomic
 	// +optional
 	StoreNetworks []string `json:"storeNetworks,omitempty"`
@@ -76,22 +76,24 @@ type TaskParameters struct {
 	// DeclaredHooks are the claim's hooks, by the name of their component or container.
 	// +optional
 	DeclaredHooks map[string]steading.ComponentHooks `json:"declaredHooks,omitempty"`
-	// Hooks to run, in this order. Those before a backup run as the hold begins, and the others under it. Once one was due, the Task runs
-	// afterBackup by itself when the hold ends.
+	// Hooks to run, in this order. Hooks that precede a backup run when the hold begins, and the others run during the hold. Once any hook
+	// was due, the Task runs afterBackup automatically when the hold ends.
 	// +listType=atomic
 	// +optional
 	Hooks []HookCall `json:"hooks,omitempty"`
 	// Declared are the stores that the claim declares, by component. They replace those of its chart.
 	// +optional
 	Declared map[string][]steading.Store `json:"declared,omitempty"`
-	// Expected are the stores of a bundle to restore. Volumes among them that a StatefulSet would claim are claimed ahead.
+	// Expected are the stores of the bundle to restore. If a StatefulSet would create the claim of one of these volumes, the claim is
+	// created in advance.
 	// +listType=atomic
 	// +optional
 	Expected []StoreReference `json:"expected,omitempty"`
-	// Prepared is true once the steps that come before any pause have passed. Only the holder reads it.
+	// Prepared is true once the steps that precede any pause have succeeded. Only the holder reads it.
 	// +optional
 	Prepared bool `json:"prepared,omitempty"`
-	// RestoreSecrets asks to put back what charts generated, from a Secret of steading-system that is named after the Task.
+	// RestoreSecrets requests that the Secrets that charts generated be restored, from a Secret in steading-system that is named after the
+	// Task.
 	// +optional
 	RestoreSecrets bool `json:"restoreSecrets,omitempty"`
 	// Hold pauses the environment until the Task ends.
@@ -100,7 +102,7 @@ type TaskParameters struct {
 	// Step to run, once the hold is in force.
 	// +optional
 	Step *Step `json:"step,omitempty"`
-	// Beside are steps that run at the same time as Step. They start before the hold, and their orders make them wait for it.
+	// Beside lists steps that run concurrently with step. They start before the hold, and their orders instruct them to wait for it.
 	// +kubebuilder:validation:MaxItems=10
 	// +listType=atomic
 	// +optional
@@ -120,35 +122,35 @@ type StoreAddress struct {
 	Networks []string `json:"networks,omitempty"`
 }
 
-// A Hold keeps an environment's workloads at zero.
+// A Hold pauses an environment's workloads by keeping them at zero replicas.
 type Hold struct {
-	// Limit is how long it may last. Then the Task ends, whatever runs.
+	// Limit is the maximum duration of the hold. After that, the Task is terminated even if a step is running.
 	Limit metav1.Duration `json:"limit"`
-	// Closed is whether the environment's addresses answer 503 meanwhile, as a restore needs it.
+	// Closed is true if the environment's URLs respond with 503 during the hold, as a restore requires.
 	// +optional
 	Closed bool `json:"closed,omitempty"`
-	// Up are the workloads that have to run instead, as kind/name.
+	// Up lists the workloads that must run during the hold, as kind/name.
 	// +listType=atomic
 	// +optional
 	Up []string `json:"up,omitempty"`
-	// Freeze stops the processes of the runtime and the services where they are. Default: they are scaled to zero.
+	// Freeze suspends the processes of the runtime and the services in place. Default: they are scaled to zero.
 	// +optional
 	Freeze Freeze `json:"freeze,omitempty"`
 }
 
-// Freeze says which processes of the runtime or a service have to be frozen. If that is not possible, it is scaled to zero.
+// Freeze specifies which processes of the runtime or a service must be frozen. If they cannot be frozen, the workload is scaled to zero.
 // +kubebuilder:validation:Enum=All;Possible
 type Freeze string
 
 // Kinds of freezes.
 const (
-	// FreezeAll needs every process that may write.
+	// FreezeAll requires that every process that may write is frozen.
 	FreezeAll Freeze = "All"
 	// FreezePossible lets processes run that cannot be frozen, such as a container's first.
 	FreezePossible Freeze = "Possible"
 )
 
-// Stillness says how a hold keeps the runtime and the services from writing. It is Frozen if at least one of them is.
+// Stillness describes how a hold prevents the runtime and the services from writing. It is Frozen if at least one of them is frozen.
 // +kubebuilder:validation:Enum=Frozen;Stopped
 type Stillness string
 
@@ -172,23 +174,24 @@ type FreezeObservation struct {
 	// Milliseconds for which they were frozen.
 	// +optional
 	Milliseconds int64 `json:"milliseconds,omitempty"`
-	// Running names a process that goes on, as the freeze Possible allows.
+	// Running names a process that continues to run, as the freeze mode Possible allows.
 	// +optional
 	Running string `json:"running,omitempty"`
-	// Refused says why the pod's workload is scaled to zero instead.
+	// Refused explains why the pod's workload is scaled to zero instead of frozen.
 	// +optional
 	Refused string `json:"refused,omitempty"`
 }
 
-// A Step is one run of the mover in a pod.
+// A Step is one run of the mover, the process that copies data, in a pod.
 type Step struct {
-	// ID tells steps apart. The mover's order is in a Secret of steading-system that is named after it.
+	// ID identifies the step. The mover's instructions, called the order, are in a Secret in steading-system that is named after the ID.
 	// +kubebuilder:validation:Pattern=`^[0-9a-f]{12}$`
 	ID string `json:"id"`
-	// Revision counts the orders that have replaced the first, with newly signed URLs. The running pod gets the last.
+	// Revision is the number of times that the order was replaced with one that has newly signed URLs. The running pod receives the latest
+	// order.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
-	// Limit is how long a step may take that begins before the hold. Absent: as long as the hold.
+	// Limit is the maximum duration of a step that begins before the hold. Absent: the limit of the hold.
 	// +optional
 	Limit *metav1.Duration `json:"limit,omitempty"`
 	// Store that the pod gets access to. Absent: none.
@@ -198,32 +201,32 @@ type Step struct {
 
 // A StoreReference names a store within an environment.
 type StoreReference struct {
-	// Component that has it, or devops for the runtime.
+	// Component that contains the store, or devops for the runtime.
 	Component string `json:"component"`
 	// Name within the component.
 	Name string `json:"name"`
-	// Kind is its recipe, or command.
+	// Kind is the name of the store's recipe, or command.
 	Kind string `json:"kind"`
 }
 
-// Describe names the store for people.
+// Describe returns a human-readable name of the store.
 func (r StoreReference) Describe() string { return r.Kind + " " + r.Component + "/" + r.Name }
 
-// TaskObservation is what was seen of a Task. Its condition Ready says what it waits for.
+// TaskObservation is the observed state of a Task. The Task's condition Ready reports what it is waiting for.
 type TaskObservation struct {
 	// Inventory of the environment, taken once.
 	// +optional
 	Inventory *Inventory `json:"inventory,omitempty"`
-	// PausedAt is when the hold began. It is absent again once the workloads are back.
+	// PausedAt is when the hold began. It is cleared once the workloads have resumed.
 	// +optional
 	PausedAt *metav1.Time `json:"pausedAt,omitempty"`
-	// Still says that the hold is in force, and what has become of the runtime and the services.
+	// Still is set while the hold is in effect, and reports whether the runtime and the services are frozen or stopped.
 	// +optional
 	Still Stillness `json:"still,omitempty"`
-	// Freeze of the runtime, if the hold has asked for one.
+	// Freeze of the runtime, if the hold requested one.
 	// +optional
 	Freeze *FreezeObservation `json:"freeze,omitempty"`
-	// ServiceFreezes are those of the services that could write.
+	// ServiceFreezes are the freezes of the services that could write data.
 	// +listType=atomic
 	// +optional
 	ServiceFreezes *[]FreezeObservation `json:"serviceFreezes,omitempty"` // A pointer keeps the type comparable.
@@ -234,19 +237,19 @@ type TaskObservation struct {
 	// Step that runs, or ran last.
 	// +optional
 	Step *StepObservation `json:"step,omitempty"`
-	// Beside are the steps that run beside it, or have ended.
+	// Beside lists the concurrent steps that are running or have finished.
 	// +optional
 	Beside *BesideObservation `json:"beside,omitempty"`
 	// RestoredFrom is the bundle that the home's volume claim records.
 	// +optional
 	RestoredFrom string `json:"restoredFrom,omitempty"`
-	// Unserved says that a step cannot start, because the server that it needs does not run.
+	// Unserved is set if a step cannot start because the server that it needs is not running.
 	// +optional
 	Unserved *Unserved `json:"unserved,omitempty"`
-	// SecretsRestored is true once what charts generated is back.
+	// SecretsRestored is true once the Secrets that charts generated are restored.
 	// +optional
 	SecretsRestored bool `json:"secretsRestored,omitempty"`
-	// Ended says why the Task gave up. It then runs nothing more.
+	// Ended explains why the Task was aborted. It then runs nothing more.
 	// +optional
 	Ended *TaskEnd `json:"ended,omitempty"`
 }
@@ -255,7 +258,7 @@ type TaskObservation struct {
 type Unserved struct {
 	// Step by its ID.
 	Step string `json:"step"`
-	// Message says what is wrong with the server.
+	// Message describes the problem with the server.
 	Message string `json:"message"`
 	// Damaged is true if the server was started and does not get ready, so its data may be the cause.
 	// +optional
@@ -266,31 +269,31 @@ type Unserved struct {
 const (
 	// ReasonWorking is for a Task that waits for workloads or for its step.
 	ReasonWorking xpv2.ConditionReason = "Working"
-	// ReasonInterrupted ends a Task that may work if it is begun again.
+	// ReasonInterrupted aborts a Task that may succeed if it is retried.
 	ReasonInterrupted xpv2.ConditionReason = "Interrupted"
-	// ReasonPauseTooLong ends a Task whose hold has reached its limit.
+	// ReasonPauseTooLong aborts a Task whose hold has reached its limit.
 	ReasonPauseTooLong xpv2.ConditionReason = "PauseTooLong"
-	// ReasonCannotRun ends a Task that the environment does not let work.
+	// ReasonCannotRun aborts a Task that cannot run in the environment.
 	ReasonCannotRun xpv2.ConditionReason = "CannotRun"
 )
 
-// TaskEnd says why a Task gave up.
+// TaskEnd explains why a Task was aborted.
 type TaskEnd struct {
-	// At is when.
+	// At is when the Task was aborted.
 	At metav1.Time `json:"at"`
-	// Reason in a word.
+	// Reason is a machine-readable, one-word cause.
 	Reason xpv2.ConditionReason `json:"reason"`
-	// Message in a sentence.
+	// Message is a human-readable explanation.
 	Message string `json:"message"`
 }
 
-// An Inventory is the data that an environment has.
+// An Inventory lists the data in an environment.
 type Inventory struct {
 	// Stores that can be copied.
 	// +listType=atomic
 	// +optional
 	Stores []FoundStore `json:"stores,omitempty"`
-	// NotIncluded is the rest.
+	// NotIncluded lists the data that cannot be copied.
 	// +listType=atomic
 	// +optional
 	NotIncluded []Omission `json:"notIncluded,omitempty"`
@@ -321,7 +324,7 @@ type FoundStore struct {
 	// ChartVersion that is deployed.
 	// +optional
 	ChartVersion string `json:"chartVersion,omitempty"`
-	// Workload whose container the commands run like, as kind/name. Absent for a volume.
+	// Workload is the workload, as kind/name, whose container settings the commands run with. Absent for a volume.
 	// +optional
 	Workload string `json:"workload,omitempty"`
 	// Image of that container.
@@ -334,20 +337,20 @@ type FoundStore struct {
 	// +listType=atomic
 	// +optional
 	Replicas []string `json:"replicas,omitempty"`
-	// Broken says why the store's server does not run, although it should.
+	// Broken explains why the store's server is not running although it should be.
 	// +optional
 	Broken string `json:"broken,omitempty"`
 	// VolumeClaim of a volume.
 	// +optional
 	VolumeClaim string `json:"volumeClaim,omitempty"`
-	// Users are the workloads that have the volume, as kind/name.
+	// Users are the workloads that mount the volume, as kind/name.
 	// +listType=atomic
 	// +optional
 	Users []string `json:"users,omitempty"`
 	// Shared is true for a volume that a second pod can read while its workload runs.
 	// +optional
 	Shared bool `json:"shared,omitempty"`
-	// Covered is true for a volume whose data a declared store has. Only a cold copy takes it.
+	// Covered is true for a volume whose data is backed up through a declared store. Only a cold copy includes the volume.
 	// +optional
 	Covered bool `json:"covered,omitempty"`
 	// CoveredBy is the workload of that store, as kind/name.
@@ -360,33 +363,33 @@ type FoundStore struct {
 
 // An Omission is something that an export or a restore leaves out.
 type Omission struct {
-	// Name of what is left out.
+	// Name of the omitted item.
 	Name string `json:"name"`
-	// Reason in a word.
+	// Reason is a machine-readable, one-word cause.
 	Reason string `json:"reason"`
-	// Message in a sentence.
+	// Message is a human-readable explanation.
 	Message string `json:"message"`
 }
 
-// StepObservation is how far a step is.
+// StepObservation is the progress of a step.
 type StepObservation struct {
 	// ID of the step.
 	ID string `json:"id"`
-	// Revision of the order that its pod has got.
+	// Revision of the order that the step's pod has received.
 	// +optional
 	Revision int32 `json:"revision,omitempty"`
-	// Exited is true once the mover has ended.
+	// Exited is true once the mover has exited.
 	// +optional
 	Exited bool `json:"exited,omitempty"`
 	// Silent is true while the mover runs and its output cannot be read.
 	// +optional
 	Silent bool `json:"silent,omitempty"`
-	// Report is the mover's last line.
+	// Report is the last line of the mover's output.
 	// +optional
 	Report string `json:"report,omitempty"`
 }
 
-// BesideObservation is how far the steps beside the Task's step are.
+// BesideObservation is the progress of the steps that run concurrently with the Task's main step.
 type BesideObservation struct {
 	// Steps that may have a pod.
 	// +listType=atomic
@@ -416,7 +419,7 @@ func (o *TaskObservation) Frozen() bool {
 	return slices.ContainsFunc(o.Freezes(), func(f *FreezeObservation) bool { return f.Pod != "" })
 }
 
-// Steps returns all steps that are asked for.
+// Steps returns all requested steps.
 func (p *TaskParameters) Steps() (all []*Step) {
 	if p.Step != nil {
 		all = append(all, p.Step)
@@ -438,7 +441,7 @@ func (o *TaskObservation) Steps() (all []*StepObservation) {
 	return all
 }
 
-// StepOf returns what was seen of a step, or nil.
+// StepOf returns the observed state of a step, or nil.
 func (o *TaskObservation) StepOf(id string) *StepObservation {
 	for _, s := range o.Steps() {
 		if s.ID == id {

@@ -10,8 +10,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// An Updater watches the registries for an environment that has an update policy, and says which builds it should run. It takes one
-// update at a time through its steps. The function deploys what the status asks for, and reports the outcome in the spec.
+// An Updater watches the registries for an environment that has an update policy, and determines which builds the environment should run.
+// It processes one update at a time. The function deploys the builds in the status, and reports the outcome in the spec.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:subresource:status
@@ -32,11 +32,11 @@ type Updater struct {
 type UpdaterSpec struct {
 	xpv2.ManagedResourceSpec `json:",inline"`
 
-	// ForProvider is what to keep up to date.
+	// ForProvider specifies the targets to keep up to date.
 	ForProvider UpdaterParameters `json:"forProvider"`
 }
 
-// UpdaterParameters are a claim's update policies, and how its environment does.
+// UpdaterParameters are a claim's update policies, and the health of its environment.
 type UpdaterParameters struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
@@ -52,14 +52,14 @@ type UpdaterParameters struct {
 	// Request is the claim's annotation steading.dev/update.
 	// +optional
 	Request string `json:"request,omitempty"`
-	// OnMachine is true if the environment runs on a machine, which backups do not reach.
+	// OnMachine is true if the environment runs on a machine, where backups are not available.
 	// +optional
 	OnMachine bool `json:"onMachine,omitempty"`
-	// ReadyWithinSeconds is the longest of the containers' ready checks, which also judge the updates of other parts. Absent: there is
-	// no check.
+	// ReadyWithinSeconds is the longest timeout among the containers' ready checks, which also validate the updates of other parts. Absent
+	// if there is no check.
 	// +optional
 	ReadyWithinSeconds int32 `json:"readyWithinSeconds,omitempty"`
-	// Report on the step of the attempt in the status. Absent while there is nothing to tell.
+	// Report is the outcome of the current step of the attempt in the status. Absent while there is no outcome yet.
 	// +optional
 	Report *UpdateReport `json:"report,omitempty"`
 }
@@ -72,7 +72,7 @@ type UpdateTarget struct {
 	// Service by name. Absent for the runtime and for a component.
 	// +optional
 	Service string `json:"service,omitempty"`
-	// Claimed is the image or version in the claim. With another, the updates begin anew.
+	// Claimed is the image or version in the claim. If it changes, updates start over from the new value.
 	Claimed string `json:"claimed"`
 	// From is the build that the claim names.
 	From steading.Build `json:"from"`
@@ -81,19 +81,19 @@ type UpdateTarget struct {
 	Ran string `json:"ran,omitempty"`
 	// Source is Image for runtime.image and for a service, DefaultImage or Chart.
 	Source UpdateSource `json:"source"`
-	// Repository to ask, with its host. Absent until the operator's rules have allowed it.
+	// Repository to query, including its host. Absent until the operator's rules have allowed it.
 	// +optional
 	Repository string `json:"repository,omitempty"`
 	// Settings is a digest of the target's part of the claim. After a change, a build that has failed is tried again.
 	Settings string `json:"settings"`
-	// Policy as the claim has it.
+	// Policy as specified in the claim.
 	Policy steading.UpdatePolicy `json:"policy"`
 }
 
 // Name is the target's [steading.PartUpdate.Name].
 func (t UpdateTarget) Name() string { return cmp.Or(t.Component, t.Service) }
 
-// UpdateSource says what a target's repository holds.
+// UpdateSource is the kind of artifact in a target's repository.
 // +kubebuilder:validation:Enum=Image;DefaultImage;Chart
 type UpdateSource string
 
@@ -104,30 +104,30 @@ const (
 	SourceChart        UpdateSource = "Chart"
 )
 
-// An UpdateReport says how the environment does with what a step has asked for.
+// An UpdateReport describes the environment's health after a step of an update.
 type UpdateReport struct {
-	// Step is the attempt's number and step, so that a late report is not taken for the next step.
+	// Step is the attempt's number and step, so that a late report is not mistaken for a report on the next step.
 	Step string `json:"step"`
-	// Outcome in a word.
+	// Outcome of the step.
 	Outcome UpdateOutcome `json:"outcome"`
-	// Message says what is wrong.
+	// Message describes the problem.
 	// +optional
 	Message string `json:"message,omitempty"`
 }
 
-// UpdateOutcome is how a target and the runtime do.
+// UpdateOutcome is the health of a target and of the runtime.
 // +kubebuilder:validation:Enum=Serves;Stopped;Failing;Failed;Refused
 type UpdateOutcome string
 
 // Outcomes of a step.
 const (
-	// OutcomeServes means that both are ready.
+	// OutcomeServes means that the target and the runtime are ready.
 	OutcomeServes UpdateOutcome = "Serves"
 	// OutcomeStopped means that the environment does not run.
 	OutcomeStopped UpdateOutcome = "Stopped"
-	// OutcomeFailing means that one of them does not work, and may recover.
+	// OutcomeFailing means that the target or the runtime does not work, but may recover.
 	OutcomeFailing UpdateOutcome = "Failing"
-	// OutcomeFailed means that the target's build was deployed and given up.
+	// OutcomeFailed means that the target's build was deployed and then abandoned.
 	OutcomeFailed UpdateOutcome = "Failed"
 	// OutcomeRefused means that the target's build was never deployed, so it has touched no data.
 	OutcomeRefused UpdateOutcome = "Refused"
@@ -137,17 +137,17 @@ const (
 type UpdaterStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
 
-	// AtProvider is what should run, and what is newer.
+	// AtProvider lists the builds that should run, and the available updates.
 	// +optional
 	AtProvider UpdaterObservation `json:"atProvider,omitempty"`
 }
 
-// UpdaterObservation is all that is remembered of an environment's updates.
+// UpdaterObservation is the complete persisted state of an environment's updates.
 type UpdaterObservation struct {
-	// Request is the last one for which the registries were asked.
+	// Request is the last request for which the registries were queried.
 	// +optional
 	Request string `json:"request,omitempty"`
-	// Parts has an entry for each target whose repository was asked.
+	// Parts has an entry for each target whose repository was queried.
 	// +optional
 	// +listType=atomic
 	Parts []UpdatedPart `json:"parts,omitempty"`
@@ -159,7 +159,7 @@ type UpdaterObservation struct {
 	Attempt *UpdateAttempt `json:"attempt,omitempty"`
 }
 
-// Part returns what is remembered of the target with a name. It is nil if the claim has named something else since.
+// Part returns the recorded state of the named target. It returns nil if the claim's image or version has changed since.
 func (o *UpdaterObservation) Part(name, claimed string) *UpdatedPart {
 	for i := range o.Parts {
 		if p := &o.Parts[i]; p.Name() == name && p.Claimed == claimed {
@@ -177,11 +177,11 @@ func (o *UpdaterObservation) Wanted(p *UpdatedPart) steading.Build {
 	return p.Build
 }
 
-// An UpdatedPart is what is remembered of a target.
+// An UpdatedPart is the recorded state of a target.
 type UpdatedPart struct {
 	steading.PartUpdate `json:",inline"`
 
-	// Requested is true until the update that a request has asked for is over.
+	// Requested is true until a manually requested update has finished.
 	// +optional
 	Requested bool `json:"requested,omitempty"`
 	// Failure of the last attempt.
@@ -189,20 +189,20 @@ type UpdatedPart struct {
 	Failure *UpdateFailure `json:"failure,omitempty"`
 }
 
-// An UpdateFailure keeps a build from being tried again.
+// An UpdateFailure records a failed build, so that it is not retried.
 type UpdateFailure struct {
 	// Build that has failed.
 	Build steading.Build `json:"build"`
 	// Settings of the target at that time.
 	Settings string `json:"settings"`
-	// Message says why, and what became of the data.
+	// Message explains the failure, and what happened to the data.
 	Message string `json:"message"`
-	// RetryAt is set if the build was not to blame.
+	// RetryAt is the time of the next attempt. It is set if the build did not cause the failure.
 	// +optional
 	RetryAt *metav1.Time `json:"retryAt,omitempty"`
 }
 
-// An UpdateAttempt takes one target to a newer build, or back.
+// An UpdateAttempt updates one target to a newer build, or rolls it back.
 type UpdateAttempt struct {
 	// Component by name. Absent for the runtime and for a service.
 	// +optional
@@ -212,32 +212,32 @@ type UpdateAttempt struct {
 	Service string `json:"service,omitempty"`
 	// To is the newer build.
 	To steading.Build `json:"to"`
-	// Step that it has reached.
+	// Step that the attempt has reached.
 	Step UpdateStep `json:"step"`
-	// Export is the TenantExport with the data from before. Absent: there is none.
+	// Export is the TenantExport with the data from before the update. Absent if there is none.
 	// +optional
 	Export string `json:"export,omitempty"`
 	// StartBy is the end of the window, after which the export must not begin.
 	// +optional
 	StartBy *metav1.Time `json:"startBy,omitempty"`
-	// Restore is the TenantRestore that brings that data back.
+	// Restore is the TenantRestore that restores that data.
 	// +optional
 	Restore string `json:"restore,omitempty"`
 	// ServesSince is when the newer build last became ready.
 	// +optional
 	ServesSince *metav1.Time `json:"servesSince,omitempty"`
-	// FailingSince is when it first did not work.
+	// FailingSince is when the newer build first failed.
 	// +optional
 	FailingSince *metav1.Time `json:"failingSince,omitempty"`
-	// Why it goes back.
+	// Why is the reason for the rollback.
 	// +optional
 	Why string `json:"why,omitempty"`
 }
 
-// Name is that of the attempt's target.
+// Name returns the name of the attempt's target.
 func (a *UpdateAttempt) Name() string { return cmp.Or(a.Component, a.Service) }
 
-// GoesBack reports whether there is an attempt, and the environment has to stay stopped until it has its data back.
+// GoesBack reports whether an attempt is being rolled back, so that the environment must stay stopped until its data is restored.
 func (a *UpdateAttempt) GoesBack() bool {
 	return a != nil && (a.Step == StepStopping || a.Step == StepRestoring)
 }
@@ -250,7 +250,7 @@ func (o *UpdaterObservation) StepID() string {
 	return fmt.Sprintf("%d/%s", o.Attempts, o.Attempt.Step)
 }
 
-// UpdateStep is how far an attempt is.
+// UpdateStep is the stage of an update attempt.
 // +kubebuilder:validation:Enum=Waiting;Exporting;Trying;Stopping;Restoring
 type UpdateStep string
 

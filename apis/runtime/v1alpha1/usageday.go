@@ -5,8 +5,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A UsageDay holds what a tenant's environments and runners reserved and used on one day of UTC. provider-runtime derives it from usage events and
-// samples, and keeps a copy in the tenant's namespace. A day without either has no object: what was last held goes on.
+// A UsageDay records the resources that a tenant's environments and runners reserved and used on one UTC day. provider-runtime derives it
+// from usage events and samples, and maintains a copy in the tenant's namespace. A day without events or samples has no object, and the
+// previous reservations continue.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced
@@ -24,7 +25,7 @@ type UsageDay struct {
 type UsageDaySpec struct {
 	// Tenant by name.
 	Tenant string `json:"tenant"`
-	// TenantUID is the UID of the Tenant. Empty: a tenant that was gone before events carried one.
+	// TenantUID is the UID of the Tenant. It is empty for a tenant that was deleted before events included the UID.
 	// +optional
 	TenantUID types.UID `json:"tenantUID,omitempty"`
 	// TenantCreated is when the Tenant was created, if that is known.
@@ -56,15 +57,15 @@ type PoolDay struct {
 	// +kubebuilder:validation:MaxItems=96
 	// +listType=atomic
 	Seconds []int64 `json:"seconds"`
-	// Counted names the runners in these seconds whose UsageSample still exists, so that none counts twice.
+	// Counted names the runners that are included in seconds and whose UsageSample still exists, so that none is counted twice.
 	// +optional
 	// +listType=atomic
 	Counted []string `json:"counted,omitempty"`
 }
 
-// A Reservation is what an environment holds for a time.
+// A Reservation is the set of resources that an environment reserves during a period.
 type Reservation struct {
-	// Stopped is whether the environment is stopped meanwhile.
+	// Stopped is true if the environment is stopped meanwhile.
 	// +optional
 	Stopped bool `json:"stopped,omitempty"`
 	// MilliCPU is the CPU, in thousandths of a core.
@@ -87,13 +88,13 @@ type EnvironmentDay struct {
 	Name string `json:"name"`
 	// UID of its composite.
 	UID types.UID `json:"uid"`
-	// Context it ran on.
+	// Context on which the environment ran.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// Person whose environment it was at its last event. Absent: nobody's.
+	// Person is the user to whom the environment belonged at its last event. Absent: none.
 	// +optional
 	Person string `json:"person,omitempty"`
-	// Held is the number of the reservation that it had when the day began. Absent: it did not exist.
+	// Held is the number of the environment's reservation at the start of the day. Absent if the environment did not exist then.
 	// +optional
 	Held int `json:"held,omitempty"`
 	// Changes during the day, in order.
@@ -109,7 +110,7 @@ type EnvironmentDay struct {
 type ReservationChange struct {
 	// Second of the day.
 	Second int64 `json:"second"`
-	// Holds is the number of the reservation. Absent: the environment is gone.
+	// Holds is the number of the new reservation. Absent if the environment no longer exists.
 	// +optional
 	Holds int `json:"holds,omitempty"`
 }
@@ -124,7 +125,7 @@ type SampledUse struct {
 	Peak Use `json:"peak"`
 }
 
-// Use is CPU and memory that is really used.
+// Use is the actual CPU and memory usage.
 type Use struct {
 	// MilliCPU is the CPU, in thousandths of a core.
 	// +kubebuilder:validation:Minimum=0

@@ -7,9 +7,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A UsageEvent records one transition of an environment, exactly once. It is immutable, has no owner and outlives the
-// environment. Its name derives from the environment's UID and the transition, so that recording twice is recording
-// once.
+// A UsageEvent records one transition of an environment, exactly once. It is immutable, has no owner and outlives the environment. Its name
+// is derived from the environment's UID and the transition, so that recording it is idempotent.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced,categories={steading,runtime}
@@ -31,32 +30,32 @@ type UsageEvent struct {
 type UsageEventSpec struct {
 	// Identity of the environment.
 	Identity Identity `json:"identity"`
-	// TenantUID is the UID of the Tenant. An event without it belongs to the Tenant of its name that existed at its time.
+	// TenantUID is the UID of the Tenant. An event without it belongs to the Tenant of the same name that existed at the time of the event.
 	// +optional
 	TenantUID types.UID `json:"tenantUID,omitempty"`
-	// WhileStopped is the tenant's policy at that time. With GiveBack, a stopped environment holds only its storage.
+	// WhileStopped is the tenant's policy at that time. With GiveBack, a stopped environment reserves only its storage.
 	// +optional
 	WhileStopped steading.StoppedPolicy `json:"whileStopped,omitempty"`
 	// Transition that happened.
 	Transition Transition `json:"transition"`
-	// Time it was seen to have happened.
+	// Time at which the transition was observed.
 	Time metav1.Time `json:"time"`
 	// Version deployed, for Provisioned and Started.
 	// +optional
 	Version string `json:"version,omitempty"`
-	// Context it ran on.
+	// Context on which the environment ran.
 	// +optional
 	Context string `json:"context,omitempty"`
-	// Person whose environment it was. Absent: nobody's.
+	// Person is the user to whom the environment belonged. Absent: none.
 	// +optional
 	Person string `json:"person,omitempty"`
-	// Caps it had.
+	// Caps are the resource limits that the environment had.
 	// +optional
 	Caps *steading.Resources `json:"caps,omitempty"`
-	// Class it had.
+	// Class that the environment had.
 	// +optional
 	Class string `json:"class,omitempty"`
-	// ExtendedResources it had by its class.
+	// ExtendedResources that the environment had through its class.
 	// +optional
 	ExtendedResources *map[string]int64 `json:"extendedResources,omitempty"` // A pointer keeps the type comparable.
 }

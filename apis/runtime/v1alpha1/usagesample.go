@@ -5,8 +5,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A UsageSample holds what the environments of the tenant in its label used at one moment, or how long one of its runners ran.
-// The provider that reaches them creates it. provider-runtime adds it to the UsageDay, and deletes it.
+// A UsageSample records the resource usage of a tenant's environments at one moment, or how long one of the tenant's runners ran. A label
+// names the tenant. The provider that runs the environments or the runner creates the sample. provider-runtime adds it to the UsageDay, and
+// then deletes it.
 //
 // +kubebuilder:object:root=true
 // +kubebuilder:resource:scope=Namespaced
@@ -14,18 +15,18 @@ type UsageSample struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
 
-	// Spec has the figures.
+	// Spec contains the measurements.
 	Spec UsageSampleSpec `json:"spec"`
 }
 
-// UsageSampleSpec has the figures of a sample.
+// UsageSampleSpec contains the measurements of a sample.
 type UsageSampleSpec struct {
 	// Time of the sample: the start of a quarter of an hour, or of the runner.
 	Time metav1.Time `json:"time"`
-	// Environments that had figures.
+	// Environments for which measurements were available.
 	// +listType=atomic
 	Environments []EnvironmentUse `json:"environments"`
-	// Runner that has ended. Absent in a sample of environments.
+	// Runner is the usage of a finished runner. Absent in a sample of environments.
 	// +optional
 	Runner *RunnerUse `json:"runner,omitempty"`
 }
@@ -44,7 +45,7 @@ type RunnerUse struct {
 	Seconds int64 `json:"seconds"`
 }
 
-// EnvironmentUse is what one environment uses.
+// EnvironmentUse is the resource usage of one environment.
 type EnvironmentUse struct {
 	// UID of its composite.
 	UID types.UID `json:"uid"`

@@ -6,13 +6,14 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-// A VolumeRecord has the volume claims that hold a Release's data. It lives on the control plane, so it outlives their namespace.
+// A VolumeRecord lists the volume claims that contain a Release's data. It is stored on the control plane, so it outlives their namespace.
 type VolumeRecord struct {
 	// Claims, sorted by name.
 	// +listType=atomic
 	// +kubebuilder:validation:MaxItems=64
 	Claims []RecordedVolume `json:"claims"`
-	// Loss identifies the volumes that are not intact. It is the value of acceptLoss that gives their data up. Absent: all are intact.
+	// Loss identifies the volumes that are not intact. Set acceptLoss to this value to accept the loss of their data. Absent if all are
+	// intact.
 	// +optional
 	Loss string `json:"loss,omitempty"`
 }
@@ -21,27 +22,27 @@ type VolumeRecord struct {
 type RecordedVolume struct {
 	// Name of the volume claim.
 	Name string `json:"name"`
-	// UID of the volume claim that has the data. It stays when another takes its name.
+	// UID of the volume claim that contains the data. It does not change if another volume claim takes the same name.
 	UID types.UID `json:"uid"`
-	// Fate of that volume claim. Absent: it is intact.
+	// Fate describes what happened to that volume claim. Absent if it is intact.
 	// +optional
 	Fate VolumeFate `json:"fate,omitempty"`
-	// NotGrown says why the volume is smaller than its claim requests. Absent: it is not.
+	// NotGrown explains why the volume is smaller than its claim requests. Absent if it has the requested size.
 	// +optional
 	NotGrown *Verdict `json:"notGrown,omitempty"`
 }
 
-// A VolumeFate is what has become of a volume claim that Steading did not mean to delete.
+// A VolumeFate describes what happened to a volume claim that was deleted without Steading's intent.
 // +kubebuilder:validation:Enum=Deleting;Gone;Replaced
 type VolumeFate string
 
 // Fates of a volume.
 const (
-	// VolumeDeleting still has its data, until the last pod that mounts it ends. No new pod can mount it.
+	// VolumeDeleting means that the volume keeps its data until the last pod that mounts it terminates. No new pod can mount it.
 	VolumeDeleting VolumeFate = "Deleting"
-	// VolumeGone has no volume claim.
+	// VolumeGone means that the volume claim no longer exists.
 	VolumeGone VolumeFate = "Gone"
-	// VolumeReplaced has another volume claim of the same name, which no restore has filled.
+	// VolumeReplaced means that another volume claim has the same name, and that no restore has filled it.
 	VolumeReplaced VolumeFate = "Replaced"
 )
 
@@ -53,7 +54,7 @@ func (r *VolumeRecord) With(fates ...VolumeFate) []RecordedVolume {
 	return slices.DeleteFunc(slices.Clone(r.Claims), func(v RecordedVolume) bool { return !slices.Contains(fates, v.Fate) })
 }
 
-// Deleting returns the volumes whose data goes with their pods.
+// Deleting returns the volumes whose data will be lost when their pods terminate.
 func (r *VolumeRecord) Deleting() []RecordedVolume { return r.With(VolumeDeleting) }
 
 // Lost returns the volumes whose data is gone.

@@ -10,20 +10,20 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// A WorkspaceRequest is what admission needs to know of a claim's runtime and repository.
+// A WorkspaceRequest is the part of a claim's runtime and repository that admission evaluates.
 type WorkspaceRequest struct {
 	// Digest of the claim's runtime and repository, which are granted or refused as a whole.
 	Digest string `json:"digest"`
 	// Image that the claim names. Empty: the default image.
 	// +optional
 	Image string `json:"image,omitempty"`
-	// Sized is whether the runtime gets what components and docker leave of the size, instead of the chart's limits.
+	// Sized is true if the runtime gets the part of the size that components and docker do not use, instead of the chart's limits.
 	// +optional
 	Sized bool `json:"sized,omitempty"`
-	// Home is the size that the claim asks for its home.
+	// Home is the size that the claim requests for its home.
 	// +optional
 	Home *resource.Quantity `json:"home,omitempty"`
-	// Feature is the newest that the runtime chart needs for this claim. Default: workspace.
+	// Feature is the newest runtime chart feature that this claim requires. Default: workspace.
 	// +optional
 	Feature ChartFeature `json:"feature,omitempty"`
 	// Services of the claim. Absent: it has neither services nor volumes.
@@ -37,7 +37,7 @@ const AnnotationSupports = "steading.dev/supports"
 // AnnotationMinVersion of a Chart.yaml names the oldest Steading that the chart runs on, such as v0.4.0.
 const AnnotationMinVersion = "steading.dev/min-version"
 
-// A ChartFeature is a group of values that some versions of the runtime chart lack.
+// A ChartFeature is a group of values that not all versions of the runtime chart support.
 type ChartFeature string
 
 // Features of the runtime chart.
@@ -52,8 +52,8 @@ const (
 	// FeatureWorkloads is a chart that places the pods that the provider has built, whatever fields their containers have. The chart has it
 	// from 0.4.0 on.
 	FeatureWorkloads ChartFeature = "workloads"
-	// FeatureComposeLike is the pods and the agent of Steading v0.5.0, which behave more as docker compose's containers do. The pods of
-	// an earlier chart stay as they are, so that an upgrade restarts none. The chart has it from 0.5.0 on.
+	// FeatureComposeLike is the pods and the agent of Steading v0.5.0, which behave more like docker compose's containers. The pods of an
+	// earlier chart are left unchanged, so that an upgrade restarts none. The chart has it from 0.5.0 on.
 	FeatureComposeLike ChartFeature = "compose-like"
 	// FeatureLifecycleHooks is an agent that runs postStart and preStop. The chart has it from 0.6.0 on.
 	FeatureLifecycleHooks ChartFeature = "lifecycle-hooks"
@@ -96,12 +96,12 @@ type GrantedWorkspace struct {
 	Services *[]GrantedService `json:"services,omitempty"` // A pointer keeps the type comparable.
 }
 
-// A Workspace is a runtime that its claim has shaped, or whose use is measured. Its pod has Steading's agent.
+// A Workspace is a runtime that its claim customizes, or whose activity is measured. Its pod runs Steading's agent.
 type Workspace struct {
-	// Runtime as the claim has it.
+	// Runtime as specified in the claim.
 	// +optional
 	Runtime *steading.Runtime `json:"runtime,omitempty"`
-	// Repository as the claim has it.
+	// Repository as specified in the claim.
 	// +optional
 	Repository *steading.Repository `json:"repository,omitempty"`
 	// Share of the size that the runtime has: its container's limits, and its home.
@@ -110,18 +110,18 @@ type Workspace struct {
 	// +optional
 	// +listType=atomic
 	Exposed []string `json:"exposed,omitempty"`
-	// Stack has the claim's services and volumes. Absent: it has neither. They are validated on the claim.
+	// Stack contains the claim's services and volumes, which are validated on the claim. Absent if the claim has neither.
 	// +optional
 	// +kubebuilder:validation:Schemaless
 	// +kubebuilder:validation:Type=object
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Stack *Stack `json:"stack,omitempty"`
-	// Builder makes the runtime a builder, and its home the cache. Absent: it is none.
+	// Builder runs the runtime as a builder, with its home as the cache. Absent if it is not a builder.
 	// +optional
 	Builder *GrantedBuilder `json:"builder,omitempty"`
 }
 
-// Image that the claim names. Empty: there is no workspace, or it runs the default image.
+// Image returns the image that the claim names. It is empty if there is no workspace, or if the workspace runs the default image.
 func (w *Workspace) Image() string {
 	if w == nil || w.Runtime == nil {
 		return ""
@@ -129,7 +129,8 @@ func (w *Workspace) Image() string {
 	return w.Runtime.Image
 }
 
-// Containers returns the services and, unless they are alone, the runtime. Without a workspace that is the default image's runtime.
+// Containers returns the services, and the runtime if the environment has one. For a nil workspace, it returns only the runtime with the
+// default image.
 func (w *Workspace) Containers() []steading.Container {
 	if w == nil {
 		return steading.Containers(nil, nil, false)
@@ -137,48 +138,48 @@ func (w *Workspace) Containers() []steading.Container {
 	return steading.Containers(w.Runtime, w.GetStack().Services, w.GetStack().Alone)
 }
 
-// WorkspaceObservation is what was seen of a workspace.
+// WorkspaceObservation is the observed state of a workspace.
 type WorkspaceObservation struct {
-	// Home is what the home's volume claim requests.
+	// Home is the size that the home's volume claim requests.
 	// +optional
 	Home *resource.Quantity `json:"home,omitempty"`
-	// Idle is whether the runtime has not been used for stopAfterIdle.
+	// Idle is true if the runtime has not been used for stopAfterIdle.
 	// +optional
 	Idle bool `json:"idle,omitempty"`
-	// KeptAwakeBy are the signs of use that were seen within the last stopAfterIdle.
+	// KeptAwakeBy lists the kinds of activity that were observed within the last stopAfterIdle.
 	// +optional
 	// +listType=atomic
 	KeptAwakeBy *[]steading.SignOfUse `json:"keptAwakeBy,omitempty"` // A pointer keeps the struct comparable, as it was released.
-	// Unmeasured says why use cannot be measured. The runtime then counts as used.
+	// Unmeasured explains why activity cannot be measured. The runtime then counts as in use.
 	// +optional
 	Unmeasured string `json:"unmeasured,omitempty"`
-	// VariablesWait is whether changed variables wait until nobody uses the runtime.
+	// VariablesWait is true if changed variables will be applied only when the runtime is no longer in use.
 	// +optional
 	VariablesWait bool `json:"variablesWait,omitempty"`
-	// NotCheckedOut says why the repository's ref was not checked out at the last start.
+	// NotCheckedOut explains why the repository's ref was not checked out at the last start.
 	// +optional
 	NotCheckedOut string `json:"notCheckedOut,omitempty"`
-	// NotKept says which files do not outlive a stop, and what keeps them.
+	// NotKept describes which files are lost at a stop, and how to persist them.
 	// +optional
 	NotKept string `json:"notKept,omitempty"`
 	// FullStarts are the containers that cannot start quickly.
 	// +optional
 	// +listType=atomic
 	FullStarts *[]steading.FullStart `json:"fullStarts,omitempty"` // A pointer keeps the type comparable.
-	// Ports says whether the runtime listens on its ports. Absent: it has none, or that is not known.
+	// Ports reports whether the runtime listens on its ports. Absent if it has none, or if the state is unknown.
 	// +optional
 	Ports *Verdict `json:"ports,omitempty"`
-	// Services as they were seen, without their parts of the size.
+	// Services is the observed state of the services, without their shares of the size.
 	// +optional
 	// +listType=atomic
 	Services *[]steading.ServiceStatus `json:"services,omitempty"` // A pointer keeps the type comparable.
 }
 
-// A ScheduleRequest is what a claim says about time.
+// A ScheduleRequest contains a claim's time-based settings.
 type ScheduleRequest struct {
 	steading.Schedule `json:",inline"`
 
-	// ExpireAt as the claim has it.
+	// ExpireAt as specified in the claim.
 	// +optional
 	ExpireAt *metav1.Time `json:"expireAt,omitempty"`
 	// AwakeUntil is the claim's annotation steading.dev/awake-until, unchecked.
