@@ -4,14 +4,14 @@ package agent
 
 import "github.com/steading-dev/steading/agent/ready"
 
-// Program is the agent's path in the pod's containers.
-const Program = "/.steading/bin/agent"
+// Path is the agent's path in the pod's containers.
+const Path = "/.steading/bin/agent"
 
-// ProgramInItsImage is the agent's path in containers that run the agent's own image.
-const ProgramInItsImage = "/usr/local/bin/agent"
+// PathInAgentImage is the agent's path in containers that run the agent's own image.
+const PathInAgentImage = "/usr/local/bin/agent"
 
 // InspectCommand returns the command that prints an [Inspection] as JSON.
-func InspectCommand() []string { return []string{Program, "inspect"} }
+func InspectCommand() []string { return []string{Path, "inspect"} }
 
 // HangUp is the agent subcommand that closes all connections that the agent serves in a container. With a [SessionArgument], it closes only
 // the connections that have the same argument.

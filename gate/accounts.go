@@ -61,7 +61,7 @@ func (l *limits) wait(ctx context.Context, user string) error {
 func (p *platform) watchAccounts(ctx context.Context) (err error) {
 	p.accounts, err = watch(ctx, p.client.Resource(accounts), selectors{}, cache.InformerOptions{
 		Handler:   cache.ResourceEventHandlerFuncs{},
-		Transform: only([]string{"metadata", "uid"}, []string{"metadata", "deletionTimestamp"}, []string{"spec"}, []string{"status"}),
+		Transform: keepFields([]string{"metadata", "uid"}, []string{"metadata", "deletionTimestamp"}, []string{"spec"}, []string{"status"}),
 	})
 	return err
 }
@@ -135,7 +135,7 @@ func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.
 		return signin.Grant{}, err
 	}
 	who.Recipient = key.Recipient().String()
-	answer, err := p.ask(ctx, who)
+	answer, err := p.submitSignIn(ctx, who)
 	switch {
 	case err != nil:
 		return signin.Grant{}, fmt.Errorf("provider-runtime has not answered the SignIn of %s: %w", who.User, err)
@@ -156,7 +156,7 @@ func (p *platform) SignIn(ctx context.Context, who v1alpha1.SignInSpec) (signin.
 	return g, wait.PollUntilContextCancel(ctx, 10*time.Millisecond, true, func(context.Context) (bool, error) { return p.Account(who.User) != nil, nil })
 }
 
-func (p *platform) ask(ctx context.Context, who v1alpha1.SignInSpec) (v1alpha1.SignInStatus, error) {
+func (p *platform) submitSignIn(ctx context.Context, who v1alpha1.SignInSpec) (v1alpha1.SignInStatus, error) {
 	q := &v1alpha1.SignIn{
 		TypeMeta:   metav1.TypeMeta{APIVersion: v1alpha1.GroupVersion.String(), Kind: v1alpha1.SignInKind},
 		ObjectMeta: metav1.ObjectMeta{GenerateName: "sign-in-"}, Spec: who,

@@ -140,7 +140,7 @@ func subjectsOf(lists ...[]subject) (all route.Subjects) {
 
 func (p *platform) watch(ctx context.Context, r schema.GroupVersionResource, fields ...[]string) (cache.Store, error) {
 	return watch(ctx, p.client.Resource(r).Namespace(names.SystemNamespace), selectors{}, cache.InformerOptions{
-		Handler: cache.ResourceEventHandlerFuncs{}, Transform: only(fields...),
+		Handler: cache.ResourceEventHandlerFuncs{}, Transform: keepFields(fields...),
 	})
 }
 

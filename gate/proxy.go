@@ -59,7 +59,7 @@ func (p Proxy) Run(ctx context.Context) error {
 		return err
 	}
 	_, err = watch(behind, routes.client, selectors{labels: names.LabelGateRoute + "=true"}, cache.InformerOptions{
-		Handler: follower{g, log}, Transform: only([]string{"data", route.Field}),
+		Handler: routeHandler{g, log}, Transform: keepFields([]string{"data", route.Field}),
 	})
 	if err != nil {
 		return err
@@ -102,8 +102,8 @@ func originsOf(g *proxy.Gate) cache.ResourceEventHandler {
 	return cache.ResourceEventHandlerFuncs{AddFunc: set, UpdateFunc: func(_, obj any) { set(obj) }, DeleteFunc: func(any) { set(nil) }}
 }
 
-// A follower is an informer handler that passes route changes to a gate.
-type follower struct {
+// A routeHandler is an informer handler that passes route changes to a gate.
+type routeHandler struct {
 	gate *proxy.Gate
 	log  *slog.Logger
 }
@@ -117,7 +117,7 @@ func routeText(obj any) (name, text string) {
 }
 
 // OnAdd sets a route. If the route cannot be decoded, its hosts are no longer served.
-func (f follower) OnAdd(obj any, _ bool) {
+func (f routeHandler) OnAdd(obj any, _ bool) {
 	name, text := routeText(obj)
 	var r route.Route
 	if err := json.Unmarshal([]byte(text), &r); err != nil {
@@ -128,14 +128,14 @@ func (f follower) OnAdd(obj any, _ bool) {
 }
 
 // OnUpdate sets a route that has changed. It ignores changes of the gate's own annotations.
-func (f follower) OnUpdate(before, after any) {
+func (f routeHandler) OnUpdate(before, after any) {
 	_, old := routeText(before)
 	if _, text := routeText(after); text != old {
 		f.OnAdd(after, false)
 	}
 }
 
-func (f follower) OnDelete(obj any) {
+func (f routeHandler) OnDelete(obj any) {
 	if name, err := cache.DeletionHandlingObjectToName(obj); err == nil {
 		f.gate.Remove(name.Name)
 	}

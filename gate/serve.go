@@ -39,7 +39,7 @@ func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Durat
 	base, end := context.WithCancel(context.WithoutCancel(ctx))
 	defer end() // This closes WebSockets, which the server no longer tracks.
 	s := &http.Server{
-		Handler: frontOf(ctx, h), ReadHeaderTimeout: time.Minute, IdleTimeout: idleTimeout, MaxHeaderBytes: 128 << 10, Protocols: &http.Protocols{},
+		Handler: withHealthCheck(ctx, h), ReadHeaderTimeout: time.Minute, IdleTimeout: idleTimeout, MaxHeaderBytes: 128 << 10, Protocols: &http.Protocols{},
 		ErrorLog: slog.NewLogLogger(log.Handler(), slog.LevelWarn), BaseContext: func(net.Listener) context.Context { return base },
 	}
 	s.Protocols.SetHTTP1(true)
@@ -58,10 +58,10 @@ func serve(ctx context.Context, l net.Listener, h http.Handler, drain time.Durat
 	return s.Close()
 }
 
-// frontOf wraps h to answer the health checks of load balancers such as GKE's, which request / at a pod's IP address and ignore its probes.
+// withHealthCheck wraps h to answer the health checks of load balancers such as GKE's, which request / at a pod's IP address and ignore its probes.
 // Once ctx is done, it tells clients to close their connections, so that no client sends a request just as the server closes the
 // connection.
-func frontOf(ctx context.Context, h http.Handler) http.Handler {
+func withHealthCheck(ctx context.Context, h http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if ctx.Err() != nil && r.Header.Get("Upgrade") == "" {
 			w.Header().Set("Connection", "close")
@@ -105,8 +105,8 @@ func watch(ctx context.Context, from dynamic.ResourceInterface, which selectors,
 	return store, nil
 }
 
-// only returns a transform that keeps an object's name and the fields at the paths, to save memory.
-func only(paths ...[]string) cache.TransformFunc {
+// keepFields returns a transform that keeps an object's name and the fields at the paths, to save memory.
+func keepFields(paths ...[]string) cache.TransformFunc {
 	return func(in any) (any, error) {
 		whole, ok := in.(*unstructured.Unstructured)
 		if !ok {

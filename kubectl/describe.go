@@ -15,8 +15,8 @@ import (
 var (
 	// policyPreamble is what the API server puts before an admission policy's message.
 	policyPreamble = regexp.MustCompile(`ValidatingAdmissionPolicy '[^']*' with binding '[^']*' denied request: `)
-	// missingRight matches the end of the API server's message when RBAC denies a request.
-	missingRight = regexp.MustCompile(`cannot \w+ resource "[^"]*" in API group "[^"]*" in the namespace "([^"]*)"$`)
+	// rbacDenial matches the end of the API server's message when RBAC denies a request.
+	rbacDenial = regexp.MustCompile(`cannot \w+ resource "[^"]*" in API group "[^"]*" in the namespace "([^"]*)"$`)
 )
 
 // describe formats an error in the same way as kubectl.
@@ -37,7 +37,7 @@ func describe(err error) string {
 // roleAdvice returns an additional line of advice if RBAC denied a request in a tenant's namespace. Unlike the message of an admission
 // policy, the RBAC message suggests no remedy.
 func roleAdvice(message string) string {
-	match := missingRight.FindStringSubmatch(message)
+	match := rbacDenial.FindStringSubmatch(message)
 	if match == nil {
 		return ""
 	}

@@ -34,12 +34,12 @@ import (
 
 // Headings of the commands in the help.
 const (
-	groupSignIn = "Sign in:"
-	groupLook   = "Inspect:"
-	groupUse    = "Work in an environment:"
-	groupAct    = "Create and manage environments:"
-	groupData   = "Back up and restore:"
-	groupSetUp  = "Set up the platform:"
+	groupSignIn  = "Sign in:"
+	groupInspect = "Inspect:"
+	groupUse     = "Work in an environment:"
+	groupManage  = "Create and manage environments:"
+	groupData    = "Back up and restore:"
+	groupSetUp   = "Set up the platform:"
 )
 
 // Command returns the root command.
@@ -57,12 +57,12 @@ func Command(pluginVersion string) *cobra.Command {
 	}
 	c := client.New(root.PersistentFlags())
 	add(root, groupSignIn, login.Commands(c)...)
-	add(root, groupLook, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), uicmd.Command(c))
-	add(root, groupLook, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
-	add(root, groupUse, append(enter.Commands(c, up.Provide, up.Define, up.BringBack), mcp.Command(c))...)
-	add(root, groupAct, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
-	add(root, groupAct, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
-	add(root, groupAct, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
+	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), uicmd.Command(c))
+	add(root, groupInspect, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
+	add(root, groupUse, append(enter.Commands(c, up.Provide, up.Define, up.RunAndFetch), mcp.Command(c))...)
+	add(root, groupManage, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
+	add(root, groupManage, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
+	add(root, groupManage, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
 	add(root, groupData, append(backups.Commands(c), lifecycle.CloneCommand(c))...)
 	add(root, groupSetUp, install.Command(c), install.UninstallCommand(c))
 	add(root, groupSetUp, doctor.Command(c), invite.Command(c), sealing.Command(), bundles.Command(c.Config))

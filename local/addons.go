@@ -57,7 +57,7 @@ func (p *Plane) readAddons(names ...string) ([]*unstructured.Unstructured, error
 		if err != nil {
 			return nil, err
 		}
-		objects, err := parseObjects([]byte(p.filled(string(b))))
+		objects, err := parseObjects([]byte(p.expandPlaceholders(string(b))))
 		if err != nil {
 			return nil, fmt.Errorf("cannot read addon %s: %w", name, err)
 		}

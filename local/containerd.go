@@ -77,11 +77,11 @@ func (p *Plane) startContainerd(ctx context.Context) error {
 		"registries/" + p.registryHost() + "/hosts.toml": registryConfig,
 		"cni/10-steading.conflist":                       networkConfig,
 	} {
-		if err := p.settings(file, content); err != nil {
+		if err := p.writeNodeConfig(file, content); err != nil {
 			return err
 		}
 	}
-	c := p.onNode("containerd", "/usr/bin/containerd", "--config="+inside+"/containerd.toml")
+	c := p.onNode("containerd", "/usr/bin/containerd", "--config="+nodeMountPoint+"/containerd.toml")
 	socket := p.nodeFile("containerd/containerd.sock")
 	c.Ready = func(ctx context.Context) error {
 		short, done, err := shortPath(socket)

@@ -49,7 +49,7 @@ func (p *Plane) startEtcd(ctx context.Context) (string, error) {
 				// A plane does not outlive its processes, so it need not survive power loss.
 				"--unsafe-no-fsync", "--log-level=warn",
 			},
-			Env:   memoryForTime,
+			Env:   relaxedGCEnv,
 			Ready: p.healthy(url+"/health", "etcd"),
 		}
 	})
@@ -80,7 +80,7 @@ func (p *Plane) startAPIServer(ctx context.Context, etcd string) error {
 				"--audit-log-maxsize=200", "--audit-log-maxbackup=2",
 				"--profiling=false",
 			}, slices.Concat(p.forNode(), p.forAggregation(), p.apiServerArgs)...),
-			Env:   memoryForTime,
+			Env:   relaxedGCEnv,
 			Ready: p.healthy(p.server+"/readyz", "admin"),
 		}
 	})
@@ -127,7 +127,7 @@ func (p *Plane) startControllerManager(ctx context.Context) error {
 				// The defaults of 20 and 30 are meant for clusters with several control plane nodes.
 				"--kube-api-qps=200", "--kube-api-burst=400",
 			},
-			Env:   memoryForTime,
+			Env:   relaxedGCEnv,
 			Ready: p.healthy("https://"+loopback(port[0])+"/healthz", "admin"),
 		}
 	})
@@ -147,7 +147,7 @@ func (p *Plane) startScheduler(ctx context.Context) error {
 				"--tls-cert-file=" + cert, "--tls-private-key-file=" + key,
 				"--leader-elect=false", "--profiling=false", "--kube-api-qps=200", "--kube-api-burst=400",
 			},
-			Env:   memoryForTime,
+			Env:   relaxedGCEnv,
 			Ready: p.healthy("https://"+loopback(port[0])+"/healthz", "admin"),
 		}
 	})

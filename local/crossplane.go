@@ -105,7 +105,7 @@ func (p *Plane) startCrossplaneCore(ctx context.Context, args []string) error {
 				"--tls-server-secret-name=" + crossplaneServer, "--tls-server-certs-dir=" + p.file("crossplane/server"),
 				"--metrics-port=" + strconv.Itoa(port[0]), "--health-probe-port=" + strconv.Itoa(port[1]),
 			}, args...),
-			Env: append(slices.Clone(memoryForTime), "KUBECONFIG="+kubeconfig),
+			Env: append(slices.Clone(relaxedGCEnv), "KUBECONFIG="+kubeconfig),
 			Ready: func(ctx context.Context) error {
 				return get(ctx, http.DefaultClient, "http://"+loopback(port[1])+"/readyz")
 			},
@@ -121,13 +121,13 @@ func (p *Plane) startRBACManager(ctx context.Context) error {
 	return p.Supervisor.Start(ctx, Component{
 		Name: "crossplane-rbac-manager", Path: p.tools.Path(Crossplane),
 		Args: []string{"rbac", "start", "--provider-clusterrole=crossplane:allowed-provider-permissions"},
-		Env:  append(slices.Clone(memoryForTime), "KUBECONFIG="+kubeconfig),
+		Env:  append(slices.Clone(relaxedGCEnv), "KUBECONFIG="+kubeconfig),
 	})
 }
 
-// memoryForTime is an environment that trades memory for CPU, which is scarcer on a developer's machine. By default, garbage collection
+// relaxedGCEnv is an environment that trades memory for CPU, which is scarcer on a developer's machine. By default, garbage collection
 // takes a quarter of the API server's CPU time.
-var memoryForTime = []string{"GOGC=300"}
+var relaxedGCEnv = []string{"GOGC=300"}
 
 // dumpSecret writes the keys of one of Crossplane's Secrets as files.
 func (p *Plane) dumpSecret(ctx context.Context, name, dir string) error {

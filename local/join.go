@@ -10,9 +10,9 @@ import (
 	"github.com/steading-dev/steading/local/host"
 )
 
-// A Joining holds what another machine needs to become the second node of a plane with a real node. The first node acts as its router, and
+// A JoinConfig holds what another machine needs to become the second node of a plane with a real node. The first node acts as its router, and
 // serves Service IP addresses for it. The second node has no volume provisioner.
-type Joining struct {
+type JoinConfig struct {
 	// Address is the machine's IP address, in the same /30 as Gateway.
 	Address, Gateway string
 	// Files must be written to the machine's /mnt. They include containerd.toml, kubelet.yaml, kubelet.kubeconfig and cgroups.sh, which
@@ -25,7 +25,7 @@ type Joining struct {
 
 // Join moves link, a network interface that connects this machine to another, into the real node's network namespace. It returns what the
 // other machine needs to join as a node.
-func (p *Plane) Join(ctx context.Context, name, link string) (*Joining, error) {
+func (p *Plane) Join(ctx context.Context, name, link string) (*JoinConfig, error) {
 	gateway, address, pods := p.subnet.second()
 	move := host.AsRoot(ctx, "ip", "link", "set", link, "netns", strconv.Itoa(p.Supervisor.Pid("namespaces")))
 	if out, err := move.CombinedOutput(); err != nil {
@@ -46,11 +46,11 @@ func (p *Plane) Join(ctx context.Context, name, link string) (*Joining, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Joining{Address: address, Gateway: gateway, Cgroup: cgroupOf(p.dir), Kubelet: p.tools.Path(Kubelet), Files: map[string]string{
-		"containerd.toml": p.filled(containerdConfig),
-		"registries/" + p.registryHost() + "/hosts.toml": p.filled(registryConfig),
+	return &JoinConfig{Address: address, Gateway: gateway, Cgroup: cgroupOf(p.dir), Kubelet: p.tools.Path(Kubelet), Files: map[string]string{
+		"containerd.toml": p.expandPlaceholders(containerdConfig),
+		"registries/" + p.registryHost() + "/hosts.toml": p.expandPlaceholders(registryConfig),
 		"cni/10-steading.conflist":                       strings.ReplaceAll(networkConfig, "${PODS}", pods),
-		"kubelet.yaml":                                   p.filled(kubeletConfig),
+		"kubelet.yaml":                                   p.expandPlaceholders(kubeletConfig),
 		"kubelet.kubeconfig":                             string(kubeconfig),
 		"cgroups.sh":                                     cgroupsScript,
 		"pki/tls.crt":                                    string(serving.cert),

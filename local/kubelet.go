@@ -65,7 +65,7 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 	if err := serving.write(p.nodeFile("pki"), p.ca.pem); err != nil {
 		return fmt.Errorf("cannot write the kubelet's certificate: %w", err)
 	}
-	if err := p.settings("kubelet.yaml", kubeletConfig); err != nil {
+	if err := p.writeNodeConfig("kubelet.yaml", kubeletConfig); err != nil {
 		return err
 	}
 	if err := p.nodeKubeconfig("kubelet", "system:node:"+NodeName, "system:nodes"); err != nil {
@@ -76,9 +76,9 @@ func (p *Plane) startKubelet(ctx context.Context) error {
 		return err
 	}
 	c := p.onNode("kubelet", program,
-		"--config="+inside+"/kubelet.yaml", "--kubeconfig="+inside+"/kubelet.kubeconfig", "--root-dir="+inside+"/kubelet",
+		"--config="+nodeMountPoint+"/kubelet.yaml", "--kubeconfig="+nodeMountPoint+"/kubelet.kubeconfig", "--root-dir="+nodeMountPoint+"/kubelet",
 		"--hostname-override="+NodeName, "--node-ip="+p.subnet.node())
-	c.Env = memoryForTime
+	c.Env = relaxedGCEnv
 	c.Ready = p.healthy("https://"+p.subnet.node()+":10250/healthz", "admin")
 	return p.Supervisor.Start(ctx, c)
 }
@@ -106,5 +106,5 @@ func (p *Plane) onNodeProgram(tool Tool) (string, error) {
 	if err := os.WriteFile(to, b, 0o700); err != nil { //nolint:gosec // A program has to be executable.
 		return "", fmt.Errorf("cannot bring %s to the node: %w", tool, err)
 	}
-	return inside + "/bin/" + string(tool), nil
+	return nodeMountPoint + "/bin/" + string(tool), nil
 }

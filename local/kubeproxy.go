@@ -19,7 +19,7 @@ metricsBindAddress: 127.0.0.1:10249
 
 // startKubeProxy makes Services reachable from the node and from the machine.
 func (p *Plane) startKubeProxy(ctx context.Context) error {
-	if err := p.settings("kube-proxy.yaml", kubeProxyConfig); err != nil {
+	if err := p.writeNodeConfig("kube-proxy.yaml", kubeProxyConfig); err != nil {
 		return err
 	}
 	if err := p.nodeKubeconfig("kube-proxy", "system:kube-proxy"); err != nil {
@@ -29,7 +29,7 @@ func (p *Plane) startKubeProxy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	c := p.onNode("kube-proxy", program, "--config="+inside+"/kube-proxy.yaml")
+	c := p.onNode("kube-proxy", program, "--config="+nodeMountPoint+"/kube-proxy.yaml")
 	c.Ready = func(ctx context.Context) error {
 		return get(ctx, http.DefaultClient, "http://"+p.subnet.node()+":10256/healthz")
 	}

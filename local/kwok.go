@@ -77,27 +77,27 @@ func (p *Plane) startKWOK(ctx context.Context) error {
 	}
 	reminded := time.Now()
 	err = p.waitNodeReady(ctx, func(ctx context.Context) error {
-		if time.Since(reminded) < remind {
+		if time.Since(reminded) < stageReloadInterval {
 			return nil
 		}
 		reminded = time.Now()
-		return p.remindKWOK(ctx)
+		return p.reloadKWOKStages(ctx)
 	})
 	if err != nil {
 		return err
 	}
-	return p.remindKWOK(ctx)
+	return p.reloadKWOKStages(ctx)
 }
 
-// remind is the interval between calls of remindKWOK while the node is not ready.
-const remind = 5 * time.Second
+// stageReloadInterval is the interval between calls of reloadKWOKStages while the node is not ready.
+const stageReloadInterval = 5 * time.Second
 
-// remindKWOK annotates a stage to make KWOK reload its stages. KWOK caches them by their list's resource version, which it records just
+// reloadKWOKStages annotates a stage to make KWOK reload its stages. KWOK caches them by their list's resource version, which it records just
 // after the first stage arrives, and reloads only on a change. It can therefore miss stages that exist when it starts (KWOK 0.8.0,
 // pkg/config/resources: dynamic.go and cache.go).
 //
 // The annotation avoids the word steading, which the uninstall tests search for.
-func (p *Plane) remindKWOK(ctx context.Context) error {
+func (p *Plane) reloadKWOKStages(ctx context.Context) error {
 	stage := &unstructured.Unstructured{}
 	stage.SetGroupVersionKind(schema.GroupVersionKind{Group: "kwok.x-k8s.io", Version: "v1alpha1", Kind: "Stage"})
 	stage.SetName("node-initialize")

@@ -31,8 +31,8 @@ const (
 // nodeTimeout limits the start of a real node. It excludes building tools, and images come from a local registry.
 const nodeTimeout = 10 * time.Minute
 
-// inside is the mount point of the node's folder in the node's mount namespace.
-const inside = "/mnt"
+// nodeMountPoint is the mount point of the node's folder in the node's mount namespace.
+const nodeMountPoint = "/mnt"
 
 //go:embed namespaces.sh
 var namespaces []byte
@@ -148,18 +148,18 @@ func (p *Plane) onNode(name, program string, args ...string) Component {
 	return Component{Name: name, Path: "/bin/sh", Root: true, Args: append([]string{"-c", enter, "sh", p.nodeFile("pid"), program}, args...)}
 }
 
-// settings fills in the placeholders of a configuration file, and writes it to the node's directory.
-func (p *Plane) settings(file, content string) error {
-	if err := writePrivate(p.nodeFile(file), []byte(p.filled(content))); err != nil {
+// writeNodeConfig fills in the placeholders of a configuration file, and writes it to the node's directory.
+func (p *Plane) writeNodeConfig(file, content string) error {
+	if err := writePrivate(p.nodeFile(file), []byte(p.expandPlaceholders(content))); err != nil {
 		return fmt.Errorf("cannot write the node's %s: %w", filepath.Base(file), err)
 	}
 	return nil
 }
 
-// filled replaces the ${...} placeholders in text.
-func (p *Plane) filled(text string) string {
+// expandPlaceholders replaces the ${...} placeholders in text.
+func (p *Plane) expandPlaceholders(text string) string {
 	return strings.NewReplacer(
-		"${INSIDE}", inside, "${REGISTRY}", p.registryHost(), "${CNI_PLUGINS}", apt.CNIPlugins, "${CGROUP}", cgroupOf(p.dir),
+		"${INSIDE}", nodeMountPoint, "${REGISTRY}", p.registryHost(), "${CNI_PLUGINS}", apt.CNIPlugins, "${CGROUP}", cgroupOf(p.dir),
 		"${NODE}", NodeName, "${NODE_ADDRESS}", p.subnet.node(), "${PODS}", p.subnet.pods(), "${DNS}", p.subnet.dns(), "${FORWARD}", p.forwardDNS,
 		"${PAUSE}", p.images[Pause], "${COREDNS}", p.images[CoreDNS], "${PROVISIONER}", p.images[Provisioner], "${NETWORK_POLICIES}", p.images[NetworkPolicies],
 	).Replace(text)
@@ -172,8 +172,8 @@ func (p *Plane) registryHost() string {
 	return p.registry.Host()
 }
 
-// endNode releases the node's subnet, cgroups and registry.
-func (p *Plane) endNode() error {
+// releaseNode releases the node's subnet, cgroups and registry.
+func (p *Plane) releaseNode() error {
 	if p.subnet == nil {
 		return nil
 	}

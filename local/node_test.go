@@ -19,7 +19,7 @@ func TestNodesSettingsAreFilledIn(t *testing.T) {
 	for name, text := range map[string]string{
 		"containerd": containerdConfig, "registry": registryConfig, "network": networkConfig, "kubelet": kubeletConfig, "kube-proxy": kubeProxyConfig,
 	} {
-		if got := told().filled(text); strings.Contains(got, "${") {
+		if got := told().expandPlaceholders(text); strings.Contains(got, "${") {
 			t.Errorf("%s: something is left to be filled in:\n%s", name, got)
 		}
 	}

@@ -234,7 +234,7 @@ func (p *Plane) Stop() error {
 	p.workers.Wait()
 	p.Supervisor.Close()
 	p.ports.release()
-	err := p.endNode()
+	err := p.releaseNode()
 	if p.ownsDir {
 		err = errors.Join(err, os.RemoveAll(p.dir))
 	}

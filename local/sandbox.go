@@ -48,10 +48,12 @@ func (s *Sandbox) OnNode(name, program string, args ...string) Component {
 func (s *Sandbox) NodeFile(path string) string { return s.plane.nodeFile(path) }
 
 // WriteOnNode writes a file to ${INSIDE}, after passing its content through [Sandbox.Expand].
-func (s *Sandbox) WriteOnNode(path, content string) error { return s.plane.settings(path, content) }
+func (s *Sandbox) WriteOnNode(path, content string) error {
+	return s.plane.writeNodeConfig(path, content)
+}
 
 // Expand replaces ${INSIDE}, ${NODE_ADDRESS} and ${CGROUP} with the node's folder, address and cgroup.
-func (s *Sandbox) Expand(text string) string { return s.plane.filled(text) }
+func (s *Sandbox) Expand(text string) string { return s.plane.expandPlaceholders(text) }
 
 // Stop stops the processes, and removes their files.
 func (s *Sandbox) Stop() error { return s.plane.Stop() }

@@ -3,10 +3,10 @@ package activity
 
 import "time"
 
-const program = "/.steading/bin/agent"
+const agentPath = "/.steading/bin/agent"
 
 // Command returns the command that prints a [Sample] as JSON in a container that has the agent.
-func Command() []string { return []string{program, "sample"} }
+func Command() []string { return []string{agentPath, "sample"} }
 
 // A Sample is what a container's /proc shows at one moment.
 type Sample struct {
@@ -48,14 +48,14 @@ func (s *Sample) UseSince(before Sample, elapsed time.Duration, check Check) Use
 	worked := s.CPU - before.CPU
 	return Use{
 		Sessions:    before.Sessions > 0 || s.Sessions > 0 || s.Output > before.Output,
-		Connections: before.Connections > 0 || s.Connections > 0 || s.askedSince(before, elapsed, check),
+		Connections: before.Connections > 0 || s.Connections > 0 || s.connectedSince(before, elapsed, check),
 		CPU:         worked < 0 || worked > elapsed*workPercent/100,
 		Jobs:        s.Written != before.Written,
 	}
 }
 
-// askedSince reports whether there were short-lived connections that the readiness probe does not account for.
-func (s *Sample) askedSince(before Sample, elapsed time.Duration, check Check) bool {
+// connectedSince reports whether there were short-lived connections that the readiness probe does not account for.
+func (s *Sample) connectedSince(before Sample, elapsed time.Duration, check Check) bool {
 	if check.Period <= 0 || s.Accepted < before.Accepted {
 		return s.Accepted != before.Accepted
 	}

@@ -101,12 +101,12 @@ func TestThePlatformsOwnWorkIsNoUse(t *testing.T) {
 		"a request beside them":    {changes: files{"net/tcp6": checks + traces("0900000A", 1), "9/net/snmp": opens(0, 7)}, check: port, want: Use{Connections: true}},
 		"requests without a trace": {changes: files{"9/net/snmp": opens(0, 8)}, check: port, want: Use{Connections: true}},
 		"a command that connects": {check: command, changes: files{
-			"5/stat": named("agent", 0, 0, 0), "5/cmdline": program + "\x00check\x00--", "6/stat": process(5, 0, 500),
+			"5/stat": named("agent", 0, 0, 0), "5/cmdline": agentPath + "\x00check\x00--", "6/stat": process(5, 0, 500),
 			"net/tcp": sockets(3000, established), "9/net/snmp": opens(6, 6),
 		}},
 		"the agent's checks of a port": {check: port, changes: files{"net/tcp6": "header\n" + traces("0200000A", 6), "9/net/snmp": opens(6, 6)}},
 		"a forwarded port while the probe rests": {check: command, want: Use{Connections: true}, changes: files{
-			"5/stat": named("agent", 0, 0, 0), "5/cmdline": program + "\x00probe\x00--", "net/tcp": sockets(3000, established),
+			"5/stat": named("agent", 0, 0, 0), "5/cmdline": agentPath + "\x00probe\x00--", "net/tcp": sockets(3000, established),
 		}},
 		"a request beside it": {changes: files{"9/net/snmp": opens(6, 7)}, check: command, want: Use{Connections: true}},
 	} {

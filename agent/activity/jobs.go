@@ -41,7 +41,7 @@ func Jobs(root string) ([]string, error) {
 	for _, p := range all {
 		stat, gone := p.Stat()
 		args, _ := p.CmdLine() // Empty for an exiting process.
-		if gone == nil && len(args) > 0 && isJob(p) && !isPrompt(args) {
+		if gone == nil && len(args) > 0 && isJob(p) && !isInteractiveShell(args) {
 			lines[p.PID], parents[p.PID] = strings.Join(args, " "), stat.PPID
 		}
 	}
@@ -54,7 +54,7 @@ func Jobs(root string) ([]string, error) {
 	return started, err
 }
 
-func isPrompt(args []string) bool {
+func isInteractiveShell(args []string) bool {
 	return slices.Contains(shells, strings.TrimPrefix(path.Base(args[0]), "-")) &&
 		!slices.ContainsFunc(args[1:], func(arg string) bool { return !strings.HasPrefix(arg, "-") })
 }

@@ -32,7 +32,7 @@ type Ports struct {
 	// Ready also serves real requests.
 	Ready uint64
 	// Inside is the traffic between the environment's services, which is also ignored.
-	Inside Inside
+	Inside InternalTraffic
 }
 
 // Take samples the proc file system at root, excluding the process self.
@@ -66,7 +66,7 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 		// A process that cannot be read has just exited.
 		if stat, err := p.Stat(); err == nil && p.PID != self {
 			stats[p.PID] = stat
-			errands[p.PID] = errandOf(p, stat)
+			errands[p.PID] = platformCommandOf(p, stat)
 			s.Written += writtenBy(p)
 		}
 	}
@@ -96,9 +96,9 @@ func (s *Sample) processes(proc procfs.FS, root string, self int) (checking bool
 	return checking, nil
 }
 
-// errandOf classifies a process that runs on behalf of the platform: an agent subcommand, or a command that the container runtime is still
+// platformCommandOf classifies a process that runs on behalf of the platform: an agent subcommand, or a command that the container runtime is still
 // starting. It returns "" for other processes.
-func errandOf(p procfs.Proc, stat procfs.ProcStat) string {
+func platformCommandOf(p procfs.Proc, stat procfs.ProcStat) string {
 	if stat.PPID != 0 || p.PID == 1 {
 		return ""
 	}
@@ -106,7 +106,7 @@ func errandOf(p procfs.Proc, stat procfs.ProcStat) string {
 	switch {
 	case strings.HasPrefix(stat.Comm, "runc:["), stat.Comm == "agent" && len(args) == 0:
 		return "passing"
-	case len(args) > 1 && args[0] == program && !slices.Contains([]string{"session", "sshd", "init", "build"}, args[1]):
+	case len(args) > 1 && args[0] == agentPath && !slices.Contains([]string{"session", "sshd", "init", "build"}, args[1]):
 		return args[1]
 	default:
 		return ""

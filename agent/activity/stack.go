@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Inside describes the traffic between an environment's services, which does not count as use of the environment.
-type Inside struct {
+// InternalTraffic describes the traffic between an environment's services, which does not count as use of the environment.
+type InternalTraffic struct {
 	// Pods are the IP addresses of the environment's pods.
 	Pods []string
 	// Forwarded are the ports on this pod's 127.0.0.1 that are forwarded to other services.
@@ -16,7 +16,7 @@ type Inside struct {
 }
 
 // Command is like [Command], but the sample excludes the traffic between services.
-func (in Inside) Command() []string {
+func (in InternalTraffic) Command() []string {
 	command := append(Command(), in.Pods...)
 	for _, port := range in.Forwarded {
 		command = append(command, strconv.FormatUint(port, 10))
@@ -24,8 +24,8 @@ func (in Inside) Command() []string {
 	return command
 }
 
-// ParseInside reads the arguments that [Inside.Command] adds.
-func ParseInside(args []string) (in Inside) {
+// ParseInternalTraffic reads the arguments that [InternalTraffic.Command] adds.
+func ParseInternalTraffic(args []string) (in InternalTraffic) {
 	for _, arg := range args {
 		if port, err := strconv.ParseUint(arg, 10, 16); err == nil {
 			in.Forwarded = append(in.Forwarded, port)
@@ -36,7 +36,7 @@ func ParseInside(args []string) (in Inside) {
 	return in
 }
 
-func (in Inside) has(peer net.IP, local, remote uint64) bool {
+func (in InternalTraffic) has(peer net.IP, local, remote uint64) bool {
 	return slices.Contains(in.Pods, peer.String()) || peer.IsLoopback() && (slices.Contains(in.Forwarded, local) || slices.Contains(in.Forwarded, remote))
 }
 

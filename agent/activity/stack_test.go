@@ -22,7 +22,7 @@ func TestServicesDoNotKeepEachOtherAwake(t *testing.T) {
 			t.Errorf("%s: %+v, want %+v", name, got, tc.want)
 		}
 	}
-	in := ParseInside(Inside{Pods: []string{"10.0.0.2", "fd00::2"}, Forwarded: []uint64{5432}}.Command()[len(Command()):])
+	in := ParseInternalTraffic(InternalTraffic{Pods: []string{"10.0.0.2", "fd00::2"}, Forwarded: []uint64{5432}}.Command()[len(Command()):])
 	for peer, want := range map[string]bool{"10.0.0.2": true, "::ffff:10.0.0.2": true, "fd00::2": true, "10.0.0.3": false, "127.0.0.1": false} {
 		if in.has(net.ParseIP(peer), 80, 40000) != want {
 			t.Errorf("%s is inside: %t", peer, !want)

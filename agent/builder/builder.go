@@ -37,7 +37,7 @@ type Step string
 const (
 	// Receive serves a filesync.Client.
 	Receive Step = "receive"
-	// Run serves [Ask].
+	// Run serves [RunJob].
 	Run Step = "run"
 	// Export serves [Blobs].
 	Export Step = "export"
@@ -45,7 +45,7 @@ const (
 
 // CommandFor returns the command that serves the step for an image.
 func (s Step) CommandFor(image string) []string {
-	return []string{agent.Program, Command, string(s), image}
+	return []string{agent.Path, Command, string(s), image}
 }
 
 // A Job is one run of buildctl.

@@ -56,7 +56,7 @@ func TestAJobHasItsSecretsOnlyWhileItRuns(t *testing.T) {
 		--secret=*) cat "${a#*,src=}";; --metadata-file=*) echo '{"containerimage.digest": "sha256:a"}' >"${a#*=}";; esac; done`)
 	conn, ended := connect(t, p, Run)
 	said := &strings.Builder{}
-	result, err := Ask(conn, Job{Secrets: map[string][]byte{"token": []byte("\x00\xff")}}, said, nil)
+	result, err := RunJob(conn, Job{Secrets: map[string][]byte{"token": []byte("\x00\xff")}}, said, nil)
 	must(t, errors.Join(err, <-ended))
 	if left, _ := os.ReadDir(p.Memory); result.Digest != "sha256:a" || said.String() != "\x00\xff" || len(left) > 0 {
 		t.Errorf("the result is %+v, it printed %q, and it left %v", result, said, left)
@@ -70,7 +70,7 @@ func TestAFailedJobSaysWhichLimitItMet(t *testing.T) {
 		"mkdir $VOLUME/full":                      Storage,
 	} {
 		conn, _ := connect(t, newPod(t, "buildctl", script+"; exit 1"), Run)
-		if result, err := Ask(conn, Job{}, io.Discard, nil); err != nil || result != (Result{Limit: want}) {
+		if result, err := RunJob(conn, Job{}, io.Discard, nil); err != nil || result != (Result{Limit: want}) {
 			t.Errorf("%s: got %+v and %v, want the limit %q", script, result, err, want)
 		}
 	}
@@ -80,7 +80,7 @@ func TestAJobEndsWithItsClient(t *testing.T) {
 	conn, ended := connect(t, newPod(t, "buildctl", "echo begun; exec sleep 9999"), Run)
 	_, closed := io.Pipe()
 	must(t, closed.Close())
-	if _, err := Ask(conn, Job{}, closed, nil); !errors.Is(err, io.ErrClosedPipe) {
+	if _, err := RunJob(conn, Job{}, closed, nil); !errors.Is(err, io.ErrClosedPipe) {
 		t.Fatal(err)
 	}
 	must(t, conn.Close())

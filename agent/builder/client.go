@@ -9,9 +9,9 @@ import (
 	"sync"
 )
 
-// Ask runs a job over a connection to the [Run] step, and writes BuildKit's progress to log. The ssh callback handles one packet of the SSH
+// RunJob runs a job over a connection to the [Run] step, and writes BuildKit's progress to log. The ssh callback handles one packet of the SSH
 // agent protocol, without the length prefix. Closing the connection cancels the job.
-func Ask(conn io.ReadWriter, job Job, log io.Writer, ssh func(id string, packet []byte) []byte) (Result, error) {
+func RunJob(conn io.ReadWriter, job Job, log io.Writer, ssh func(id string, packet []byte) []byte) (Result, error) {
 	in, out := json.NewDecoder(conn), json.NewEncoder(conn)
 	err := out.Encode(job)
 	for err == nil {

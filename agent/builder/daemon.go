@@ -23,7 +23,7 @@ var ErrFull = errors.New("the cache has outgrown its volume, and is emptied")
 // all build steps. size is the size of the volume, and plainHosts are registries that use plain HTTP.
 func (p Pod) Daemon(ctx context.Context, size int64, plainHosts []string) error {
 	config := filepath.Join(p.Memory, "buildkitd.toml")
-	err := errors.Join(os.RemoveAll(p.full()), p.forgetUnused(), os.RemoveAll(p.Memory), os.MkdirAll(p.Memory, 0o700), os.MkdirAll(p.cache(), 0o700),
+	err := errors.Join(os.RemoveAll(p.full()), p.removeUnused(), os.RemoveAll(p.Memory), os.MkdirAll(p.Memory, 0o700), os.MkdirAll(p.cache(), 0o700),
 		os.WriteFile(config, configuration(size, plainHosts), 0o600))
 	if err != nil {
 		return fmt.Errorf("cannot prepare the builder's volume: %w", err)
@@ -52,7 +52,7 @@ func configuration(size int64, plainHosts []string) []byte {
 	return text
 }
 
-func (p Pod) forgetUnused() (err error) {
+func (p Pod) removeUnused() (err error) {
 	all, _ := os.ReadDir(p.images()) // It is missing before the first build.
 	for _, image := range all {
 		if info, _ := image.Info(); info != nil && time.Since(info.ModTime()) > keepUnused {

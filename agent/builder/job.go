@@ -54,7 +54,7 @@ func (c *client) listen(in *json.Decoder, left func()) {
 	}
 }
 
-// run is the server side of [Ask].
+// run is the server side of [RunJob].
 func (p Pod) run(ctx context.Context, contexts string, to layout, in io.Reader, out io.Writer) error {
 	var job Job
 	requests := json.NewDecoder(in)

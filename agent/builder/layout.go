@@ -16,9 +16,9 @@ import (
 	"time"
 )
 
-// maxSilence is the idle timeout of an export, in case the provider has disconnected. A pod is not always notified when a connection
+// exportIdleTimeout is the idle timeout of an export, in case the provider has disconnected. A pod is not always notified when a connection
 // closes.
-const maxSilence = 5 * time.Minute
+const exportIdleTimeout = 5 * time.Minute
 
 // A layout is the path of an OCI image layout directory. BuildKit writes only the blobs that are missing from it.
 type layout string
@@ -114,7 +114,7 @@ func (l layout) export(in io.Reader, out io.Writer) error {
 			if err := l.send(digest, out); err != nil {
 				return err
 			}
-		case <-time.After(maxSilence):
+		case <-time.After(exportIdleTimeout):
 			return errors.New("the provider has fallen silent")
 		}
 	}

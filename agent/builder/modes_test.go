@@ -20,7 +20,7 @@ func TestAJobSetsItsModesAndResetsEarlierOnes(t *testing.T) {
 		t.Helper()
 		conn, ended := connect(t, p, Run)
 		printed := &strings.Builder{}
-		result, err := Ask(conn, Job{Modes: modes}, printed, nil)
+		result, err := RunJob(conn, Job{Modes: modes}, printed, nil)
 		must(t, errors.Join(err, <-ended))
 		if got := strings.TrimSpace(printed.String()); got != want || !result.ModesSet {
 			t.Errorf("BuildKit sees the modes %s, want %s; the result is %+v", got, want, result)

@@ -26,8 +26,8 @@ type Pod struct {
 	Cgroups string
 }
 
-// Here returns the paths in the builder pod that provider-runtime creates.
-func Here() Pod {
+// DefaultPod returns the paths in the builder pod that provider-runtime creates.
+func DefaultPod() Pod {
 	return Pod{Volume: Mount, Memory: "/dev/shm/builds", Socket: "/run/user/1000/buildkit/buildkitd.sock", Cgroups: "/sys/fs/cgroup"}
 }
 

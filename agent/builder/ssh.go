@@ -38,15 +38,15 @@ func (c *client) relaySSH(id string, conn net.Conn) {
 		if _, err := io.ReadFull(conn, packet); err != nil {
 			return
 		}
-		answer := c.askSSH(id, packet)
+		answer := c.requestSSH(id, packet)
 		if _, err := conn.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(answer))), answer...)); err != nil { //nolint:gosec // It is short.
 			return
 		}
 	}
 }
 
-// askSSH sends a packet to the client's SSH agent and returns the response, or nil once the client has disconnected.
-func (c *client) askSSH(id string, packet []byte) []byte {
+// requestSSH sends a packet to the client's SSH agent and returns the response, or nil once the client has disconnected.
+func (c *client) requestSSH(id string, packet []byte) []byte {
 	c.asking.Lock()
 	defer c.asking.Unlock()
 	if c.send(message{SSH: &sshRequest{ID: id, Packet: packet}}) != nil {

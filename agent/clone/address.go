@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// An address is a parsed repository URL.
-type address struct {
+// An repoURL is a parsed repository URL.
+type repoURL struct {
 	// text is the URL as it was written.
 	text string
 	// host is in lower case. port is empty if it is the scheme's default.
@@ -22,15 +22,15 @@ var (
 	defaultPorts = map[string]string{"http": "80", "https": "443", "ssh": "22"}
 )
 
-func parseAddress(text string) (address, error) {
+func parseRepoURL(text string) (repoURL, error) {
 	if m := scpLike.FindStringSubmatch(text); m != nil {
-		return address{text: text, scheme: "ssh", user: m[1], host: strings.ToLower(m[2]), path: m[3]}, nil
+		return repoURL{text: text, scheme: "ssh", user: m[1], host: strings.ToLower(m[2]), path: m[3]}, nil
 	}
 	m := withScheme.FindStringSubmatch(text)
 	if m == nil {
-		return address{}, errors.New("spec.repository.url is not understood; write it as https://git.example.com/acme/shop, without a password")
+		return repoURL{}, errors.New("spec.repository.url is not understood; write it as https://git.example.com/acme/shop, without a password")
 	}
-	a := address{text: text, scheme: m[1], user: unescaped(m[2]), host: strings.ToLower(m[3]), port: m[4], path: m[5]}
+	a := repoURL{text: text, scheme: m[1], user: unescaped(m[2]), host: strings.ToLower(m[3]), port: m[4], path: m[5]}
 	if a.port == defaultPorts[a.scheme] {
 		a.port = ""
 	}
@@ -44,23 +44,23 @@ func unescaped(s string) string {
 	return s
 }
 
-func (a address) bySSH() bool { return a.scheme == "ssh" }
+func (a repoURL) bySSH() bool { return a.scheme == "ssh" }
 
-func (a address) hostPort() string { return a.host + ":" + cmp.Or(a.port, defaultPorts[a.scheme]) }
+func (a repoURL) hostPort() string { return a.host + ":" + cmp.Or(a.port, defaultPorts[a.scheme]) }
 
 // sameServer compares ports only within a protocol, since one server has different ports for SSH and for HTTPS.
-func (a address) sameServer(b address) bool {
+func (a repoURL) sameServer(b repoURL) bool {
 	return a.host == b.host && (a.bySSH() != b.bySSH() || a.port == b.port)
 }
 
 // sameRepository reports whether the URL text refers to the same repository as a.
-func (a address) sameRepository(text string) bool {
-	b, err := parseAddress(text)
+func (a repoURL) sameRepository(text string) bool {
+	b, err := parseRepoURL(text)
 	a, b = a.canonical(), b.canonical()
 	return err == nil && a.sameServer(b) && a.path == b.path
 }
 
-func (a address) canonical() address {
+func (a repoURL) canonical() repoURL {
 	a.path = strings.TrimSuffix(strings.Trim(unescaped(a.path), "/"), ".git")
 	switch a.host { // Azure DevOps has another host and path for SSH.
 	case "ssh.dev.azure.com":

@@ -11,7 +11,7 @@ func FuzzAnAddressIsNoOption(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		a, err := parseAddress(text)
+		a, err := parseRepoURL(text)
 		if err != nil {
 			return
 		}

@@ -20,14 +20,14 @@ import (
 
 const useGit = "use an image that has git"
 
-// A builtin is a workTree that uses go-git.
-type builtin struct {
+// A goGitTree is a workTree that uses go-git.
+type goGitTree struct {
 	clone
 	dir  string
 	repo *git.Repository
 }
 
-func (b *builtin) open() (err error) {
+func (b *goGitTree) open() (err error) {
 	if b.repo == nil {
 		b.repo, err = git.Open(newStore(b.dir), newFolder(b.dir))
 	}
@@ -37,7 +37,7 @@ func (b *builtin) open() (err error) {
 	return nil
 }
 
-func (b *builtin) create(ctx context.Context) error {
+func (b *goGitTree) create(ctx context.Context) error {
 	if _, err := git.PlainInit(b.dir, false); err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func (b *builtin) create(ctx context.Context) error {
 	return b.fetch(ctx, allBranches, allTags)
 }
 
-func (b *builtin) object(revision string) *object.Commit {
+func (b *goGitTree) object(revision string) *object.Commit {
 	if b.open() != nil {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (b *builtin) object(revision string) *object.Commit {
 	return commit
 }
 
-func (b *builtin) commit(_ context.Context, revision string) string {
+func (b *goGitTree) commit(_ context.Context, revision string) string {
 	if b.open() != nil {
 		return ""
 	}
@@ -78,7 +78,7 @@ func (b *builtin) commit(_ context.Context, revision string) string {
 	return ""
 }
 
-func (b *builtin) hasBranches(context.Context) (found bool) {
+func (b *goGitTree) hasBranches(context.Context) (found bool) {
 	if refs, err := newStore(b.dir).IterReferences(); err == nil {
 		_ = refs.ForEach(func(r *plumbing.Reference) error {
 			found = found || r.Name().IsRemote()
@@ -88,7 +88,7 @@ func (b *builtin) hasBranches(context.Context) (found bool) {
 	return found
 }
 
-func (b *builtin) contains(_ context.Context, tip, commit string) bool {
+func (b *goGitTree) contains(_ context.Context, tip, commit string) bool {
 	newer, older := b.object(tip), b.object(commit)
 	if newer == nil || older == nil {
 		return false
@@ -97,12 +97,12 @@ func (b *builtin) contains(_ context.Context, tip, commit string) bool {
 	return err == nil && found
 }
 
-func (b *builtin) onBranch(context.Context) bool {
+func (b *goGitTree) onBranch(context.Context) bool {
 	head, err := newStore(b.dir).Reference(plumbing.HEAD)
 	return err == nil && head.Type() == plumbing.SymbolicReference
 }
 
-func (b *builtin) worktree() (*git.Worktree, error) {
+func (b *goGitTree) worktree() (*git.Worktree, error) {
 	if _, err := os.Stat(filepath.Join(b.dir, ".git/info/sparse-checkout")); err == nil {
 		return nil, advised("go-git cannot change a sparse checkout; %s", useGit)
 	}
@@ -112,7 +112,7 @@ func (b *builtin) worktree() (*git.Worktree, error) {
 	return b.repo.Worktree()
 }
 
-func (b *builtin) changedFile(context.Context) (string, error) {
+func (b *goGitTree) changedFile(context.Context) (string, error) {
 	tree, err := b.worktree()
 	if err != nil {
 		return "", err
@@ -126,7 +126,7 @@ func (b *builtin) changedFile(context.Context) (string, error) {
 	return "", err
 }
 
-func (b *builtin) checkOut(_ context.Context, from string, to target) error {
+func (b *goGitTree) checkOut(_ context.Context, from string, to target) error {
 	tree, err := b.worktree()
 	if err != nil {
 		return err
@@ -156,7 +156,7 @@ func (b *builtin) checkOut(_ context.Context, from string, to target) error {
 }
 
 // changed lists the files that differ between two commits. Either commit may be "".
-func (b *builtin) changed(from, to string) ([]string, error) {
+func (b *goGitTree) changed(from, to string) ([]string, error) {
 	var trees [2]*object.Tree
 	for i, hash := range []string{from, to} {
 		if hash == "" {
@@ -178,7 +178,7 @@ func (b *builtin) changed(from, to string) ([]string, error) {
 	return files, err
 }
 
-func (b *builtin) files(context.Context) ([]file, error) {
+func (b *goGitTree) files(context.Context) ([]file, error) {
 	index, err := newStore(b.dir).Index()
 	if err != nil {
 		return nil, advised("go-git cannot read the clone's index (%w); %s", err, useGit)
@@ -190,7 +190,7 @@ func (b *builtin) files(context.Context) ([]file, error) {
 	return files, nil
 }
 
-func (b *builtin) forgetSize(_ context.Context, f file) error {
+func (b *goGitTree) forgetSize(_ context.Context, f file) error {
 	store := newStore(b.dir)
 	index, err := store.Index()
 	if err != nil {
@@ -205,7 +205,7 @@ func (b *builtin) forgetSize(_ context.Context, f file) error {
 }
 
 // complete only reports what is missing, because go-git cannot add it.
-func (b *builtin) complete(ctx context.Context, before string) error {
+func (b *goGitTree) complete(ctx context.Context, before string) error {
 	files, err := b.files(ctx)
 	if err != nil {
 		return err
@@ -220,7 +220,7 @@ func (b *builtin) complete(ctx context.Context, before string) error {
 	for i, paths := range [][]string{modules, pointers, others} {
 		if len(paths) > 0 {
 			what := []string{"the submodules", "the files in Git LFS", "what .gitattributes changes in files"}[i]
-			lacks = append(lacks, fmt.Sprintf("%s (%s)", what, some(paths)))
+			lacks = append(lacks, fmt.Sprintf("%s (%s)", what, abbreviateList(paths)))
 		}
 	}
 	switch {
@@ -234,7 +234,7 @@ func (b *builtin) complete(ctx context.Context, before string) error {
 }
 
 // config parses .git/config directly, which works regardless of the repository's extensions.
-func (b *builtin) config() (*config.Config, error) {
+func (b *goGitTree) config() (*config.Config, error) {
 	all := config.New()
 	text, err := os.ReadFile(filepath.Join(b.dir, ".git/config"))
 	if err != nil {
@@ -243,7 +243,7 @@ func (b *builtin) config() (*config.Config, error) {
 	return all, config.NewDecoder(bytes.NewReader(text)).Decode(all)
 }
 
-func (b *builtin) get(_ context.Context, key string) string {
+func (b *goGitTree) get(_ context.Context, key string) string {
 	all, _ := b.config()
 	section, subsection, name := splitKey(key)
 	if subsection == "" {
@@ -252,7 +252,7 @@ func (b *builtin) get(_ context.Context, key string) string {
 	return all.Section(section).Subsection(subsection).Option(name)
 }
 
-func (b *builtin) set(_ context.Context, key, value string) error {
+func (b *goGitTree) set(_ context.Context, key, value string) error {
 	all, err := b.config()
 	if err != nil {
 		return err

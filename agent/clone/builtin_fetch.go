@@ -29,24 +29,24 @@ func (sshAuth) Name() string                               { return "ssh" }
 func (sshAuth) String() string                             { return "ssh" }
 func (a sshAuth) ClientConfig() (*ssh.ClientConfig, error) { return a.config, nil }
 
-func (b *builtin) auth() (auth transport.AuthMethod, err error) {
+func (b *goGitTree) auth() (auth transport.AuthMethod, err error) {
 	if b.bySSH() {
-		config, err := b.secret.sshConfig(b.address)
+		config, err := b.secret.sshConfig(b.repoURL)
 		return sshAuth{config}, err
 	}
 	if password := b.secret.read(keyPassword); password != "" && b.scheme == "https" {
-		auth = &http.BasicAuth{Username: b.secret.username(b.address), Password: password}
+		auth = &http.BasicAuth{Username: b.secret.username(b.repoURL), Password: password}
 	}
 	return auth, nil
 }
 
 // remote returns a remote with the claim's URL. The clone's own remote may have been changed to another server, which must not receive the
 // credential.
-func (b *builtin) remote(s *store) *git.Remote {
+func (b *goGitTree) remote(s *store) *git.Remote {
 	return git.NewRemote(s, &config.RemoteConfig{Name: "origin", URLs: []string{strings.TrimSuffix(b.text, "/")}})
 }
 
-func (b *builtin) fetch(ctx context.Context, refspecs ...string) error {
+func (b *goGitTree) fetch(ctx context.Context, refspecs ...string) error {
 	auth, err := b.auth()
 	if err = errors.Join(err, b.open()); err != nil {
 		return err
@@ -69,7 +69,7 @@ func (b *builtin) fetch(ctx context.Context, refspecs ...string) error {
 	return err
 }
 
-func (b *builtin) list(ctx context.Context) ([]*plumbing.Reference, error) {
+func (b *goGitTree) list(ctx context.Context) ([]*plumbing.Reference, error) {
 	auth, err := b.auth()
 	if err != nil {
 		return nil, err
@@ -81,7 +81,7 @@ func (b *builtin) list(ctx context.Context) ([]*plumbing.Reference, error) {
 	return refs, err
 }
 
-func (b *builtin) fetchCommit(ctx context.Context, hash string) error {
+func (b *goGitTree) fetchCommit(ctx context.Context, hash string) error {
 	if err := b.fetch(ctx, "+"+hash+":"+fetchedCommit); !errors.Is(err, git.ErrExactSHA1NotSupported) {
 		return err
 	}
@@ -97,7 +97,7 @@ func (b *builtin) fetchCommit(ctx context.Context, hash string) error {
 	return errNotByHash
 }
 
-func (b *builtin) defaultBranch(ctx context.Context) (string, error) {
+func (b *goGitTree) defaultBranch(ctx context.Context) (string, error) {
 	refs, err := b.list(ctx)
 	for _, r := range refs {
 		if r.Name() == plumbing.HEAD {

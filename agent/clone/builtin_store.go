@@ -22,7 +22,7 @@ import (
 func memory() int64 {
 	limit := int64(8 << 30)
 	for _, file := range []string{"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"} {
-		if n, err := strconv.ParseInt(strings.TrimSpace(string(beginning(file))), 10, 64); err == nil {
+		if n, err := strconv.ParseInt(strings.TrimSpace(string(readHead(file))), 10, 64); err == nil {
 			limit = min(limit, n)
 		}
 	}

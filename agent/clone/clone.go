@@ -35,7 +35,7 @@ const (
 
 // A clone is a repository at a ref in a folder.
 type clone struct {
-	address
+	repoURL
 	ref, folder string
 	secret      secret
 	// agent is the path of this binary, which git runs to get the password and to connect by SSH.
@@ -76,16 +76,16 @@ type workTree interface {
 
 var errNotByHash = errors.New("the server does not send a commit by its hash")
 
-// A KeptError reports what is missing from a clone, or why the directory was left unchanged. It does not prevent the runtime from starting.
-type KeptError struct{ error }
+// A NonFatalError reports what is missing from a clone, or why the directory was left unchanged. It does not prevent the runtime from starting.
+type NonFatalError struct{ error }
 
 // Ensure clones a repository into a folder, or checks out a changed ref there. agent is the path of this binary.
 func Ensure(ctx context.Context, agent, url, ref, folder string) error {
-	a, err := parseAddress(url)
+	a, err := parseRepoURL(url)
 	if err != nil {
 		return err
 	}
-	c := clone{address: a, ref: ref, folder: folder, secret: mounted, agent: agent, git: findGit(ctx, a), log: os.Stderr}
+	c := clone{repoURL: a, ref: ref, folder: folder, secret: mounted, agent: agent, git: findGit(ctx, a), log: os.Stderr}
 	if c.git == "" {
 		limitMemory()
 	}
@@ -97,8 +97,8 @@ func (c clone) ensure(ctx context.Context) error {
 	missing := errors.Is(err, fs.ErrNotExist)
 	if inside, err := os.ReadDir(c.folder); missing || err == nil && len(inside) == 0 {
 		if err := c.create(ctx); err != nil {
-			if err = c.said(err, "cannot clone %s", c.text); !missing {
-				return KeptError{err}
+			if err = c.statusError(err, "cannot clone %s", c.text); !missing {
+				return NonFatalError{err}
 			}
 			return err
 		}
@@ -112,7 +112,7 @@ func (c clone) ensure(ctx context.Context) error {
 		err = c.update(ctx, tree)
 	}
 	if err != nil {
-		return KeptError{c.said(err, "%s was not checked out in %s", cmp.Or(c.ref, "the default branch"), c.folder)}
+		return NonFatalError{c.statusError(err, "%s was not checked out in %s", cmp.Or(c.ref, "the default branch"), c.folder)}
 	}
 	if tree.get(ctx, recordComplete) == "true" {
 		return nil
@@ -121,13 +121,13 @@ func (c clone) ensure(ctx context.Context) error {
 		err = tree.set(ctx, recordComplete, "true")
 	}
 	if err != nil {
-		return KeptError{c.said(err, "%s is incomplete", c.folder)}
+		return NonFatalError{c.statusError(err, "%s is incomplete", c.folder)}
 	}
 	return nil
 }
 
-// said formats an error for the claim's status. It redacts the password, which a server's response may contain.
-func (c clone) said(err error, format string, args ...any) error {
+// statusError formats an error for the claim's status. It redacts the password, which a server's response may contain.
+func (c clone) statusError(err error, format string, args ...any) error {
 	return fmt.Errorf("%s: %s", fmt.Sprintf(format, args...), redact(explain(err).Error(), c.secret.read(keyPassword)))
 }
 
@@ -135,9 +135,9 @@ func (c clone) said(err error, format string, args ...any) error {
 func (c clone) open(ctx context.Context, dir, support string) (workTree, error) {
 	settings, err := c.writeSettings(ctx, support)
 	if c.git == "" {
-		return &builtin{clone: c, dir: dir}, err
+		return &goGitTree{clone: c, dir: dir}, err
 	}
-	return &program{clone: c, dir: dir, settings: settings}, err
+	return &gitCLITree{clone: c, dir: dir, settings: settings}, err
 }
 
 // create clones into a temporary folder, so that an interrupted clone is never mistaken for a user's work.
@@ -174,9 +174,9 @@ func (c clone) create(ctx context.Context) error {
 
 // adopt opens the directory if it is the agent's clone of this repository, and configures its git to reach the server.
 func (c clone) adopt(ctx context.Context) (workTree, error) {
-	var tree workTree = &program{clone: c, dir: c.folder}
+	var tree workTree = &gitCLITree{clone: c, dir: c.folder}
 	if c.git == "" {
-		tree = &builtin{clone: c, dir: c.folder}
+		tree = &goGitTree{clone: c, dir: c.folder}
 	}
 	was := tree.get(ctx, recordURL)
 	if !c.sameRepository(was) {
@@ -199,7 +199,7 @@ func (c clone) adopt(ctx context.Context) (workTree, error) {
 	}
 	if tree.get(ctx, recordComplete) == "" {
 		files, _ := tree.files(ctx) // An unreadable index fails later, where it is needed.
-		errs = append(errs, mendLinks(ctx, tree, c.folder, files))
+		errs = append(errs, fixLinks(ctx, tree, c.folder, files))
 	}
 	return tree, errors.Join(errs...)
 }
@@ -218,7 +218,7 @@ func (c clone) update(ctx context.Context, tree workTree) error {
 		return err
 	}
 	ctx = context.WithoutCancel(ctx) // A partial checkout would look like the user's changes.
-	from, err := leave(ctx, tree, ours, to)
+	from, err := checkSafeToLeave(ctx, tree, ours, to)
 	if err != nil {
 		return err
 	}
@@ -242,8 +242,8 @@ func (c clone) checkOut(ctx context.Context, tree workTree, from string, to targ
 	return nil
 }
 
-// some joins the first three items and counts the rest.
-func some(all []string) string {
+// abbreviateList joins the first three items and counts the rest.
+func abbreviateList(all []string) string {
 	if len(all) > 3 {
 		return fmt.Sprintf("%s and %d more", strings.Join(all[:3], ", "), len(all)-3)
 	}

@@ -106,14 +106,14 @@ func (s *shop) at(t *testing.T, url string) {
 	t.Helper()
 	githost.Write(t, string(s.secret), keyURL, url)
 	var err error
-	if s.address, err = parseAddress(url); err != nil {
+	if s.repoURL, err = parseRepoURL(url); err != nil {
 		t.Fatal(err)
 	}
 }
 
 func (s *shop) wantKept(t *testing.T, says string) {
 	t.Helper()
-	if err := s.ensure(t.Context()); !errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
+	if err := s.ensure(t.Context()); !errors.As(err, new(NonFatalError)) || !strings.Contains(err.Error(), says) {
 		t.Fatalf("got %v, want it kept with %q", err, says)
 	}
 }
@@ -209,7 +209,7 @@ func workIsNeverOverwritten(t *testing.T) {
 			githost.Write(t, s.folder, "page", "mine")
 			says := work(t, s)
 			s.ref = "main"
-			if err := s.ensure(t.Context()); !errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
+			if err := s.ensure(t.Context()); !errors.As(err, new(NonFatalError)) || !strings.Contains(err.Error(), says) {
 				t.Errorf("got %v, want it kept with %q", err, says)
 			}
 			s.wantFile(t, "page", "mine")
@@ -223,8 +223,8 @@ func aFailedCloneIsNotThere(t *testing.T) {
 		"no branch, tag or commit": {secret: s.secret, ref: "typo"},
 		"certificate":              {secret: secret(t.TempDir())},
 	} {
-		c.address, c.folder, c.git, c.agent, c.log = s.address, s.folder, s.git, s.agent, s.log
-		if err := c.ensure(t.Context()); err == nil || errors.As(err, new(KeptError)) || !strings.Contains(err.Error(), says) {
+		c.repoURL, c.folder, c.git, c.agent, c.log = s.repoURL, s.folder, s.git, s.agent, s.log
+		if err := c.ensure(t.Context()); err == nil || errors.As(err, new(NonFatalError)) || !strings.Contains(err.Error(), says) {
 			t.Errorf("got %v, want a failure with %q", err, says)
 		}
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // complete continues after a failure, and returns the first error.
-func (p *program) complete(ctx context.Context, before string) error {
+func (p *gitCLITree) complete(ctx context.Context, before string) error {
 	files, err := p.files(ctx)
 	if err != nil {
 		return err
@@ -25,7 +25,7 @@ func (p *program) complete(ctx context.Context, before string) error {
 }
 
 // convert checks out again the files that go-git wrote without their attributes.
-func (p *program) convert(ctx context.Context, paths []string) error {
+func (p *gitCLITree) convert(ctx context.Context, paths []string) error {
 	for _, path := range paths {
 		if err := os.Remove(filepath.Join(p.dir, path)); err != nil {
 			return err
@@ -37,24 +37,24 @@ func (p *program) convert(ctx context.Context, paths []string) error {
 	return nil
 }
 
-func (p *program) pullLFS(ctx context.Context, pointers []string) error {
+func (p *gitCLITree) pullLFS(ctx context.Context, pointers []string) error {
 	if len(pointers) == 0 {
 		return nil
 	}
 	if _, err := exec.LookPath("git-lfs"); err != nil {
-		return advised("it has only pointers for the files in Git LFS (%s); use an image that has git-lfs", some(pointers))
+		return advised("it has only pointers for the files in Git LFS (%s); use an image that has git-lfs", abbreviateList(pointers))
 	}
 	// "git lfs install" fails if the user has a conflicting hook, but only after it has configured the filter.
-	_ = p.ask(ctx, "lfs", "install", "--local")
+	_ = p.query(ctx, "lfs", "install", "--local")
 	if err := p.do(ctx, "lfs", "pull"); err != nil {
-		return advised("it lacks files in Git LFS (%s): %w", some(pointers), explain(err))
+		return advised("it lacks files in Git LFS (%s): %w", abbreviateList(pointers), explain(err))
 	}
 	return nil
 }
 
 // submodule initializes an empty submodule, and updates one that is at the commit recorded in before. A submodule at any other commit was
 // moved by the user, and stays there.
-func (p *program) submodule(ctx context.Context, s file, before string) error {
+func (p *gitCLITree) submodule(ctx context.Context, s file, before string) error {
 	sub := p.in(filepath.Join(p.dir, s.path))
 	at := ""
 	if _, err := os.Stat(filepath.Join(sub.dir, ".git")); err == nil {
@@ -66,7 +66,7 @@ func (p *program) submodule(ctx context.Context, s file, before string) error {
 		update = append(update, "--force")
 	case at == "":
 		return nil
-	case at == s.hash || before == "" || at != p.ask(ctx, "rev-parse", "--verify", "--quiet", before+":"+s.path):
+	case at == s.hash || before == "" || at != p.query(ctx, "rev-parse", "--verify", "--quiet", before+":"+s.path):
 		update = nil
 	}
 	if update != nil {
@@ -77,7 +77,7 @@ func (p *program) submodule(ctx context.Context, s file, before string) error {
 			return err
 		}
 	}
-	gitDir := sub.ask(ctx, "rev-parse", "--git-dir")
+	gitDir := sub.query(ctx, "rev-parse", "--git-dir")
 	if unfilled(sub.dir) || gitDir == "" {
 		return nil
 	}

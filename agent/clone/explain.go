@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// ownLine prefixes the messages that the agent prints when git runs it, so that the parent agent can find them in git's output.
-const ownLine = "steading: "
+// messagePrefix prefixes the messages that the agent prints when git runs it, so that the parent agent can find them in git's output.
+const messagePrefix = "steading: "
 
 // An advisedError is an error whose message already includes a remedy.
 type advisedError struct{ error }

@@ -60,7 +60,7 @@ func unconverted(dir string, files []file) (pointers, others []string) {
 		if has["filter"] != "lfs" && !crlf && !encoded && has["ident"] != "set" {
 			continue
 		}
-		switch start := beginning(filepath.Join(dir, f.path)); {
+		switch start := readHead(filepath.Join(dir, f.path)); {
 		case has["filter"] == "lfs":
 			if bytes.HasPrefix(start, []byte("version https://git-lfs.")) {
 				pointers = append(pointers, f.path)
@@ -84,7 +84,7 @@ func attributeRules(dir string, files []file) []gitattributes.MatchAttribute {
 	var rules []gitattributes.MatchAttribute
 	for _, f := range sources {
 		folders := strings.Split(f.path, "/")
-		for line := range strings.Lines(string(beginning(filepath.Join(dir, f.path)))) {
+		for line := range strings.Lines(string(readHead(filepath.Join(dir, f.path)))) {
 			if r, err := gitattributes.ParseAttributesLine(line, folders[:len(folders)-1], false); err == nil && r.Pattern != nil {
 				rules = append(rules, r)
 			}
@@ -93,8 +93,8 @@ func attributeRules(dir string, files []file) []gitattributes.MatchAttribute {
 	return rules
 }
 
-// beginning returns the first MiB of a file.
-func beginning(name string) []byte {
+// readHead returns the first MiB of a file.
+func readHead(name string) []byte {
 	f, err := os.Open(name) //nolint:gosec // A file of the clone.
 	if err != nil {
 		return nil
@@ -120,8 +120,8 @@ func hashOf(name string) string {
 	return hash.Sum().String()
 }
 
-// mendLinks removes the directory prefix that the agent of chart 0.2.0 added to absolute symlink targets.
-func mendLinks(ctx context.Context, tree workTree, dir string, files []file) error {
+// fixLinks removes the directory prefix that the agent of chart 0.2.0 added to absolute symlink targets.
+func fixLinks(ctx context.Context, tree workTree, dir string, files []file) error {
 	for _, f := range files {
 		if f.mode != filemode.Symlink {
 			continue

@@ -15,7 +15,7 @@ import (
 const connectTimeout = 30 * time.Second
 
 // sshConfig returns a configuration that authenticates with the Secret's key, and accepts only host keys that the Secret lists.
-func (s secret) sshConfig(server address) (*ssh.ClientConfig, error) {
+func (s secret) sshConfig(server repoURL) (*ssh.ClientConfig, error) {
 	key, err := s.privateKey()
 	if err != nil {
 		return nil, err

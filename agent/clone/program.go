@@ -18,7 +18,7 @@ import (
 )
 
 // findGit returns the path of the image's git, or "" if there is none or it does not support the URL's protocol.
-func findGit(ctx context.Context, a address) string {
+func findGit(ctx context.Context, a repoURL) string {
 	git, err := exec.LookPath("git")
 	if err != nil {
 		return ""
@@ -36,8 +36,8 @@ func findGit(ctx context.Context, a address) string {
 	return ""
 }
 
-// A program is a workTree that runs the image's git binary.
-type program struct {
+// A gitCLITree is a workTree that runs the image's git binary.
+type gitCLITree struct {
 	clone
 	dir      string
 	settings settings
@@ -45,11 +45,11 @@ type program struct {
 	fresh bool
 }
 
-// unwanted matches the runtime's environment variables that would point git to another repository, make it prompt, or make it print the
+// unsafeVariables matches the runtime's environment variables that would point git to another repository, make it prompt, or make it print the
 // password.
-var unwanted = regexp.MustCompile(`^(GIT_(DIR|WORK_TREE|INDEX_FILE|ASKPASS|CURL_VERBOSE|TRACE\w*)|SSH_ASKPASS)=`)
+var unsafeVariables = regexp.MustCompile(`^(GIT_(DIR|WORK_TREE|INDEX_FILE|ASKPASS|CURL_VERBOSE|TRACE\w*)|SSH_ASKPASS)=`)
 
-func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
+func (p *gitCLITree) command(ctx context.Context, args ...string) *exec.Cmd {
 	// The empty credential.helper prevents other helpers from storing the password. The pack settings are needed because git scales its
 	// memory use with the node's core count.
 	all := []string{"-c", "safe.directory=*", "-c", "gc.auto=0", "-c", "fetch.prune=false", "-c", "credential.helper=",
@@ -63,7 +63,7 @@ func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, p.git, append(all, args...)...) //nolint:gosec // Users' text follows "--", or cannot begin with "-".
 	cmd.Dir = p.dir
 	// The committer is for the reflog: old versions of git fail if the user has no entry in /etc/passwd.
-	cmd.Env = append(slices.DeleteFunc(os.Environ(), unwanted.MatchString), "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_LFS_SKIP_SMUDGE=1",
+	cmd.Env = append(slices.DeleteFunc(os.Environ(), unsafeVariables.MatchString), "LC_ALL=C", "GIT_TERMINAL_PROMPT=0", "GIT_LFS_SKIP_SMUDGE=1",
 		"GIT_ALLOW_PROTOCOL=https:http:ssh:git", "GIT_COMMITTER_NAME=Steading", "GIT_COMMITTER_EMAIL=steading@localhost")
 	if p.bySSH() {
 		cmd.Env = append(cmd.Env, "GIT_SSH_COMMAND="+p.agent+" ssh", "GIT_SSH_VARIANT=ssh")
@@ -77,7 +77,7 @@ func (p *program) command(ctx context.Context, args ...string) *exec.Cmd {
 }
 
 // run runs git, logs its stderr, and returns its stdout.
-func (p *program) run(ctx context.Context, args ...string) (string, error) {
+func (p *gitCLITree) run(ctx context.Context, args ...string) (string, error) {
 	cmd, said := p.command(ctx, args...), &progress{log: p.log, password: p.secret.read(keyPassword)}
 	cmd.Stderr = said
 	out, err := cmd.Output()
@@ -87,13 +87,13 @@ func (p *program) run(ctx context.Context, args ...string) (string, error) {
 	return string(out), nil
 }
 
-func (p *program) do(ctx context.Context, args ...string) error {
+func (p *gitCLITree) do(ctx context.Context, args ...string) error {
 	_, err := p.run(ctx, args...)
 	return err
 }
 
-// ask runs a git query and returns its trimmed output, or "" if the command fails.
-func (p *program) ask(ctx context.Context, args ...string) string {
+// query runs a git query and returns its trimmed output, or "" if the command fails.
+func (p *gitCLITree) query(ctx context.Context, args ...string) string {
 	out, err := p.command(ctx, args...).Output()
 	if err != nil {
 		return ""
@@ -101,17 +101,17 @@ func (p *program) ask(ctx context.Context, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-func (p *program) in(dir string) *program {
-	return &program{clone: p.clone, dir: dir, settings: p.settings}
+func (p *gitCLITree) in(dir string) *gitCLITree {
+	return &gitCLITree{clone: p.clone, dir: dir, settings: p.settings}
 }
 
-func (p *program) create(ctx context.Context) error {
+func (p *gitCLITree) create(ctx context.Context) error {
 	p.fresh = true
 	return p.in(filepath.Dir(p.dir)).do(ctx, "clone", "--progress", "--no-checkout", "--origin=origin", "--", p.text, p.dir)
 }
 
 // fetch fetches from the claim's URL, because the clone's own remote may have been changed.
-func (p *program) fetch(ctx context.Context, refspecs ...string) error {
+func (p *gitCLITree) fetch(ctx context.Context, refspecs ...string) error {
 	err := p.do(ctx, append([]string{"fetch", "--progress", "--no-recurse-submodules", "--", p.text}, refspecs...)...)
 	if err != nil {
 		// git fetch fails without a message if the server has no refs at all.
@@ -122,7 +122,7 @@ func (p *program) fetch(ctx context.Context, refspecs ...string) error {
 	return err
 }
 
-func (p *program) fetchCommit(ctx context.Context, hash string) error {
+func (p *gitCLITree) fetchCommit(ctx context.Context, hash string) error {
 	err := p.fetch(ctx, "+"+hash+":"+fetchedCommit)
 	if err != nil && (strings.Contains(err.Error(), "unadvertised") || strings.Contains(err.Error(), "remote ref")) {
 		return errNotByHash
@@ -132,39 +132,41 @@ func (p *program) fetchCommit(ctx context.Context, hash string) error {
 
 var headLine = regexp.MustCompile(`(?m)^ref: refs/heads/(\S+)\tHEAD$`)
 
-func (p *program) defaultBranch(ctx context.Context) (string, error) {
+func (p *gitCLITree) defaultBranch(ctx context.Context) (string, error) {
 	if !p.fresh {
-		if m := headLine.FindStringSubmatch(p.ask(ctx, "ls-remote", "--symref", "--", p.text, "HEAD")); m != nil {
+		if m := headLine.FindStringSubmatch(p.query(ctx, "ls-remote", "--symref", "--", p.text, "HEAD")); m != nil {
 			return m[1], nil
 		}
-		if known := p.ask(ctx, "symbolic-ref", remotes+"HEAD"); known != "" { // git before 2.8 has no ls-remote --symref.
+		if known := p.query(ctx, "symbolic-ref", remotes+"HEAD"); known != "" { // git before 2.8 has no ls-remote --symref.
 			return strings.TrimPrefix(known, remotes), nil
 		}
 	}
-	return strings.TrimPrefix(p.ask(ctx, "symbolic-ref", "HEAD"), heads), nil
+	return strings.TrimPrefix(p.query(ctx, "symbolic-ref", "HEAD"), heads), nil
 }
 
-func (p *program) commit(ctx context.Context, revision string) string {
-	return p.ask(ctx, "rev-parse", "--verify", "--quiet", revision+"^{commit}")
+func (p *gitCLITree) commit(ctx context.Context, revision string) string {
+	return p.query(ctx, "rev-parse", "--verify", "--quiet", revision+"^{commit}")
 }
 
-func (p *program) hasBranches(ctx context.Context) bool {
-	return p.ask(ctx, "for-each-ref", "--count=1", remotes) != ""
+func (p *gitCLITree) hasBranches(ctx context.Context) bool {
+	return p.query(ctx, "for-each-ref", "--count=1", remotes) != ""
 }
 
-func (p *program) contains(ctx context.Context, tip, commit string) bool {
+func (p *gitCLITree) contains(ctx context.Context, tip, commit string) bool {
 	return p.command(ctx, "merge-base", "--is-ancestor", commit, tip).Run() == nil
 }
 
-func (p *program) onBranch(ctx context.Context) bool { return p.ask(ctx, "symbolic-ref", "HEAD") != "" }
+func (p *gitCLITree) onBranch(ctx context.Context) bool {
+	return p.query(ctx, "symbolic-ref", "HEAD") != ""
+}
 
-func (p *program) changedFile(ctx context.Context) (string, error) {
+func (p *gitCLITree) changedFile(ctx context.Context) (string, error) {
 	out, err := p.run(ctx, "status", "--porcelain", "-z", "--untracked-files=normal", "--ignore-submodules=none")
 	first, _, _ := strings.Cut(out, "\x00")
 	return first[min(3, len(first)):], err
 }
 
-func (p *program) checkOut(ctx context.Context, from string, to target) error {
+func (p *gitCLITree) checkOut(ctx context.Context, from string, to target) error {
 	if to.commit == "" {
 		return p.do(ctx, "symbolic-ref", "HEAD", heads+to.branch)
 	}
@@ -178,7 +180,7 @@ func (p *program) checkOut(ctx context.Context, from string, to target) error {
 	return p.do(ctx, append(args, to.commit+"^0", "--")...)
 }
 
-func (p *program) files(ctx context.Context) ([]file, error) {
+func (p *gitCLITree) files(ctx context.Context) ([]file, error) {
 	out, err := p.run(ctx, "ls-files", "--stage", "-z")
 	var files []file
 	for entry := range strings.SplitSeq(out, "\x00") {
@@ -191,13 +193,13 @@ func (p *program) files(ctx context.Context) ([]file, error) {
 	return files, err
 }
 
-func (p *program) config() string { return "--file=" + filepath.Join(p.dir, ".git", "config") }
+func (p *gitCLITree) config() string { return "--file=" + filepath.Join(p.dir, ".git", "config") }
 
-func (p *program) get(ctx context.Context, key string) string {
-	return p.ask(ctx, "config", p.config(), "--get", key)
+func (p *gitCLITree) get(ctx context.Context, key string) string {
+	return p.query(ctx, "config", p.config(), "--get", key)
 }
 
-func (p *program) set(ctx context.Context, key, value string) error {
+func (p *gitCLITree) set(ctx context.Context, key, value string) error {
 	switch {
 	case value != "":
 		return p.do(ctx, "config", p.config(), "--replace-all", key, value)
@@ -208,6 +210,6 @@ func (p *program) set(ctx context.Context, key, value string) error {
 	}
 }
 
-func (p *program) forgetSize(ctx context.Context, f file) error {
+func (p *gitCLITree) forgetSize(ctx context.Context, f file) error {
 	return p.do(ctx, "update-index", "--cacheinfo", fmt.Sprintf("%o,%s,%s", uint32(f.mode), f.hash, f.path))
 }

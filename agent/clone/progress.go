@@ -55,7 +55,7 @@ func redact(text, password string) string {
 func (p *progress) failure(exit error) error {
 	var said []string
 	for _, line := range p.last {
-		if own, ok := strings.CutPrefix(line, ownLine); ok {
+		if own, ok := strings.CutPrefix(line, messagePrefix); ok {
 			return advised("%s", own)
 		}
 		kind, rest, _ := strings.Cut(line, ": ")

@@ -35,13 +35,13 @@ func (s secret) read(key string) string {
 }
 
 // isFor reports whether the credential may be sent to a server.
-func (s secret) isFor(server address) bool {
-	own, err := parseAddress(s.read(keyURL))
+func (s secret) isFor(server repoURL) bool {
+	own, err := parseRepoURL(s.read(keyURL))
 	return err == nil && server.scheme != "http" && own.sameServer(server)
 }
 
 // username returns the username from the Secret or the URL, or a default. Most servers accept a token with any username.
-func (s secret) username(server address) string {
+func (s secret) username(server repoURL) string {
 	if server.host == "bitbucket.org" {
 		return cmp.Or(s.read("username"), server.user, "x-token-auth")
 	}
@@ -59,7 +59,7 @@ func (s secret) answer(operation string, request io.Reader, answer io.Writer) er
 		key, value, _ := strings.Cut(lines.Text(), "=")
 		asked[key] = value
 	}
-	server, _ := parseAddress(asked["protocol"] + "://" + asked["host"])
+	server, _ := parseRepoURL(asked["protocol"] + "://" + asked["host"])
 	if operation != "get" || s.read(keyPassword) == "" || server.scheme != "https" || !s.isFor(server) {
 		return nil
 	}

@@ -34,14 +34,14 @@ func (s secret) ssh(ctx context.Context, args []string) int {
 		return local.ExitCode()
 	}
 	if err != nil {
-		fmt.Fprintln(os.Stderr, ownLine+explain(err).Error())
+		fmt.Fprintln(os.Stderr, messagePrefix+explain(err).Error())
 		return 255
 	}
 	return 0
 }
 
 // parseSSH parses the arguments that git and git-lfs pass to OpenSSH. All options except the port are ignored.
-func parseSSH(args []string) (server address, command string, err error) {
+func parseSSH(args []string) (server repoURL, command string, err error) {
 	port := "22"
 	for len(args) > 2 && strings.HasPrefix(args[0], "-") {
 		switch args[0] {
@@ -54,14 +54,14 @@ func parseSSH(args []string) (server address, command string, err error) {
 		}
 	}
 	if len(args) >= 2 {
-		if server, err = parseAddress("ssh://" + args[0] + ":" + port); err == nil {
+		if server, err = parseRepoURL("ssh://" + args[0] + ":" + port); err == nil {
 			return server, strings.Join(args[1:], " "), nil
 		}
 	}
-	return address{}, "", advised("usage: agent ssh [-p PORT] [USER@]HOST COMMAND")
+	return repoURL{}, "", advised("usage: agent ssh [-p PORT] [USER@]HOST COMMAND")
 }
 
-func (s secret) runOn(ctx context.Context, server address, command string) error {
+func (s secret) runOn(ctx context.Context, server repoURL, command string) error {
 	config, err := s.sshConfig(server)
 	if err != nil {
 		return err
@@ -100,7 +100,7 @@ func (s secret) runOn(ctx context.Context, server address, command string) error
 }
 
 // imagesSSH runs the image's ssh, without the Secret, to reach a server other than the repository's.
-func imagesSSH(ctx context.Context, server address, command string) error {
+func imagesSSH(ctx context.Context, server repoURL, command string) error {
 	program, err := exec.LookPath("ssh")
 	if err != nil {
 		return advised("the Secret's key is not for %s, and the image has no ssh; use an https URL for that host", server.host)

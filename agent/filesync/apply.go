@@ -16,7 +16,7 @@ func (r *round) putFolder(name string) error {
 	if err := r.ensureFolder(name); err != nil {
 		return err
 	}
-	r.note(name, sent{Entry: Entry{Kind: Folder}})
+	r.note(name, recordEntry{Entry: Entry{Kind: Folder}})
 	return nil
 }
 
@@ -25,7 +25,7 @@ func (r *round) putLink(name, target string) error {
 	if err := r.ensureFolder(path.Dir(name)); err != nil {
 		return err
 	}
-	if info := r.stat(name); !r.holds(name, info, e) {
+	if info := r.stat(name); !r.hasContent(name, info, e) {
 		if err := os.Symlink(target, r.incoming); err != nil {
 			return err
 		}
@@ -34,13 +34,13 @@ func (r *round) putLink(name, target string) error {
 			return err
 		}
 	}
-	r.note(name, sent{Entry: e})
+	r.note(name, recordEntry{Entry: e})
 	return nil
 }
 
 // replace moves the incoming file to name. If the existing file is unmodified since it was sent, the replacement is atomic.
 func (r *round) replace(name string, info fs.FileInfo) error {
-	if info != nil && (info.IsDir() || !r.holds(name, info, r.record.entries[name].Entry)) {
+	if info != nil && (info.IsDir() || !r.hasContent(name, info, r.record.entries[name].Entry)) {
 		if err := r.clear(name, info); err != nil {
 			return err
 		}
@@ -60,7 +60,7 @@ func (r *round) putFile(name string, e Entry, incoming *os.File, inPlace bool) (
 		mode, user, group = keptMode(info.Mode().Perm(), was, e), int(statOf(info).Uid), int(statOf(info).Gid)
 	}
 	switch {
-	case r.holds(name, info, e):
+	case r.hasContent(name, info, e):
 		err = os.Chmod(r.path(name), mode)
 	case regular && inPlace:
 		err = errors.Join(r.writeInPlace(name, info, incoming), os.Chmod(r.path(name), mode))
@@ -77,7 +77,7 @@ func (r *round) putFile(name string, e Entry, incoming *os.File, inPlace bool) (
 	// Updating the modification time generates a write event for watchers that ignore renames. The explicit time is also more precise than
 	// the kernel's, so any later write changes the stamp.
 	_ = os.Chtimes(r.path(name), time.Time{}, time.Now())
-	s := sent{Entry: e}
+	s := recordEntry{Entry: e}
 	if info := r.stat(name); info != nil {
 		s.stamp = stampOf(info)
 	}
@@ -100,7 +100,7 @@ func keptMode(has fs.FileMode, was, now Entry) fs.FileMode {
 }
 
 func (r *round) writeInPlace(name string, info fs.FileInfo, incoming *os.File) error {
-	if info.Size() > 0 && !r.holds(name, info, r.record.entries[name].Entry) {
+	if info.Size() > 0 && !r.hasContent(name, info, r.record.entries[name].Entry) {
 		changed, err := openRegular(r.path(name))
 		if err != nil {
 			return err
@@ -132,11 +132,11 @@ func (r *round) remove(name string, aside bool) (err error) {
 		if was.Kind == Folder && syscall.Rmdir(r.path(name)) == nil {
 			delete(r.folders, name)
 		}
-	case aside && was.Kind != Folder, r.holds(name, info, was.Entry):
+	case aside && was.Kind != Folder, r.hasContent(name, info, was.Entry):
 		err = r.clear(name, info)
 	}
 	if err == nil {
-		r.note(name, sent{})
+		r.note(name, recordEntry{})
 	}
 	return err
 }

@@ -10,12 +10,12 @@ import (
 	"time"
 )
 
-// ErrUnread wraps the error for a local file that could not be read completely. The file is not stored on the volume, and the round
+// ErrReadFailed wraps the error for a local file that could not be read completely. The file is not stored on the volume, and the round
 // continues.
-var ErrUnread = errors.New("cannot read the file")
+var ErrReadFailed = errors.New("cannot read the file")
 
 // A Client is one connection to a synced volume. All methods except Close, SetTimeout and Check must be called between Begin and Commit.
-// After any error other than [ErrUnread], the connection is unusable.
+// After any error other than [ErrReadFailed], the connection is unusable.
 type Client struct {
 	// Record lists the entries that this or any other client has sent. Callers must not modify it.
 	Record map[string]Entry
@@ -52,7 +52,7 @@ func (c *Client) ping() {
 		case <-c.closed:
 			return
 		case <-time.After(pingEvery):
-			_ = c.ask(requestPing, func() {}) // The next request gets the error too.
+			_ = c.send(requestPing, func() {}) // The next request gets the error too.
 		}
 	}
 }
@@ -63,20 +63,20 @@ func (c *Client) Close() error {
 	return c.conn.conn.Close()
 }
 
-// SetTimeout makes the connection fail with [ErrSilent] when a request makes no progress for d. The agent also sends nothing while it scans
+// SetTimeout makes the connection fail with [ErrTimeout] when a request makes no progress for d. The agent also sends nothing while it scans
 // the volume for changes, and while it waits for the lock in the first round. The v0.4.0 agent sends nothing while waiting in any round.
 func (c *Client) SetTimeout(d time.Duration) { c.conn.timeout.Store(int64(d)) }
 
-// tell writes a request to the buffer without flushing it.
-func (c *Client) tell(request int64, arguments func()) {
+// queue writes a request to the buffer without flushing it.
+func (c *Client) queue(request int64, arguments func()) {
 	c.writing.Lock()
 	defer c.writing.Unlock()
 	c.out.number(request)
 	arguments()
 }
 
-func (c *Client) ask(request int64, arguments func()) error {
-	c.tell(request, arguments)
+func (c *Client) send(request int64, arguments func()) error {
+	c.queue(request, arguments)
 	c.writing.Lock()
 	defer c.writing.Unlock()
 	return c.out.flush()
@@ -84,7 +84,7 @@ func (c *Client) ask(request int64, arguments func()) error {
 
 // Begin waits for other clients' rounds, and brings the record up to date.
 func (c *Client) Begin() error {
-	if err := c.ask(requestBegin, func() {}); err != nil {
+	if err := c.send(requestBegin, func() {}); err != nil {
 		return err
 	}
 	first := c.Reads == 0
@@ -95,7 +95,7 @@ func (c *Client) Begin() error {
 	c.Extended = e.Kind == File
 	c.lastRequest = e.Size
 	if c.Extended {
-		c.tell(requestKeepAlive, func() {})
+		c.queue(requestKeepAlive, func() {})
 	}
 	return err
 }
@@ -126,8 +126,8 @@ func (c *Client) Check() error {
 		_, err := c.Commit(nil)
 		return err
 	}
-	c.tell(requestBegin, func() {})
-	if err := c.ask(requestCommit, func() { c.out.number(0) }); err != nil {
+	c.queue(requestBegin, func() {})
+	if err := c.send(requestCommit, func() { c.out.number(0) }); err != nil {
 		return err
 	}
 	if err := c.readRecord(); err != nil {
@@ -137,11 +137,11 @@ func (c *Client) Check() error {
 	return err
 }
 
-// Exempt lists files whose changes in this round do not change the revisions of their parent directories. A file that is itself a [Place]
+// Exempt lists files whose changes in this round do not change the revisions of their parent directories. A file that is itself a [MountPoint]
 // still gets a new revision. An agent before v0.6.0 does not support this, and counts every change.
 func (c *Client) Exempt(paths []string) {
 	if c.lastRequest >= requestExempt && len(paths) > 0 {
-		c.tell(requestExempt, func() { c.out.paths(paths) })
+		c.queue(requestExempt, func() { c.out.paths(paths) })
 	}
 }
 
@@ -154,7 +154,7 @@ func (c *Client) PutLink(name, target string) {
 }
 
 func (c *Client) put(name string, e Entry, target string) {
-	c.tell(requestPut, func() {
+	c.queue(requestPut, func() {
 		c.out.text(name)
 		c.out.number(int64(e.Kind))
 		c.out.text(target)
@@ -170,7 +170,7 @@ func (c *Client) PutFile(name string, mode fs.FileMode, inPlace bool, content io
 		request = requestPutInPlace
 	}
 	var failed error
-	c.tell(request, func() {
+	c.queue(request, func() {
 		c.out.text(name)
 		c.out.number(int64(File))
 		h := sha256.New()
@@ -183,7 +183,7 @@ func (c *Client) PutFile(name string, mode fs.FileMode, inPlace bool, content io
 	case err != nil:
 		return e, err
 	case failed != nil:
-		return e, fmt.Errorf("%w: %w", ErrUnread, failed)
+		return e, fmt.Errorf("%w: %w", ErrReadFailed, failed)
 	}
 	c.Record[name] = e
 	return e, nil
@@ -198,7 +198,7 @@ func (c *Client) Remove(name string) { c.drop(requestRemove, name) }
 func (c *Client) Release(name string) { c.drop(requestRelease, name) }
 
 func (c *Client) drop(request int64, name string) {
-	c.tell(request, func() { c.out.text(name) })
+	c.queue(request, func() { c.out.text(name) })
 	delete(c.Record, name)
 }
 
@@ -206,7 +206,7 @@ func (c *Client) drop(request int64, name string) {
 // not modify the volume's files. It requires [Client.Extended].
 func (c *Client) Adopt(name string, e Entry) {
 	e.Mode &= 0o100
-	c.tell(requestAdopt, func() {
+	c.queue(requestAdopt, func() {
 		c.out.text(name)
 		c.out.entry(e)
 	})
@@ -217,10 +217,10 @@ func (c *Client) Adopt(name string, e Entry) {
 	}
 }
 
-// Inside returns the differences between the volume and the record, at or below the given paths. A new directory is reported without its
+// RemoteChanges returns the differences between the volume and the record, at or below the given paths. A new directory is reported without its
 // contents, unless it is one of the paths.
-func (c *Client) Inside(paths []string) (all []Change, _ error) {
-	if err := c.ask(requestInside, func() { c.out.paths(paths) }); err != nil {
+func (c *Client) RemoteChanges(paths []string) (all []Change, _ error) {
+	if err := c.send(requestInside, func() { c.out.paths(paths) }); err != nil {
 		return nil, err
 	}
 	c.in.each(func() { all = append(all, Change{Path: c.in.path(), Entry: c.in.entry()}) })
@@ -230,7 +230,7 @@ func (c *Client) Inside(paths []string) (all []Change, _ error) {
 // Get writes a file's content or a link's target to the writer. The returned Entry has no Sum, and is zero if the path is neither a file
 // nor a link.
 func (c *Client) Get(name string, to io.Writer) (Entry, error) {
-	if err := c.ask(requestGet, func() { c.out.text(name) }); err != nil {
+	if err := c.send(requestGet, func() { c.out.text(name) }); err != nil {
 		return Entry{}, err
 	}
 	e := c.in.entry()
@@ -239,8 +239,8 @@ func (c *Client) Get(name string, to io.Writer) (Entry, error) {
 }
 
 // Commit ends the round. Services that mount one of the places may start from then on.
-func (c *Client) Commit(places []Place) (Commit, error) {
-	err := c.ask(requestCommit, func() {
+func (c *Client) Commit(places []MountPoint) (Commit, error) {
+	err := c.send(requestCommit, func() {
 		c.out.number(int64(len(places)))
 		for _, p := range places {
 			c.out.text(p.Path)

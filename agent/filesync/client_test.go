@@ -25,7 +25,7 @@ func TestASilentConnectionEndsAfterTheTimeout(t *testing.T) {
 				c, began := NewClient(near), time.Now()
 				defer c.Close() //nolint:errcheck // It has failed.
 				c.SetTimeout(15 * time.Second)
-				if err := c.Check(); !errors.Is(err, ErrSilent) || time.Since(began) != 15*time.Second {
+				if err := c.Check(); !errors.Is(err, ErrTimeout) || time.Since(began) != 15*time.Second {
 					t.Errorf("after %s: %v", time.Since(began), err)
 				}
 			})

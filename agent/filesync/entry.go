@@ -93,8 +93,8 @@ func (e Entry) Executable() bool { return e.Mode&0o100 != 0 }
 // execute bit.
 func (e Entry) Adopted() bool { return e.Kind == File && e.Mode&0o400 == 0 }
 
-// A Place is a path that is mounted, or that is the mount point of another mount. It must exist before a container starts.
-type Place struct {
+// A MountPoint is a path that is mounted, or that is the mount point of another mount. It must exist before a container starts.
+type MountPoint struct {
 	Path string
 	// File selects how a missing path is created: as an empty file if true, and otherwise as a directory.
 	File bool
@@ -109,7 +109,7 @@ type Change struct {
 
 // A Commit is the outcome of a round.
 type Commit struct {
-	// Revisions maps each [Place] to a value that changes whenever a round changes anything at or below it. The revision of a first copy is
+	// Revisions maps each [MountPoint] to a value that changes whenever a round changes anything at or below it. The revision of a first copy is
 	// empty.
 	Revisions map[string]string
 	// Conflicts are the new names of the files that were renamed because of a conflict.

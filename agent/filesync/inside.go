@@ -8,16 +8,16 @@ import (
 	"slices"
 )
 
-// A survey scans the volume for changes made by processes in the environment.
-type survey struct {
+// A changeScan scans the volume for changes made by processes in the environment.
+type changeScan struct {
 	*round
 	seen    map[string]bool
 	changes []Change
 }
 
-// inside implements [Client.Inside].
+// inside implements [Client.RemoteChanges].
 func (r *round) inside(paths []string) []Change {
-	s := survey{round: r, seen: make(map[string]bool, len(r.record.entries))}
+	s := changeScan{round: r, seen: make(map[string]bool, len(r.record.entries))}
 	for _, name := range paths {
 		if info := r.stat(name); info != nil && !s.seen[name] {
 			s.visit(name, info, true)
@@ -31,7 +31,7 @@ func (r *round) inside(paths []string) []Change {
 	return s.changes[:min(len(s.changes), MaxFiles)]
 }
 
-func (s *survey) visit(name string, info fs.FileInfo, asked bool) {
+func (s *changeScan) visit(name string, info fs.FileInfo, asked bool) {
 	was, known := s.record.entries[name]
 	s.seen[name] = true
 	switch kind := KindOf(info.Mode()); {
@@ -44,9 +44,9 @@ func (s *survey) visit(name string, info fs.FileInfo, asked bool) {
 			}
 		}
 	case known && kind == File && stampOf(info) == was.stamp:
-	case !s.holds(name, info, was.Entry):
+	case !s.hasContent(name, info, was.Entry):
 		s.changes = append(s.changes, Change{Path: name, Entry: entryOf(info)})
 	case kind == File: // Only the stamp differs, as after a restore. Update it to save a read next time.
-		s.record.set(name, sent{Entry: was.Entry, stamp: stampOf(info)})
+		s.record.set(name, recordEntry{Entry: was.Entry, stamp: stampOf(info)})
 	}
 }

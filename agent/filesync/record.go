@@ -23,8 +23,8 @@ func statOf(info fs.FileInfo) *syscall.Stat_t {
 	return info.Sys().(*syscall.Stat_t) //nolint:forcetypeassert // Always so on Linux.
 }
 
-// A sent is an entry of the record.
-type sent struct {
+// A recordEntry is an entry of the record.
+type recordEntry struct {
 	Entry
 	stamp stamp
 }
@@ -33,7 +33,7 @@ type sent struct {
 // size.
 type record struct {
 	file    string
-	entries map[string]sent
+	entries map[string]recordEntry
 	// lines is how many entries the journal has, and left is the journal's stamp when this process closed it.
 	lines int
 	left  stamp
@@ -62,13 +62,13 @@ func (r *record) open() (read bool, _ error) {
 
 // read loads the journal, and reports whether its last entry is complete. A process may have been killed while writing one.
 func (r *record) read() (whole bool) {
-	r.entries, r.lines = map[string]sent{}, 0
+	r.entries, r.lines = map[string]recordEntry{}, 0
 	in := newDecoder(r.journal)
 	for {
 		if _, err := in.from.Peek(1); err != nil {
 			return errors.Is(err, io.EOF)
 		}
-		name, s := in.path(), sent{Entry: in.entry(), stamp: stamp(in.number(math.MaxInt64))}
+		name, s := in.path(), recordEntry{Entry: in.entry(), stamp: stamp(in.number(math.MaxInt64))}
 		if in.err != nil {
 			return false
 		}
@@ -93,14 +93,14 @@ func (r *record) rewrite() error {
 }
 
 // set records an entry. The zero value removes the path from the record.
-func (r *record) set(name string, s sent) {
+func (r *record) set(name string, s recordEntry) {
 	r.apply(name, s)
 	r.out.text(name)
 	r.out.entry(s.Entry)
 	r.out.number(int64(s.stamp))
 }
 
-func (r *record) apply(name string, s sent) {
+func (r *record) apply(name string, s recordEntry) {
 	if r.lines++; s.Kind == 0 {
 		delete(r.entries, name)
 	} else {

@@ -28,7 +28,7 @@ type round struct {
 	folders map[string]bool
 
 	revisions map[string]string
-	// revision is assigned to each [Place] whose files this round changes. revised is true if the revisions file needs to be rewritten.
+	// revision is assigned to each [MountPoint] whose files this round changes. revised is true if the revisions file needs to be rewritten.
 	revision  string
 	revised   bool
 	conflicts []string
@@ -57,8 +57,8 @@ func beginRound(volume string, folderMode fs.FileMode, record *record) (*round, 
 	return r, nil
 }
 
-// note records a sent entry, and updates the revision of each [Place] that contains the path.
-func (r *round) note(name string, s sent) {
+// note records a sent entry, and updates the revision of each [MountPoint] that contains the path.
+func (r *round) note(name string, s recordEntry) {
 	if r.record.entries[name].Entry != s.Entry {
 		exempt := slices.Contains(r.exempt, name)
 		for place := range r.revisions {
@@ -70,10 +70,10 @@ func (r *round) note(name string, s sent) {
 	r.record.set(name, s)
 }
 
-// complete creates each missing [Place], and marks its first copy as complete.
-func (r *round) complete(places []Place) error {
+// complete creates each missing [MountPoint], and marks its first copy as complete.
+func (r *round) complete(places []MountPoint) error {
 	for _, p := range places {
-		if err := r.makePlace(p); err != nil {
+		if err := r.createMountPoint(p); err != nil {
 			return err
 		}
 		if _, known := r.revisions[p.Path]; !known {
@@ -83,7 +83,7 @@ func (r *round) complete(places []Place) error {
 	return nil
 }
 
-func (r *round) makePlace(p Place) error {
+func (r *round) createMountPoint(p MountPoint) error {
 	switch {
 	case r.stat(p.Path) != nil, r.behindLink(p.Path):
 		return nil

@@ -46,7 +46,7 @@ func ServeContexts(volume string, in io.Reader, out io.Writer) error {
 func DataOf(volume string) string { return filepath.Join(volume, dataFolder) }
 
 func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer) error {
-	heard := untilSilent(in)
+	heard := withIdleTimeout(in)
 	defer heard.Close() //nolint:errcheck // It cannot fail.
 	s := &server{
 		volume: volume, in: decompressing(heard), out: compressing(out), record: record{file: filepath.Join(volume, ownFolder, "record")},
@@ -57,7 +57,7 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 	}
 	var err error
 	for err == nil {
-		err = s.answer(s.in.number(lastRequest))
+		err = s.handle(s.in.number(lastRequest))
 	}
 	if errors.Is(err, io.EOF) {
 		err = nil
@@ -68,10 +68,10 @@ func receive(volume string, folderMode fs.FileMode, in io.Reader, out io.Writer)
 	return err
 }
 
-// untilSilent returns a reader that fails after maxSilence without input. A pod is not always notified when a connection closes.
-func untilSilent(in io.Reader) io.ReadCloser {
+// withIdleTimeout returns a reader that fails after idleTimeout without input. A pod is not always notified when a connection closes.
+func withIdleTimeout(in io.Reader) io.ReadCloser {
 	r, w := io.Pipe()
-	silence := time.AfterFunc(maxSilence, func() { w.CloseWithError(errors.New("the plugin has fallen silent")) })
+	silence := time.AfterFunc(idleTimeout, func() { w.CloseWithError(errors.New("the plugin has fallen silent")) })
 	go func() {
 		defer silence.Stop()
 		for buffer := make([]byte, 64<<10); ; {
@@ -81,13 +81,13 @@ func untilSilent(in io.Reader) io.ReadCloser {
 				w.CloseWithError(err)
 				return
 			}
-			silence.Reset(maxSilence)
+			silence.Reset(idleTimeout)
 		}
 	}()
 	return r
 }
 
-func (s *server) answer(request int64) error {
+func (s *server) handle(request int64) error {
 	switch {
 	case s.in.err != nil:
 		return s.in.err
@@ -179,7 +179,7 @@ func (s *server) keepAlive() (stop func()) {
 func (s *server) adopt() error {
 	name, e := s.in.path(), s.in.entry()
 	if s.in.err == nil {
-		s.round.note(name, sent{Entry: e})
+		s.round.note(name, recordEntry{Entry: e})
 	}
 	return s.in.err
 }
@@ -268,8 +268,8 @@ func (s *server) get() error {
 }
 
 func (s *server) commit() error {
-	var places []Place
-	s.in.each(func() { places = append(places, Place{Path: s.in.path(), File: s.in.flag()}) })
+	var places []MountPoint
+	s.in.each(func() { places = append(places, MountPoint{Path: s.in.path(), File: s.in.flag()}) })
 	if s.in.err != nil {
 		return s.in.err
 	}

@@ -103,7 +103,7 @@ func FuzzAnswers(f *testing.F) {
 		if c.Begin() != nil {
 			return
 		}
-		changes, err := c.Inside(nil)
+		changes, err := c.RemoteChanges(nil)
 		for _, change := range changes {
 			if err == nil && !filepath.IsLocal(change.Path) {
 				t.Errorf("took the path %q", change.Path)

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// ErrSilent means that a connection is open, but has timed out without transferring data.
-var ErrSilent = errors.New("the environment does not answer")
+// ErrTimeout means that a connection is open, but has timed out without transferring data.
+var ErrTimeout = errors.New("the environment does not answer")
 
 // A response may be delayed by data that is still in network buffers. The buffers are assumed to hold at most maxBuffered bytes, and to
 // drain at slowestLink bytes per second.
@@ -40,7 +40,7 @@ func (t *timedConn) limit(transfer func([]byte) (int, error), p []byte) (int, er
 	timer := time.AfterFunc(timeout+draining, func() { _ = t.conn.Close() })
 	n, err := transfer(p)
 	if !timer.Stop() {
-		return n, ErrSilent
+		return n, ErrTimeout
 	}
 	return n, err
 }

@@ -71,7 +71,7 @@ func (r *round) clear(name string, info fs.FileInfo) error {
 	case info.IsDir() && syscall.Rmdir(r.path(name)) == nil:
 		delete(r.folders, name)
 		return nil
-	case !info.IsDir() && r.holds(name, info, r.record.entries[name].Entry):
+	case !info.IsDir() && r.hasContent(name, info, r.record.entries[name].Entry):
 		return os.Remove(r.path(name))
 	case info.IsDir():
 		r.folders = map[string]bool{".": true}
@@ -91,8 +91,8 @@ func (r *round) conflict(name string) string {
 	return free
 }
 
-// holds reports whether a path has the content of an entry. It does not rely on timestamps, because a false match would lose the file.
-func (r *round) holds(name string, info fs.FileInfo, e Entry) bool {
+// hasContent reports whether a path has the content of an entry. It does not rely on timestamps, because a false match would lose the file.
+func (r *round) hasContent(name string, info fs.FileInfo, e Entry) bool {
 	switch {
 	case info == nil || e.Kind == 0 || KindOf(info.Mode()) != e.Kind:
 		return false

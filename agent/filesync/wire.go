@@ -52,8 +52,8 @@ const (
 const (
 	maxText   = 4096
 	blockSize = 256 << 10
-	// An idle client sends pings. The server disconnects after maxSilence without input, because it may be holding the lock.
-	pingEvery, maxSilence = 20 * time.Second, 2 * time.Minute
+	// An idle client sends pings. The server disconnects after idleTimeout without input, because it may be holding the lock.
+	pingEvery, idleTimeout = 20 * time.Second, 2 * time.Minute
 	// keepAliveEvery is how often the server reports that it is still waiting for the lock.
 	keepAliveEvery = 3 * time.Second
 )

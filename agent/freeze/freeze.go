@@ -27,11 +27,11 @@ const (
 // Command returns the command that freezes the container, or resets the timer of the freeze with this ID. If all is set, the command
 // freezes nothing unless it can freeze every process.
 func Command(id string, timer time.Duration, all bool) []string {
-	return []string{agent.Program, Freeze, id, timer.String(), strconv.FormatBool(all)}
+	return []string{agent.Path, Freeze, id, timer.String(), strconv.FormatBool(all)}
 }
 
 // ThawCommand returns the command that ends a freeze. Repeating the command prints the same report.
-func ThawCommand(id string) []string { return []string{agent.Program, Thaw, id} }
+func ThawCommand(id string) []string { return []string{agent.Path, Thaw, id} }
 
 // A Report is what both commands print, as JSON.
 type Report struct {

@@ -9,8 +9,8 @@ import (
 
 var (
 	shells = []string{"sh", "ash", "bash", "dash", "ksh", "zsh", "fish", "csh", "tcsh"}
-	// deaf matches commands that install no SIGTERM handler. The kernel drops the signal if such a command is a container's first process.
-	deaf = regexp.MustCompile(`^(sleep|tail|cat|node|nodejs|deno|bun|python[0-9.]*|ipython3?|ruby|irb|perl[0-9.]*|php|lua|julia|R|jshell|ghci)$`)
+	// noTermHandler matches commands that install no SIGTERM handler. The kernel drops the signal if such a command is a container's first process.
+	noTermHandler = regexp.MustCompile(`^(sleep|tail|cat|node|nodejs|deno|bun|python[0-9.]*|ipython3?|ruby|irb|perl[0-9.]*|php|lua|julia|R|jshell|ghci)$`)
 	// firstOnly matches the init systems that must be PID 1, such as s6-overlay and systemd.
 	firstOnly = regexp.MustCompile(`(^|[\s;&"'])((/usr)?(/s?bin)?/init|\S*/systemd|\S*s6-overlay-suexec)($|[\s;&"'])`)
 )
@@ -32,7 +32,7 @@ func WantsInit(command []string) bool {
 	case isShell(command) && len(command) == 3 && command[1] == "-c":
 		return !strings.ContainsAny(command[2], ";&|\n$`") && WantsInit(strings.Fields(command[2]))
 	default:
-		return isPrompt(command) || deaf.MatchString(name)
+		return isInteractiveShell(command) || noTermHandler.MatchString(name)
 	}
 }
 
@@ -41,8 +41,8 @@ func isShell(command []string) bool {
 	return len(command) > 0 && slices.Contains(shells, strings.TrimPrefix(path.Base(command[0]), "-"))
 }
 
-// isPrompt reports whether a command line is a shell without a script. Such a shell ignores SIGTERM.
-func isPrompt(command []string) bool {
+// isInteractiveShell reports whether a command line is a shell without a script. Such a shell ignores SIGTERM.
+func isInteractiveShell(command []string) bool {
 	if !isShell(command) {
 		return false
 	}

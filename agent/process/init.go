@@ -23,7 +23,7 @@ func Init(ctx context.Context, command []string, timeout time.Duration) (int, er
 	}
 	signals, ended := make(chan os.Signal, 32), make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGCHLD)
-	signal.Notify(signals, passedOn()...)
+	signal.Notify(signals, forwardedSignals()...)
 	main, err := start(command)
 	if err != nil {
 		return 0, err
@@ -40,9 +40,9 @@ func Init(ctx context.Context, command []string, timeout time.Duration) (int, er
 	}
 }
 
-// passedOn returns the signals to forward: those that users and container runtimes send. The real-time signals include systemd's stop
+// forwardedSignals returns the signals to forward: those that users and container runtimes send. The real-time signals include systemd's stop
 // signal.
-func passedOn() []os.Signal {
+func forwardedSignals() []os.Signal {
 	all := []os.Signal{
 		syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM, syscall.SIGUSR1, syscall.SIGUSR2, syscall.SIGWINCH, syscall.SIGPWR,
 	}
@@ -92,5 +92,5 @@ func stopRest(ctx context.Context, timeout time.Duration) error {
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	return await(ctx, ask(rest))
+	return await(ctx, terminate(rest))
 }

@@ -13,5 +13,5 @@ func (t table) inScript() bool {
 		return false
 	}
 	command := t.roles().main.command
-	return isShell(command) && !isPrompt(command)
+	return isShell(command) && !isInteractiveShell(command)
 }

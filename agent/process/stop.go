@@ -30,7 +30,7 @@ func Stop(ctx context.Context, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	r := all.roles()
-	strays := ask(r.strays)
+	strays := terminate(r.strays)
 	first := ctx
 	if r.supervises() || len(r.children) > 0 {
 		// One process that is slow to exit must not use up the time that a database needs to shut down.
@@ -40,10 +40,10 @@ func Stop(ctx context.Context, timeout time.Duration) error {
 	if err := await(first, strays); err != nil || r.supervises() {
 		return err
 	}
-	if err := await(ctx, append(strays, ask(r.children)...)); err != nil {
+	if err := await(ctx, append(strays, terminate(r.children)...)); err != nil {
 		return err
 	}
-	if isPrompt(r.main.command) {
+	if isInteractiveShell(r.main.command) {
 		_ = syscall.Kill(r.main.pid, syscall.SIGHUP) // The runtime's signal follows in any case.
 	}
 	return nil
@@ -81,14 +81,14 @@ func isWrapper(p process) bool {
 	return slices.Contains(wrappers, p.name) || p.name == "agent" && len(p.command) > 1 && (p.command[1] == "init" || p.command[1] == service.FinishCommand)
 }
 
-// ask sends SIGTERM to the processes, and returns those that can be expected to exit.
-func ask(all table) table {
+// terminate sends SIGTERM to the processes, and returns those that can be expected to exit.
+func terminate(all table) table {
 	return all.where(func(p process) bool {
 		if syscall.Kill(p.pid, syscall.SIGTERM) != nil {
 			return false // It has exited, or belongs to another user.
 		}
 		_ = syscall.Kill(p.pid, syscall.SIGCONT) // A suspended job acts on no other signal.
-		return !p.ignoresTerm || isPrompt(p.command)
+		return !p.ignoresTerm || isInteractiveShell(p.command)
 	})
 }
 
@@ -105,7 +105,7 @@ func await(ctx context.Context, asked table) error {
 			return nil
 		}
 		for _, p := range asked {
-			if isPrompt(p.command) && !hungUp.has(p) && !slices.ContainsFunc(all.families(all.children(p)), asked.has) {
+			if isInteractiveShell(p.command) && !hungUp.has(p) && !slices.ContainsFunc(all.families(all.children(p)), asked.has) {
 				_ = syscall.Kill(p.pid, syscall.SIGHUP) // It may have just exited.
 				hungUp = append(hungUp, p)
 			}

@@ -40,7 +40,7 @@ func As(who string, command []string) error {
 	if own, _ := os.Getgroups(); slices.Contains(own, volumes.RuntimeGroup) { // This group grants access to the volumes.
 		numbers = append(numbers, volumes.RuntimeGroup)
 	}
-	giveStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
+	chownStreams(number(u.Uid), os.Stdin, os.Stdout, os.Stderr)
 	if err := errors.Join(syscall.Setgroups(numbers), syscall.Setgid(number(u.Gid)), syscall.Setuid(number(u.Uid))); err != nil {
 		return fmt.Errorf("cannot become user %s: %w", who, err)
 	}
@@ -51,9 +51,9 @@ func As(who string, command []string) error {
 	return Become(command)
 }
 
-// giveStreams changes the owner of the standard streams so that the user can open /dev/stderr and similar paths, as runc does for a numeric
+// chownStreams changes the owner of the standard streams so that the user can open /dev/stderr and similar paths, as runc does for a numeric
 // user. The PHP and nginx images log to that path.
-func giveStreams(uid int, streams ...*os.File) {
+func chownStreams(uid int, streams ...*os.File) {
 	null, _ := os.Stat(os.DevNull) // On error, no stream matches /dev/null.
 	for _, f := range streams {
 		if info, err := f.Stat(); err == nil && !info.Mode().IsRegular() && !os.SameFile(info, null) {

@@ -19,7 +19,7 @@ func TestAUserGetsThePipesOfItsStreamsAndNoOtherFile(t *testing.T) {
 	null, noNull := os.Open(os.DevNull)
 	file, noFile := os.Create(filepath.Join(t.TempDir(), "log"))
 	check(t, errors.Join(noPipe, noNull, noFile))
-	giveStreams(uid, pipe, null, file)
+	chownStreams(uid, pipe, null, file)
 	for f, want := range map[*os.File]bool{pipe: true, null: false, file: false} {
 		var stat syscall.Stat_t
 		check(t, errors.Join(syscall.Fstat(int(f.Fd()), &stat), f.Close()))

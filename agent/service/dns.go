@@ -16,10 +16,10 @@ import (
 // host therefore has HealthPorts named ports, and each query requests the SRV record of the next port. A full cycle takes longer than the
 // negative cache lasts.
 const (
-	HealthPorts = 24
-	askEvery    = 250 * time.Millisecond
-	// askFor is the timeout of one DNS query.
-	askFor = 2 * time.Second
+	HealthPorts  = 24
+	pollInterval = 250 * time.Millisecond
+	// queryTimeout is the timeout of one DNS query.
+	queryTimeout = 2 * time.Second
 )
 
 // HealthPort names one of the ports of a healthy host.
@@ -55,7 +55,7 @@ func suffixIn(resolvConf string) string {
 
 // addresses returns a host's sorted IP addresses, or nil if the lookup fails.
 func (d DNS) addresses(ctx context.Context, host string) []string {
-	ctx, cancel := context.WithTimeout(ctx, askFor)
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	found, _ := d.Resolver.LookupHost(ctx, host+d.Suffix) // Every caller retries.
 	slices.Sort(found)
@@ -64,16 +64,16 @@ func (d DNS) addresses(ctx context.Context, host string) []string {
 
 // pods returns the SRV records of the pods behind a healthy host.
 func (d DNS) pods(ctx context.Context, host string) []*net.SRV {
-	ctx, cancel := context.WithTimeout(ctx, askFor)
+	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
 	// All pods choose the port by the clock. Otherwise one pod's query would cache a negative response for another's.
-	turn := int(time.Now().UnixMilli() / askEvery.Milliseconds() % HealthPorts)
+	turn := int(time.Now().UnixMilli() / pollInterval.Milliseconds() % HealthPorts)
 	_, found, _ := d.Resolver.LookupSRV(ctx, HealthPort(turn), "tcp", host+d.Suffix)
 	return found
 }
 
-// holds reports whether the condition of a Wait is met.
-func (d DNS) holds(ctx context.Context, w Wait) bool {
+// satisfied reports whether the condition of a Wait is met.
+func (d DNS) satisfied(ctx context.Context, w Wait) bool {
 	var pods []*net.SRV
 	if w.Healthy != "" {
 		if pods = d.pods(ctx, w.Healthy); len(pods) == 0 {
@@ -92,11 +92,11 @@ func (d DNS) holds(ctx context.Context, w Wait) bool {
 // Await returns once the condition of each Wait has been met.
 func (d DNS) Await(ctx context.Context, all []Wait, log io.Writer) error {
 	for _, w := range all {
-		if d.holds(ctx, w) {
+		if d.satisfied(ctx, w) {
 			continue
 		}
 		_, _ = fmt.Fprintln(log, "waiting for service", w.Host)
-		if err := until(ctx, func() bool { return d.holds(ctx, w) }); err != nil {
+		if err := until(ctx, func() bool { return d.satisfied(ctx, w) }); err != nil {
 			return err
 		}
 	}
@@ -108,7 +108,7 @@ func until(ctx context.Context, holds func() bool) error {
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(askEvery):
+		case <-time.After(pollInterval):
 		}
 	}
 	return nil

@@ -107,15 +107,15 @@ func forward(ctx context.Context, l net.Listener, to string) {
 	for ctx.Err() == nil {
 		in, err := l.Accept()
 		if err != nil {
-			time.Sleep(askEvery) // Most likely out of file descriptors.
+			time.Sleep(pollInterval) // Most likely out of file descriptors.
 			continue
 		}
-		go join(ctx, in, to)
+		go proxy(ctx, in, to)
 	}
 }
 
-// join proxies a connection in both directions, and propagates a half-close.
-func join(ctx context.Context, in net.Conn, to string) {
+// proxy proxies a connection in both directions, and propagates a half-close.
+func proxy(ctx context.Context, in net.Conn, to string) {
 	defer in.Close() //nolint:errcheck // Nobody could be told.
 	out, err := (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, "tcp", to)
 	if err != nil {
@@ -125,13 +125,13 @@ func join(ctx context.Context, in net.Conn, to string) {
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
-		pour(out, in)
+		copyAndClose(out, in)
 	}()
-	pour(in, out)
+	copyAndClose(in, out)
 	<-done
 }
 
-func pour(to, from net.Conn) {
+func copyAndClose(to, from net.Conn) {
 	_, err := io.Copy(to, from)
 	if tcp, ok := to.(*net.TCPConn); ok && err == nil {
 		_ = tcp.CloseWrite()

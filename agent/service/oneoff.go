@@ -16,8 +16,8 @@ import (
 	"time"
 )
 
-// visitorPrefix, followed by a PID, is the name of the marker file that shows a [Hold] that a [OneOff] is running.
-const visitorPrefix = ".steading-run-"
+// oneOffMarkerPrefix, followed by a PID, is the name of the marker file that shows a [Hold] that a [OneOff] is running.
+const oneOffMarkerPrefix = ".steading-run-"
 
 // Become replaces the process with the one-off command. folder is [PodFolder].
 func (o OneOff) Become(folder string, command []string) error {
@@ -34,8 +34,8 @@ func (o OneOff) Become(folder string, command []string) error {
 			return fmt.Errorf("cannot use the working directory: %w", err)
 		}
 	}
-	visitors(folder)
-	_ = os.WriteFile(filepath.Join(folder, visitorPrefix+strconv.Itoa(os.Getpid())), nil, 0o600) // On error, a hold merely ends early.
+	countOneOffs(folder)
+	_ = os.WriteFile(filepath.Join(folder, oneOffMarkerPrefix+strconv.Itoa(os.Getpid())), nil, 0o600) // On error, a hold merely ends early.
 	return Become(command)
 }
 
@@ -51,11 +51,11 @@ func setVariable(variable string) error {
 	return nil
 }
 
-// visitors counts the marker files of running and finished one-off commands, and removes those of finished commands.
-func visitors(folder string) int {
-	files, _ := filepath.Glob(filepath.Join(folder, visitorPrefix+"*")) // The pattern is valid.
+// countOneOffs counts the marker files of running and finished one-off commands, and removes those of finished commands.
+func countOneOffs(folder string) int {
+	files, _ := filepath.Glob(filepath.Join(folder, oneOffMarkerPrefix+"*")) // The pattern is valid.
 	for _, file := range files {
-		pid, err := strconv.Atoi(strings.TrimPrefix(filepath.Base(file), visitorPrefix))
+		pid, err := strconv.Atoi(strings.TrimPrefix(filepath.Base(file), oneOffMarkerPrefix))
 		if err != nil || pid <= 0 || errors.Is(syscall.Kill(pid, 0), syscall.ESRCH) {
 			_ = os.Remove(file) // Its user or root removes it later.
 		}
@@ -78,13 +78,13 @@ type Hold struct {
 // Await returns when the container's command may begin.
 func (h Hold) Await(ctx context.Context) error {
 	over := filepath.Join(h.Folder, ".steading-held")
-	if since, err := time.Parse(time.RFC3339, h.Since); err != nil || time.Since(since) > HoldExpiry || holds(over, h.Since) {
+	if since, err := time.Parse(time.RFC3339, h.Since); err != nil || time.Since(since) > HoldExpiry || fileEquals(over, h.Since) {
 		return nil //nolint:nilerr // Only the plugin asks for a hold, and it writes a time.
 	}
 	_, _ = fmt.Fprintln(h.Log, "the command waits for kubectl steading run")
 	visited := time.Now()
 	err := until(ctx, func() bool {
-		if visitors(h.Folder) > 0 {
+		if countOneOffs(h.Folder) > 0 {
 			visited = time.Now()
 		}
 		return time.Since(visited) > h.Grace

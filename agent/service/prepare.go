@@ -49,7 +49,7 @@ func (p Plan) Run(ctx context.Context, pod Pod) (missing []string, _ error) {
 	}
 	if p.Clone != "" {
 		_, _ = fmt.Fprintln(pod.Log, "waiting for the clone")
-		if err := until(ctx, func() bool { return holds(cloned, p.Clone) }); err != nil {
+		if err := until(ctx, func() bool { return fileEquals(cloned, p.Clone) }); err != nil {
 			return nil, err
 		}
 	}
@@ -95,7 +95,7 @@ func (p Plan) awaitAliases(ctx context.Context, pod Pod) error {
 	return errors.Join(failure, err)
 }
 
-func holds(file, text string) bool {
+func fileEquals(file, text string) bool {
 	content, err := os.ReadFile(file) //nolint:gosec // Our own file.
 	return err == nil && string(content) == text
 }

@@ -164,9 +164,9 @@ func TestAHoldLastsWhileACommandRuns(t *testing.T) {
 	visitor := exec.Command("cat")
 	input, err := visitor.StdinPipe()
 	check(t, errors.Join(err, visitor.Start()))
-	check(t, os.WriteFile(filepath.Join(h.Folder, visitorPrefix+strconv.Itoa(visitor.Process.Pid)), nil, 0o600))
+	check(t, os.WriteFile(filepath.Join(h.Folder, oneOffMarkerPrefix+strconv.Itoa(visitor.Process.Pid)), nil, 0o600))
 	patient := h
-	if patient.Grace = time.Hour; patient.Await(over) == nil || visitors(h.Folder) != 1 {
+	if patient.Grace = time.Hour; patient.Await(over) == nil || countOneOffs(h.Folder) != 1 {
 		t.Error("the hold has ended beside a command")
 	}
 	check(t, errors.Join(input.Close(), visitor.Wait()))

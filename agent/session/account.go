@@ -81,11 +81,11 @@ func (a account) project() string {
 
 // variables returns the container's environment variables, plus those that sshd would add.
 func (a account) variables() []string {
-	env := with(with(os.Environ(), "HOME", a.home), "PWD", a.home)
-	env = with(with(env, "SSH_CLIENT", "127.0.0.1 0 22"), "SSH_CONNECTION", "127.0.0.1 0 127.0.0.1 22")
+	env := withEnv(withEnv(os.Environ(), "HOME", a.home), "PWD", a.home)
+	env = withEnv(withEnv(env, "SSH_CLIENT", "127.0.0.1 0 22"), "SSH_CONNECTION", "127.0.0.1 0 127.0.0.1 22")
 	for name, value := range map[string]string{"SHELL": a.shell, "USER": cmp.Or(os.Getenv("USER"), a.name), "LOGNAME": a.name} {
 		if value != "" {
-			env = with(env, name, value)
+			env = withEnv(env, name, value)
 		}
 	}
 	return env

@@ -40,16 +40,16 @@ func ParseAuthor(args []string) (a Author) {
 // systemConfig is the variable that overrides the path of git's lowest-priority config file. It requires git 2.32 or later.
 const systemConfig = "GIT_CONFIG_SYSTEM"
 
-// Introduce makes the author git's default identity for the commands that this process starts. Settings in the image, the home or a
+// SetAsDefault makes the author git's default identity for the commands that this process starts. Settings in the image, the home or a
 // repository take precedence, and other users' sessions are unaffected.
-func (a Author) Introduce() (err error) {
+func (a Author) SetAsDefault() (err error) {
 	if a == (Author{}) {
 		return nil
 	}
 	config := a.config(os.Getenv(systemConfig))
 	for _, dir := range []string{os.TempDir(), "/dev/shm"} {
 		name := filepath.Join(dir, fmt.Sprintf(".steading-gitconfig-%d-%.8x", os.Getuid(), sha256.Sum256([]byte(config))))
-		if err = writeWhole(name, config); err == nil {
+		if err = writeAtomically(name, config); err == nil {
 			return os.Setenv(systemConfig, name)
 		}
 	}
@@ -77,8 +77,8 @@ func (a Author) config(replaced string) string {
 	return text.String()
 }
 
-// writeWhole writes a file atomically, so that git in another session never reads a partial file.
-func writeWhole(name, content string) error {
+// writeAtomically writes a file atomically, so that git in another session never reads a partial file.
+func writeAtomically(name, content string) error {
 	f, err := os.CreateTemp(filepath.Dir(name), ".steading-*")
 	if err != nil {
 		return err

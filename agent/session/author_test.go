@@ -24,7 +24,7 @@ func TestTheCallerIsGitsAuthorUnlessTheEnvironmentHasOne(t *testing.T) {
 	t.Setenv("TMPDIR", dir)
 	t.Setenv(systemConfig, system)
 	t.Setenv("GIT_CONFIG_GLOBAL", global)
-	must(t, ParseAuthor(Author{Name: "Ada \"#\\\n[core]", Email: "ada@example.com"}.Args()).Introduce())
+	must(t, ParseAuthor(Author{Name: "Ada \"#\\\n[core]", Email: "ada@example.com"}.Args()).SetAsDefault())
 	for key, want := range map[string]string{"user.name": `Ada "#\ [core]`, "user.email": "work@example.com", "core.editor": "ed"} {
 		if out, err := exec.Command("git", "-C", dir, "config", key).Output(); err != nil || strings.TrimSpace(string(out)) != want {
 			t.Errorf("%s is %q, want %q: %v", key, out, want, err)

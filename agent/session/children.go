@@ -59,8 +59,8 @@ func (c *children) start(program string, args []string, attributes *syscall.Proc
 	return c.running[pid], nil
 }
 
-// now returns the running commands and the channel c.none.
-func (c *children) now() (running []*child, none <-chan struct{}) {
+// snapshot returns the running commands and the channel c.none.
+func (c *children) snapshot() (running []*child, none <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.Collect(maps.Values(c.running)), c.none
@@ -72,7 +72,7 @@ func (c *children) reap() {
 		switch pid, err := syscall.Wait4(-1, &status, 0, nil); {
 		case err == nil:
 			c.end(pid, status)
-		case !errors.Is(err, syscall.EINTR) && c.rest():
+		case !errors.Is(err, syscall.EINTR) && c.stopReaping():
 			return
 		}
 	}
@@ -94,8 +94,8 @@ func (c *children) end(pid int, status syscall.WaitStatus) {
 	close(command.ended)
 }
 
-// rest marks reaping as finished and returns true, unless a command has started since the last child exited.
-func (c *children) rest() bool {
+// stopReaping marks reaping as finished and returns true, unless a command has started since the last child exited.
+func (c *children) stopReaping() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.reaping = len(c.running) > 0; !c.reaping {
@@ -109,7 +109,7 @@ func (c *children) rest() bool {
 func (c *children) overdue(stopping context.Context, after time.Duration) <-chan struct{} {
 	due := make(chan struct{})
 	context.AfterFunc(stopping, func() {
-		running, none := c.now()
+		running, none := c.snapshot()
 		for _, command := range running {
 			<-command.ended
 		}
@@ -124,7 +124,7 @@ func (c *children) overdue(stopping context.Context, after time.Duration) <-chan
 // linger waits until no child is left or the container stops. It returns immediately if PID 1 is known to reap orphans.
 func (c *children) linger(stopping context.Context) {
 	first, _ := os.ReadFile("/proc/1/comm") // On error, assume that it does not reap.
-	_, none := c.now()
+	_, none := c.snapshot()
 	if none == nil || slices.Contains(reapers, strings.TrimSpace(string(first))) {
 		return
 	}

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/crypto/ssh"
 )
 
-// ErrCut means that the connection closed before the command's exit code arrived.
-var ErrCut = errors.New("the connection ended before the command did, so its input and output may be incomplete")
+// ErrConnectionLost means that the connection closed before the command's exit code arrived.
+var ErrConnectionLost = errors.New("the connection ended before the command did, so its input and output may be incomplete")
 
 // A Command is a command line to run, and its streams.
 type Command struct {
@@ -59,7 +59,7 @@ func (c *Client) Run(ctx context.Context, command Command) (int, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer c.conn.Close() //nolint:errcheck // The result is known by then.
-	go beat(ctx, c.conn, heartbeat, false)
+	go sendKeepAlives(ctx, c.conn, heartbeat, false)
 	return Run(ctx, c.conn, command)
 }
 
@@ -93,8 +93,8 @@ func Project(conn ssh.Conn) (string, error) {
 	return string(folder), nil
 }
 
-// beat sends keep-alive requests to the peer, even while no input or output is transferred.
-func beat(ctx context.Context, conn ssh.Conn, every time.Duration, wantReply bool) {
+// sendKeepAlives sends keep-alive requests to the peer, even while no input or output is transferred.
+func sendKeepAlives(ctx context.Context, conn ssh.Conn, every time.Duration, wantReply bool) {
 	for {
 		select {
 		case <-ctx.Done():
@@ -134,7 +134,7 @@ func run(ctx context.Context, conn ssh.Conn, command Command, fail func(error)) 
 }
 
 func open(conn ssh.Conn, command Command) (ssh.Channel, <-chan *ssh.Request, error) {
-	o := opening{Args: strings.Join(command.Args, "\x00"), Input: command.Stdin != nil, Terminal: command.Terminal != nil}
+	o := openRequest{Args: strings.Join(command.Args, "\x00"), Input: command.Stdin != nil, Terminal: command.Terminal != nil}
 	if o.Terminal {
 		if size := command.Terminal(); size != nil {
 			o.Columns, o.Rows = uint32(size.Columns), uint32(size.Rows)
@@ -145,7 +145,7 @@ func open(conn ssh.Conn, command Command) (ssh.Channel, <-chan *ssh.Request, err
 		return nil, nil, errors.New(refused.Message)
 	}
 	if err != nil {
-		return nil, nil, ErrCut
+		return nil, nil, ErrConnectionLost
 	}
 	return channel, requests, nil
 }
@@ -178,7 +178,7 @@ func resize(channel ssh.Channel, next func() *Size) {
 
 // exitCode handles the agent's requests until the channel is closed, and returns the exit code that the agent sent.
 func exitCode(requests <-chan *ssh.Request) (int, error) {
-	code, err := 0, ErrCut
+	code, err := 0, ErrConnectionLost
 	for r := range requests {
 		if e := (exit{}); r.Type == exitStatus && ssh.Unmarshal(r.Payload, &e) == nil {
 			code, err = int(e.Code), nil

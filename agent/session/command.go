@@ -50,9 +50,9 @@ type launch struct {
 	login bool
 }
 
-// startAsked starts, in dir, the command that a commandChannel requests.
-func startAsked(asked ssh.NewChannel, dir string, children *children) (*command, error) {
-	var o opening
+// startRequested starts, in dir, the command that a commandChannel requests.
+func startRequested(asked ssh.NewChannel, dir string, children *children) (*command, error) {
+	var o openRequest
 	if asked.ChannelType() != commandChannel || ssh.Unmarshal(asked.ExtraData(), &o) != nil {
 		return nil, errors.New("the environment's agent does not know this request: stop and start the environment to update it")
 	}
@@ -81,12 +81,12 @@ func (l launch) start(children *children) (*command, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the command's streams: %w", err)
 	}
-	attributes := &syscall.ProcAttr{Dir: l.dir, Env: with(l.env, jobs.Variable, "1"), Sys: &syscall.SysProcAttr{Setsid: true, Setctty: c.terminal}}
+	attributes := &syscall.ProcAttr{Dir: l.dir, Env: withEnv(l.env, jobs.Variable, "1"), Sys: &syscall.SysProcAttr{Setsid: true, Setctty: c.terminal}}
 	if c.terminal {
-		attributes.Env = with(attributes.Env, "TERM", l.terminal.Term)
+		attributes.Env = withEnv(attributes.Env, "TERM", l.terminal.Term)
 	}
 	if c.terminal && l.overSSH {
-		attributes.Env = with(attributes.Env, "SSH_TTY", theirs[0].Name())
+		attributes.Env = withEnv(attributes.Env, "SSH_TTY", theirs[0].Name())
 	}
 	if c.terminal && l.login {
 		_, _ = theirs[0].WriteString(jobs.TakeNote(ownAccount().home)) // The note is shorter than the terminal's buffer.
@@ -102,8 +102,8 @@ func (l launch) start(children *children) (*command, error) {
 	return c, nil
 }
 
-// with returns a copy of env in which name is set to value.
-func with(env []string, name, value string) []string {
+// withEnv returns a copy of env in which name is set to value.
+func withEnv(env []string, name, value string) []string {
 	return append(slices.DeleteFunc(slices.Clone(env), func(v string) bool { return strings.HasPrefix(v, name+"=") }), name+"="+value)
 }
 
@@ -135,7 +135,7 @@ func (c *command) serve(stopping context.Context, asked ssh.NewChannel) error {
 	defer c.hangUp()
 	channel, requests, err := asked.Accept()
 	if err == nil {
-		c.attend(stopping, channel, requests)
+		c.relay(stopping, channel, requests)
 	}
 	return err
 }
@@ -219,17 +219,17 @@ func (b buffered) Read(p []byte) (n int, err error) {
 	return max(n, 0), err
 }
 
-// attend forwards the streams and handles the caller's requests until the caller disconnects or closes the channel. Closing the channel
+// relay forwards the streams and handles the caller's requests until the caller disconnects or closes the channel. Closing the channel
 // acknowledges the exit code.
-func (c *command) attend(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
+func (c *command) relay(stopping context.Context, channel ssh.Channel, requests <-chan *ssh.Request) {
 	go c.receive(channel)
 	go c.deliver(stopping, channel)
 	for r := range requests {
-		_ = r.Reply(c.obey(r), nil) // The loop ends if the caller is gone.
+		_ = r.Reply(c.handleRequest(r), nil) // The loop ends if the caller is gone.
 	}
 }
 
-func (c *command) obey(r *ssh.Request) bool {
+func (c *command) handleRequest(r *ssh.Request) bool {
 	switch r.Type {
 	case windowChange:
 		var w window

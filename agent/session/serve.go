@@ -21,8 +21,8 @@ import (
 const (
 	// missedBeats is the number of heartbeat intervals without input after which the caller is considered disconnected.
 	missedBeats = 6
-	// lastWords is how long a caller may take to read the remaining output while the container is stopping.
-	lastWords = 2 * time.Second
+	// drainTimeout is how long a caller may take to read the remaining output while the container is stopping.
+	drainTimeout = 2 * time.Second
 	// chunk is how much input passes from one goroutine to the next at once.
 	chunk = 256 << 10
 )
@@ -37,12 +37,12 @@ var errRevoked = errors.New("the platform has ended all connections to this envi
 //
 // SIGTERM means that the container is stopping, and that the command has received the signal too. Serve then returns soon after the command
 // exits.
-func Serve(ctx context.Context) error { return serve(ctx, heartbeat, converse) }
+func Serve(ctx context.Context) error { return serve(ctx, heartbeat, serveOneCommand) }
 
-// A conversation serves a caller until the caller disconnects.
-type conversation func(stopping context.Context, caller io.Reader, children *children) error
+// A connHandler serves a caller until the caller disconnects.
+type connHandler func(stopping context.Context, caller io.Reader, children *children) error
 
-func serve(ctx context.Context, beat time.Duration, talk conversation) error {
+func serve(ctx context.Context, beat time.Duration, talk connHandler) error {
 	// Handle these signals instead of ignoring them, because the command would inherit an ignored disposition.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGHUP, syscall.SIGINT, syscall.SIGPIPE)
 	stopping, release := signal.NotifyContext(ctx, syscall.SIGTERM)
@@ -56,7 +56,7 @@ func serve(ctx context.Context, beat time.Duration, talk conversation) error {
 	var err error
 	select {
 	case err = <-over:
-	case <-children.overdue(stopping, lastWords):
+	case <-children.overdue(stopping, drainTimeout):
 	}
 	_ = os.Stdout.Close() // The caller has all output, or has disconnected.
 	if revoked.Err() != nil {
@@ -97,8 +97,8 @@ func (l *listener) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// greet performs the server side of the SSH handshake, with a single-use host key.
-func greet(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.Request, error) {
+// handshake performs the server side of the SSH handshake, with a single-use host key.
+func handshake(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.Request, error) {
 	_, key, err := ed25519.GenerateKey(nil)
 	if err != nil {
 		return nil, nil, nil, err
@@ -117,26 +117,26 @@ func greet(caller io.Reader) (ssh.Conn, <-chan ssh.NewChannel, <-chan *ssh.Reque
 	return conn, channels, requests, nil
 }
 
-// converse serves the first command that the caller requests.
-func converse(stopping context.Context, caller io.Reader, children *children) error {
-	_, channels, requests, err := greet(caller)
+// serveOneCommand serves the first command that the caller requests.
+func serveOneCommand(stopping context.Context, caller io.Reader, children *children) error {
+	_, channels, requests, err := handshake(caller)
 	if err != nil {
 		return err
 	}
 	go ssh.DiscardRequests(requests)
 	for asked := range channels {
-		c, err := startAsked(asked, "", children)
+		c, err := startRequested(asked, "", children)
 		if err != nil {
 			_ = asked.Reject(ssh.ConnectionFailed, err.Error()) // The caller then disconnects, if it has not already.
 			continue
 		}
-		go refuse(channels)
+		go rejectChannels(channels)
 		return c.serve(stopping, asked)
 	}
 	return nil
 }
 
-func refuse(channels <-chan ssh.NewChannel) {
+func rejectChannels(channels <-chan ssh.NewChannel) {
 	for asked := range channels {
 		_ = asked.Reject(ssh.ResourceShortage, "a session runs one command") // The first command's channel reports a lost connection.
 	}

@@ -40,8 +40,8 @@ const (
 // heartbeat is the interval between keep-alive requests.
 const heartbeat = 15 * time.Second
 
-// An opening is the payload of a request to open a commandChannel.
-type opening struct {
+// An openRequest is the payload of a request to open a commandChannel.
+type openRequest struct {
 	// Args are separated by NUL, which no argument can contain.
 	Args            string
 	Input, Terminal bool

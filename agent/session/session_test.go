@@ -30,7 +30,7 @@ func TestMain(m *testing.M) {
 		os.Exit(m.Run())
 	}
 	reapers = nil // Do not depend on this machine's PID 1.
-	talk := converse
+	talk := serveOneCommand
 	if len(os.Args) > 1 {
 		talk = sshd(beat)
 	}
@@ -209,7 +209,7 @@ func TestHowACommandEnds(t *testing.T) {
 		"by a signal":      {script: "kill -KILL $$", code: 137},
 		"without input":    {script: "cat"},
 		"before its input": {script: "exit 3", code: 3, change: func(c *Command) { c.Stdin = rand.Reader }},
-		"with its agent":   {script: "kill -KILL $PPID", err: ErrCut.Error()},
+		"with its agent":   {script: "kill -KILL $PPID", err: ErrConnectionLost.Error()},
 		"not found":        {change: func(c *Command) { c.Args = []string{"no-such-program"} }, err: "executable file not found"},
 		"on a full disk":   {script: "echo a", change: func(c *Command) { c.Stdout = writer(func([]byte) (int, error) { return 0, broken }) }, err: "output: broken"},
 		"on a bad disk":    {script: "cat", change: func(c *Command) { c.Stdin = iotest.ErrReader(broken) }, err: "input: broken"},
@@ -241,7 +241,7 @@ func TestACutUploadIsNoEndOfInput(t *testing.T) {
 	if _, err := os.Stat(filepath.Join(a.dir, "whole")); err == nil {
 		t.Error("the command took half of its input for all")
 	}
-	if r := <-done; !errors.Is(r.err, ErrCut) {
+	if r := <-done; !errors.Is(r.err, ErrConnectionLost) {
 		t.Errorf("got %+v", r)
 	}
 }
@@ -342,7 +342,7 @@ func TestAReaderThatStallsDoesNotHoldAStopUp(t *testing.T) {
 	must(t, a.Process.Signal(syscall.SIGTERM))
 	eventually(t, "the agent exits", a.hasExited)
 	close(read)
-	if r := <-done; !errors.Is(r.err, ErrCut) {
+	if r := <-done; !errors.Is(r.err, ErrConnectionLost) {
 		t.Errorf("got %+v", r)
 	}
 }

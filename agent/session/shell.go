@@ -52,13 +52,13 @@ func (s *server) setUp(l *launch, r *ssh.Request) bool {
 		if ssh.Unmarshal(r.Payload, &v) != nil || v.Name == "LANG" || strings.HasPrefix(v.Name, "LC_") {
 			return false
 		}
-		l.env = with(l.env, v.Name, v.Value)
+		l.env = withEnv(l.env, v.Name, v.Value)
 	case "auth-agent-req@openssh.com":
 		socket, err := s.authSocket()
 		if err != nil {
 			return false
 		}
-		l.env = with(l.env, "SSH_AUTH_SOCK", socket)
+		l.env = withEnv(l.env, "SSH_AUTH_SOCK", socket)
 	default:
 		return false
 	}
@@ -82,7 +82,7 @@ func (s *server) runLine(stopping context.Context, l launch, line string, channe
 		return
 	}
 	defer c.closeStreams()
-	c.attend(stopping, channel, requests)
+	c.relay(stopping, channel, requests)
 }
 
 // serveFiles serves SFTP. Relative paths resolve against the process's working directory, because the library's working directory option

@@ -38,22 +38,22 @@ type server struct {
 
 // sshd returns a conversation that runs an SSH server. Its keep-alive requests trigger replies from clients that send no keep-alives of
 // their own.
-func sshd(every time.Duration) conversation {
+func sshd(every time.Duration) connHandler {
 	return func(stopping context.Context, caller io.Reader, children *children) error {
-		conn, channels, requests, err := greet(caller)
+		conn, channels, requests, err := handshake(caller)
 		if err != nil {
 			return err
 		}
 		// The connection stays open after a stop begins, so that the remaining output is delivered.
 		connected, leave := context.WithCancel(context.WithoutCancel(stopping))
 		defer leave()
-		s := &server{conn: conn, children: children, account: ownAccount(), use: newUse(afterglowBeats * every)}
+		s := &server{conn: conn, children: children, account: ownAccount(), use: newUse(idleDelayBeats * every)}
 		s.authSocket = sync.OnceValues(func() (string, error) { return s.forwardAuth(connected) })
 		defer s.use.end()
 		defer s.listeners.closeAll()
 		_ = os.Chdir(s.account.home) // For SFTP's relative paths. The directory was just checked.
-		go beat(connected, conn, every, true)
-		go s.answer(connected, requests)
+		go sendKeepAlives(connected, conn, every, true)
+		go s.handleGlobalRequests(connected, requests)
 		for asked := range channels {
 			go s.use.during(func() { s.open(stopping, asked) })
 		}
@@ -73,7 +73,7 @@ func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
 			s.session(stopping, channel, requests)
 		}
 	case commandChannel:
-		if c, err := startAsked(asked, s.account.workingDir, s.children); err != nil {
+		if c, err := startRequested(asked, s.account.workingDir, s.children); err != nil {
 			_ = asked.Reject(ssh.ConnectionFailed, err.Error())
 		} else {
 			_ = c.serve(stopping, asked)
@@ -85,8 +85,8 @@ func (s *server) open(stopping context.Context, asked ssh.NewChannel) {
 	}
 }
 
-// answer handles global requests, which belong to no channel.
-func (s *server) answer(ctx context.Context, requests <-chan *ssh.Request) {
+// handleGlobalRequests handles global requests, which belong to no channel.
+func (s *server) handleGlobalRequests(ctx context.Context, requests <-chan *ssh.Request) {
 	for r := range requests {
 		var (
 			reply []byte

@@ -7,9 +7,9 @@ import (
 	"time"
 )
 
-// afterglowBeats is the number of heartbeat intervals for which a connection still counts as use after its last channel closes. It is
+// idleDelayBeats is the number of heartbeat intervals for which a connection still counts as use after its last channel closes. It is
 // longer than the interval between two activity samples, so that short commands are detected.
-const afterglowBeats = 8
+const idleDelayBeats = 8
 
 // A use tracks whether the connection has open channels, and exposes that to package activity through the process name. A connection that
 // is only kept open, such as by ControlPersist, does not prevent the environment from becoming idle.

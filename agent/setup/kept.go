@@ -17,8 +17,8 @@ import (
 // notePrefix, followed by a step's name, is the name of a file that contains a path that the step wrote outside the volumes.
 const notePrefix = ".steading-repeated-"
 
-// passing lists the paths that are not expected to persist across a stop.
-var passing = []string{"tmp", "run", "var/tmp", "var/log", "var/cache", "var/lib/sudo", "etc/hosts", "proc", "sys", "dev"}
+// ephemeralPaths lists the paths that are not expected to persist across a stop.
+var ephemeralPaths = []string{"tmp", "run", "var/tmp", "var/log", "var/cache", "var/lib/sudo", "etc/hosts", "proc", "sys", "dev"}
 
 // A container holds the path of the container's root file system, and of the directory for notes, which is deleted with the pod.
 type container struct{ root, notes string }
@@ -67,9 +67,9 @@ func (c container) writtenSince(began time.Time) (found string) {
 		switch {
 		case name == ".":
 			device = stat.Dev
-		case entry.IsDir() && (stat.Dev != device || slices.Contains(passing, name) || entry.Name() == "__pycache__"):
+		case entry.IsDir() && (stat.Dev != device || slices.Contains(ephemeralPaths, name) || entry.Name() == "__pycache__"):
 			return fs.SkipDir
-		case slices.Contains(passing, name), !time.Unix(stat.Ctim.Unix()).After(began):
+		case slices.Contains(ephemeralPaths, name), !time.Unix(stat.Ctim.Unix()).After(began):
 		case entry.IsDir() && hasEntries(file): // Even a temporary file changes its directory.
 		default:
 			found = "/" + name

@@ -63,7 +63,7 @@ func copyOne(from, to string) error {
 	if err != nil {
 		return err
 	}
-	return likeInImage(to, info)
+	return copyMetadata(to, info)
 }
 
 func copyContent(from, to string) error {
@@ -88,9 +88,9 @@ func copyLink(from, to string) error {
 	return os.Symlink(target, to)
 }
 
-// likeInImage gives a copy the owner, permissions and modification time of the original. Only root can change the owner. Any other user
+// copyMetadata gives a copy the owner, permissions and modification time of the original. Only root can change the owner. Any other user
 // owns the copies, and gets write access to the copied directories.
-func likeInImage(file string, original fs.FileInfo) error {
+func copyMetadata(file string, original fs.FileInfo) error {
 	mode, uid, gid := original.Mode(), os.Getuid(), os.Getgid()
 	switch s := statOf(original); {
 	case uid == 0:

@@ -14,8 +14,8 @@ const (
 	ownFolder     = ".steading"
 	volumesFolder = ownFolder + "/volumes"
 	recordFile    = ownFolder + "/record"
-	// unserved is a marker file that exists until the volume has been fully prepared for the first time.
-	unserved = ownFolder + "/unserved"
+	// unpreparedMarker is a marker file that exists until the volume has been fully prepared for the first time.
+	unpreparedMarker = ownFolder + "/unserved"
 	// partialFolder and partialFile hold a copy until it is complete.
 	partialFolder = ownFolder + "/partial-folder"
 	partialFile   = ownFolder + "/partial-file"
@@ -30,8 +30,8 @@ const DefaultHome = "/home/steading"
 // UserHome is a placeholder, in the list of VOLUMEs to prepare, for the home directory of the container's user.
 const UserHome = "~"
 
-// Most is the maximum number of VOLUMEs that an image may declare.
-const Most = 32
+// MaxVolumes is the maximum number of VOLUMEs that an image may declare.
+const MaxVolumes = 32
 
 // unkept lists the paths that are never persisted, because they belong to the kernel or to the pod. Images with systemd declare
 // /sys/fs/cgroup as a VOLUME.

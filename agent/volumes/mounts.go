@@ -8,8 +8,8 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// madeForVolume matches the directories that containerd and Docker create for a VOLUME, and delete with the container.
-var madeForVolume = regexp.MustCompile(`/containers/[0-9a-f]{64}/volumes/[0-9a-f]{64}$|/volumes/[0-9a-f]{64}/_data$`)
+// anonymousVolumePath matches the directories that containerd and Docker create for a VOLUME, and delete with the container.
+var anonymousVolumePath = regexp.MustCompile(`/containers/[0-9a-f]{64}/volumes/[0-9a-f]{64}$|/volumes/[0-9a-f]{64}/_data$`)
 
 // escapes decodes the characters that the kernel escapes in a mount point.
 var escapes = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
@@ -31,7 +31,7 @@ func ReadMounts() (Mounts, error) {
 	// Of several mounts at one path, the last is the visible one.
 	passing := map[string]bool{}
 	for _, m := range all {
-		passing[escapes.Replace(m.MountPoint)] = madeForVolume.MatchString(m.Root)
+		passing[escapes.Replace(m.MountPoint)] = anonymousVolumePath.MatchString(m.Root)
 	}
 	var m Mounts
 	for point, passes := range passing {

@@ -47,7 +47,7 @@ func (r *run) ownHomeAsRoot(home fs.FileInfo, fresh bool) error {
 	ofAccount := r.home() == r.Account.Home
 	switch {
 	case err == nil && (fresh || ofAccount || statOf(original).Uid != 0):
-		if err := likeInImage(dir, original); err != nil || original.Mode()&fs.ModeSticky != 0 {
+		if err := copyMetadata(dir, original); err != nil || original.Mode()&fs.ModeSticky != 0 {
 			return err
 		}
 		return os.Chmod(dir, original.Mode()&^othersWrite)

@@ -47,19 +47,19 @@ func newPlan(from, to string, skip []string, before record) (*plan, error) {
 	return p, nil
 }
 
-// A place is the state on the volume of a path that is a directory in the image.
-type place int
+// A dirState is the state on the volume of a path that is a directory in the image.
+type dirState int
 
 const (
 	// present means that the volume has the directory too, or that the volume is new.
-	present place = iota
-	// coming means that the plan creates the directory.
-	coming
-	// refused means that the user has deleted or replaced the directory, so nothing is copied into it.
-	refused
+	present dirState = iota
+	// willCreate means that the plan creates the directory.
+	willCreate
+	// removedByUser means that the user has deleted or replaced the directory, so nothing is copied into it.
+	removedByUser
 )
 
-func (p *plan) folder(dir string, at place) error {
+func (p *plan) folder(dir string, at dirState) error {
 	entries, err := os.ReadDir(filepath.Join(p.from, dir))
 	if err != nil {
 		return p.unlessForbidden(dir, err)
@@ -89,7 +89,7 @@ func (p *plan) unlessForbidden(name string, err error) error {
 }
 
 // file adds the actions for one file, link or directory of the image to the plan.
-func (p *plan) file(name string, info fs.FileInfo, at place) error {
+func (p *plan) file(name string, info fs.FileInfo, at dirState) error {
 	was, known := p.before[name]
 	now := entry{Stamp: stampOf(info), Sum: was.Sum, Theirs: was.Theirs}
 	if !known || now.Stamp != was.Stamp {
@@ -98,15 +98,15 @@ func (p *plan) file(name string, info fs.FileInfo, at place) error {
 			return err
 		}
 	}
-	if known && now.Sum == was.Sum && !info.IsDir() && at != coming {
+	if known && now.Sum == was.Sum && !info.IsDir() && at != willCreate {
 		p.after[name] = now
 		return nil
 	}
 	held, err := os.Lstat(filepath.Join(p.to, name))
-	inside := refused
+	inside := removedByUser
 	switch absent := errors.Is(err, fs.ErrNotExist); {
-	case at == refused:
-	case at == coming, absent && !known:
+	case at == removedByUser:
+	case at == willCreate, absent && !known:
 		inside = p.add(name, info)
 	case err != nil: // The user has deleted it, or made its directory unreadable.
 	case info.IsDir() && held.IsDir():
@@ -127,10 +127,10 @@ func (p *plan) file(name string, info fs.FileInfo, at place) error {
 	return nil
 }
 
-func (p *plan) add(name string, info fs.FileInfo) place {
+func (p *plan) add(name string, info fs.FileInfo) dirState {
 	p.copy = append(p.copy, name)
 	p.bytes += (max(info.Size(), 1) + block - 1) / block * block
-	return coming
+	return willCreate
 }
 
 // untouched reports whether the volume's file is identical to the image's file at the last start.

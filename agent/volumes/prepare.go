@@ -51,7 +51,7 @@ func Prepare(j Job) (Report, error) {
 		return Report{Missing: missing}, nil
 	}
 	fresh := !exists(r.at(homeFolder))
-	served := !fresh && !exists(r.at(unserved))
+	served := !fresh && !exists(r.at(unpreparedMarker))
 	steps := []func() error{func() error { return r.begin(served) }, func() error { return r.prepareHome(fresh) }}
 	for _, volume := range r.Declared {
 		steps = append(steps, func() error { return r.prepareVolume(volume) })
@@ -73,7 +73,7 @@ func Prepare(j Job) (Report, error) {
 	if served {
 		return report, nil
 	}
-	return report, os.Remove(r.at(unserved))
+	return report, os.Remove(r.at(unpreparedMarker))
 }
 
 func (j Job) home() string            { return cmp.Or(j.Home, DefaultHome) }
@@ -113,7 +113,7 @@ func (r *run) begin(served bool) error {
 		err = errors.Join(r.clear(), r.undoTakeOver())
 	}
 	if err == nil && !served {
-		err = os.WriteFile(r.at(unserved), nil, 0o666) //nolint:gosec // It is empty.
+		err = os.WriteFile(r.at(unpreparedMarker), nil, 0o666) //nolint:gosec // It is empty.
 	}
 	if err != nil {
 		return fmt.Errorf("cannot write to the home's volume: %w. Ask the operator for a storage class that honours fsGroup", err)
@@ -221,14 +221,14 @@ func (r *run) plan(path, folder string, before record) (*plan, error) {
 	if err != nil {
 		return nil, r.explain(path, err)
 	}
-	if err := r.room(path, p.bytes); err != nil {
+	if err := r.checkFreeSpace(path, p.bytes); err != nil {
 		return nil, err
 	}
 	if len(p.unreadable) > 0 {
 		r.notes = append(r.notes, fmt.Sprintf("%s of the image is left out, since the image's user may not read it", p.unreadable[0]))
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(r.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), amount(p.bytes), path)
+		_, _ = fmt.Fprintf(r.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), path)
 	}
 	return p, nil
 }
@@ -246,7 +246,7 @@ func (r *run) fill(p *plan, before func() error) error {
 	_ = os.Chown(staging, -1, os.Getgid())
 	err := os.Chmod(staging, 0o755) //nolint:gosec // As above.
 	if original, absent := os.Stat(p.from); absent == nil && original.IsDir() {
-		err = likeInImage(staging, original)
+		err = copyMetadata(staging, original)
 	}
 	if err = errors.Join(err, before()); err != nil {
 		return err

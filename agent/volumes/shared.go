@@ -72,12 +72,12 @@ func (j Job) fillLocked(f Folders) error {
 		return err
 	}
 	if len(p.copy) > 0 {
-		_, _ = fmt.Fprintf(j.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), amount(p.bytes), f.Path)
+		_, _ = fmt.Fprintf(j.Log, "copying %d files and folders (%s) from %s of the image\n", len(p.copy), formatMebibytes(p.bytes), f.Path)
 	}
 	if err := errors.Join(os.WriteFile(note, []byte(f.Path), 0o600), os.RemoveAll(note+".file")); err != nil {
 		return err
 	}
-	if err := errors.Join(p.apply(folder, note+".file"), likeInImage(folder, original)); err != nil {
+	if err := errors.Join(p.apply(folder, note+".file"), copyMetadata(folder, original)); err != nil {
 		return err
 	}
 	return os.Remove(note)

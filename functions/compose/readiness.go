@@ -22,11 +22,11 @@ type Conditioned interface {
 
 // IsReady reports whether a managed resource is Ready at its current generation.
 func IsReady(mr Conditioned) bool {
-	return mr.GetCondition(xpv2.TypeReady).Status == "True" && !Behind(mr)
+	return mr.GetCondition(xpv2.TypeReady).Status == "True" && !IsStale(mr)
 }
 
-// Behind reports whether the Ready condition of a managed resource refers to an earlier generation.
-func Behind(mr Conditioned) bool {
+// IsStale reports whether the Ready condition of a managed resource refers to an earlier generation.
+func IsStale(mr Conditioned) bool {
 	reported := mr.GetCondition(xpv2.TypeReady).ObservedGeneration
 	return reported != 0 && reported < mr.GetGeneration()
 }
@@ -39,9 +39,9 @@ func Satisfied(in Input, name string, observed Conditioned, desired client.Objec
 	return hasSpec(in, name, desired)
 }
 
-// Answered reports whether the observed child has the desired spec, and its provider has reported on that spec. It returns true for a child
+// HasReported reports whether the observed child has the desired spec, and its provider has reported on that spec. It returns true for a child
 // that is not both observed and desired, because there is nothing to report.
-func Answered(in Input, name string, desired client.Object) (bool, error) {
+func HasReported(in Input, name string, desired client.Object) (bool, error) {
 	observed, exists := in.Children[name]
 	if !exists || desired == nil {
 		return true, nil

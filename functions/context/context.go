@@ -59,7 +59,7 @@ func desiredCluster(m compose.Machinery, tenant string, spec steading.ContextSpe
 			Server:          spec.Server,
 			CABundle:        spec.CABundle,
 			Credentials:     spec.Credentials,
-			MaxEnvironments: places(spec),
+			MaxEnvironments: maxEnvironments(spec),
 			Ingress:         spec.Ingress,
 			Zone:            strings.ToLower(strings.TrimSuffix(spec.Zone, ".")),
 			Drain:           spec.Drain,
@@ -73,7 +73,7 @@ func metaOf(m compose.Machinery, id runtimev1.Identity) metav1.ObjectMeta {
 	return meta
 }
 
-func places(spec steading.ContextSpec) int32 {
+func maxEnvironments(spec steading.ContextSpec) int32 {
 	if spec.MaxEnvironments == nil {
 		return steading.DefaultMaxEnvironmentsOfContext
 	}
@@ -86,13 +86,13 @@ func conditions(c *runtimev1.Cluster) []xpv2.Condition {
 		return []xpv2.Condition{compose.False(steading.ConditionReachable, steading.ReasonPendingDecision, "the cluster has not been tried yet")}
 	}
 	reachable := compose.NotReady(steading.ConditionReachable, c)
-	if runs(c) {
-		reachable = compose.True(steading.ConditionReachable, steading.ReasonReachable, refused(c))
+	if isReachable(c) {
+		reachable = compose.True(steading.ConditionReachable, steading.ReasonReachable, reconcileError(c))
 	}
 	guarded := compose.True(steading.ConditionGuarded, steading.ReasonGuarded, "")
 	if !c.Status.AtProvider.Guarded {
 		why := cmp.Or(tooOld(c.Status.AtProvider.Version), c.Status.AtProvider.GuardMessage)
-		if why == "" && !runs(c) {
+		if why == "" && !isReachable(c) {
 			why = "the admission policies are checked once the cluster is reached"
 		}
 		guarded = compose.False(steading.ConditionGuarded, steading.ReasonNotGuarded, why)
@@ -108,11 +108,11 @@ func tooOld(kubernetes string) string {
 	return "the cluster runs Kubernetes " + kubernetes + ", but Steading's runtime chart and admission policies need 1.30: upgrade it before you deploy environments there"
 }
 
-// runs reports whether the cluster is reachable, possibly only with the last good credential.
-func runs(c compose.Conditioned) bool { return c.GetCondition(xpv2.TypeReady).Status == "True" }
+// isReachable reports whether the cluster is reachable, possibly only with the last good credential.
+func isReachable(c compose.Conditioned) bool { return c.GetCondition(xpv2.TypeReady).Status == "True" }
 
-// refused returns the error of the last reconcile, such as a rejected new credential, or "".
-func refused(c compose.Conditioned) string {
+// reconcileError returns the error of the last reconcile, such as a rejected new credential, or "".
+func reconcileError(c compose.Conditioned) string {
 	if s, failed := compose.Failure(c); failed {
 		return s.Message
 	}
@@ -141,9 +141,9 @@ func statusOf(spec steading.ContextSpec, c *runtimev1.Cluster, cs []xpv2.Conditi
 // phaseOf returns a Context's phase. lost is true if the Context used to be reachable and no longer is.
 func phaseOf(spec steading.ContextSpec, c compose.Conditioned, lost bool) steading.ContextPhase {
 	switch {
-	case runs(c) && spec.Drain:
+	case isReachable(c) && spec.Drain:
 		return steading.ContextDraining
-	case runs(c):
+	case isReachable(c):
 		return steading.ContextRunning
 	case lost, c.GetCondition(xpv2.TypeReady).Reason == steading.ReasonTargetUnreachable:
 		return steading.ContextUnreachable

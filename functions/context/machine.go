@@ -26,10 +26,10 @@ func composeMachine(in compose.Input, xr *steading.Context, desired *enginev1.En
 		o := n.Status.AtProvider
 		status = steading.ContextStatus{Phase: phaseOf(xr.Spec, n, o.Version != ""), Version: o.Version, Environments: o.Environments}
 		reachable = compose.NotReady(steading.ConditionReachable, n)
-		if runs(n) {
-			reachable = compose.True(steading.ConditionReachable, steading.ReasonReachable, refused(n))
+		if isReachable(n) {
+			reachable = compose.True(steading.ConditionReachable, steading.ReasonReachable, reconcileError(n))
 		}
-		out.Ready = out.Ready && refused(n) == ""
+		out.Ready = out.Ready && reconcileError(n) == ""
 	}
 	status.Message = cmp.Or(reachable.Message, out.Waiting())
 	out.Status, out.Conditions = &status, []xpv2.Condition{reachable}
@@ -52,7 +52,7 @@ func desiredNode(m compose.Machinery, tenant string, spec steading.ContextSpec) 
 				Identity:        id,
 				Claim:           runtimev1.ClaimReference{Namespace: m.Namespace, Name: m.Name},
 				Credentials:     spec.Credentials,
-				MaxEnvironments: places(spec),
+				MaxEnvironments: maxEnvironments(spec),
 				Drain:           spec.Drain,
 			},
 		}},

@@ -29,10 +29,10 @@ func Compose(in compose.Input) (compose.Output, error) {
 	if err != nil {
 		return compose.Output{}, err
 	}
-	updates := update.Take(e)
+	updates := update.Apply(e)
 	c := &composition{env: e, workspace: workspace.Of(e, updates.Unpinned), power: power.Wanted(e)}
 	c.exposure = edge.ExposureOf(e, c.workspace)
-	if origin.AwaitsData(e) || updates.GoesBack() {
+	if origin.AwaitsData(e) || updates.IsRollingBack() {
 		c.power = steading.PowerStopped
 	}
 	if err := c.compose(); err != nil {
@@ -42,7 +42,7 @@ func Compose(in compose.Input) (compose.Output, error) {
 		return compose.Output{}, err
 	}
 	power.RecordRestart(e, &c.out)
-	if err := origin.Revise(e, c.out, deciders(e)); err != nil {
+	if err := origin.Revise(e, c.out, decidingChildren(e)); err != nil {
 		return compose.Output{}, err
 	}
 	current, err := observedCondition(e, c.out)
@@ -87,7 +87,7 @@ func (c *composition) compose() (err error) {
 		return err
 	}
 	switch {
-	case e.Schedule().Is(steading.ScheduleExpired) && !c.export.Holds():
+	case e.Schedule().Is(steading.ScheduleExpired) && !c.export.BlocksDeletion():
 		c.expired()
 		return nil
 	case e.OnMachine():
@@ -115,7 +115,7 @@ func (c *composition) expired() {
 	c.out.Conditions = slices.Concat(
 		[]xpv2.Condition{compose.False(steading.ConditionAdmitted, steading.ReasonExpired, "")},
 		withdrawn(e, steading.ReasonExpired),
-		schedule.Conditions(e, c.workspace.Seen().Unmeasured),
+		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
 		c.workspace.Pending(),
 		c.export.Conditions(),
 	)
@@ -134,12 +134,12 @@ func (c *composition) onCluster() error {
 	if err := edge.Emit(e, c.exposure, &c.out); err != nil {
 		return err
 	}
-	staysReady := schedule.StaysReady(e) && c.out.Children[observed.ChildBoundary].Ready && release.Sound(e)
+	staysReady := schedule.StaysReady(e) && c.out.Children[observed.ChildBoundary].Ready && release.IsHealthy(e)
 	c.out.Ready = !origin.AwaitsData(e) && !releases.Blocked() && (c.complete() || staysReady)
 	c.out.Conditions = withoutRoutineDecision(e, volumes.Conditions(e, c.conditionsOnCluster()))
-	c.show()
+	c.buildStatus()
 	c.out.Events = c.events()
-	c.foldFirstSteps()
+	c.collapseInitialConditions()
 	return nil
 }
 
@@ -171,7 +171,7 @@ func (c *composition) conditionsOnCluster() []xpv2.Condition {
 		origin.Conditions(e),
 		release.Paused(e),
 		c.export.Conditions(),
-		schedule.Conditions(e, c.workspace.Seen().Unmeasured),
+		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
 		c.workspace.Pending(),
 		edge.Conditions(e, c.exposure),
 		c.workspace.Findings(),
@@ -185,18 +185,18 @@ func (c *composition) onMachine() error {
 		return err
 	}
 	complete := c.out.Children[observed.ChildPlacement].Ready && c.out.Children[observed.ChildWorkload].Ready
-	c.out.Ready = complete || machine.Resizes(e, c.out) || schedule.StaysReady(e) && machine.Sound(e)
+	c.out.Ready = complete || machine.Resizes(e, c.out) || schedule.StaysReady(e) && machine.IsHealthy(e)
 	c.out.Conditions = slices.Concat(
 		[]xpv2.Condition{placement.Admitted(e), placement.Placed(e), container.Deployed(c.out), container.Exposed()},
 		origin.Conditions(e),
-		schedule.Conditions(e, c.workspace.Seen().Unmeasured),
+		schedule.Conditions(e, c.workspace.Observation().Unmeasured),
 		// Crossplane keeps the conditions that the claim had before it was placed.
 		[]xpv2.Condition{compose.True(steading.ConditionBoundaryReady, steading.ReasonStands, "a machine needs no namespace"), edge.Certified(e)},
 		c.releases().ComponentsDeployed(c.out),
 		c.workspace.Findings(),
 	)
-	c.show()
-	container.Show(&c.status)
+	c.buildStatus()
+	container.SetStatus(&c.status)
 	c.out.Events = c.events()
 	return nil
 }

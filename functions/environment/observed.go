@@ -17,7 +17,7 @@ import (
 // failure may belong to an earlier spec, it returns no condition, and Crossplane keeps the earlier one.
 func observedCondition(e *observed.Environment, out compose.Output) ([]xpv2.Condition, error) {
 	if mayHaveFailed(e) || mayStillFail(e) {
-		if answered, err := e.Answered(out, deciders(e)...); err != nil || !answered {
+		if answered, err := e.HaveReported(out, decidingChildren(e)...); err != nil || !answered {
 			return nil, err
 		}
 	}
@@ -40,8 +40,8 @@ func mayStillFail(e *observed.Environment) bool {
 	return r != nil && (r.Status.AtProvider.Reason == string(steading.ReasonRollingOut) || release.RollsOutSilently(r)) && e.Had(steading.ConditionObserved)
 }
 
-// deciders returns the names of the children that can reject or fail a change.
-func deciders(e *observed.Environment) []string {
+// decidingChildren returns the names of the children that can reject or fail a change.
+func decidingChildren(e *observed.Environment) []string {
 	all := []string{observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload}
 	for name := range e.Components {
 		all = append(all, observed.ChildOf(name))

@@ -23,30 +23,30 @@ func withoutRoutineDecision(e *observed.Environment, conditions []xpv2.Condition
 	})
 }
 
-// foldFirstSteps replaces a new environment's conditions with a single condition while it progresses normally toward Ready, because each
+// collapseInitialConditions replaces a new environment's conditions with a single condition while it progresses normally toward Ready, because each
 // change of the conditions costs Crossplane three writes and their reconciles. The rest of the status is updated as usual, because it
 // changes together with the list of children, which Crossplane writes anyway.
 //
 // The full conditions appear permanently as soon as anything other than normal progress is reported, or a Release reports a state. A
 // Release does so within a minute.
-func (c *composition) foldFirstSteps() {
+func (c *composition) collapseInitialConditions() {
 	e := c.env
-	if c.out.Ready || e.Had(steading.ConditionAdmitted) || e.Planned() || !c.workspace.Deploys() || hasNews(e, c.out.Conditions) {
+	if c.out.Ready || e.Had(steading.ConditionAdmitted) || e.Planned() || !c.workspace.Deploys() || reportsMoreThanProgress(e, c.out.Conditions) {
 		return
 	}
 	step := (*runtimev1.Deployed)(nil).StepTo(c.workspace.Version(), c.power)
 	c.out.Conditions = []xpv2.Condition{compose.False(steading.ConditionDeployed, steading.ReasonRollingOut, step)}
 }
 
-// hasNews reports whether a condition or a child reports anything other than a first deployment in progress.
-func hasNews(e *observed.Environment, conditions []xpv2.Condition) bool {
+// reportsMoreThanProgress reports whether a condition or a child reports anything other than a first deployment in progress.
+func reportsMoreThanProgress(e *observed.Environment, conditions []xpv2.Condition) bool {
 	stalls := func(c xpv2.Condition) bool { return c.Status != "True" && !claimstatus.Of(c.Reason).Routine }
-	reports := func(r *runtimev1.Release) bool { return r.Status.AtProvider.State != "" || fails(r) }
+	reports := func(r *runtimev1.Release) bool { return r.Status.AtProvider.State != "" || hasReconcileError(r) }
 	return slices.ContainsFunc(conditions, stalls) || slices.ContainsFunc(e.Releases(), reports) ||
-		e.Placement != nil && fails(e.Placement) || e.Boundary != nil && fails(e.Boundary) || e.Edge != nil && fails(e.Edge)
+		e.Placement != nil && hasReconcileError(e.Placement) || e.Boundary != nil && hasReconcileError(e.Boundary) || e.Edge != nil && hasReconcileError(e.Edge)
 }
 
-func fails(child compose.Conditioned) bool {
+func hasReconcileError(child compose.Conditioned) bool {
 	_, failed := compose.Failure(child)
 	return failed
 }

@@ -19,22 +19,22 @@ import (
 	"github.com/steading-dev/steading/internal/claimstatus"
 )
 
-// show assembles the status. The output's children, readiness and conditions must already be set.
-func (c *composition) show() {
+// buildStatus assembles the status. The output's children, readiness and conditions must already be set.
+func (c *composition) buildStatus() {
 	e, st := c.env, &c.status
 	st.Phase = c.phase()
 	st.Message = c.message()
-	st.Stale = st.Message != "" && st.Message == release.Unseen(e)
+	st.Stale = st.Message != "" && st.Message == release.StaleMessage(e)
 	st.Schedule = e.Schedule()
 	st.Restart = power.LastRestart(e)
 	st.Stages = stagesOf(e)
-	placement.Show(e, st)
-	boundary.Show(e, c.out, st)
-	release.Show(e, c.out, st)
-	edge.Show(e, st)
-	edge.ShowPlan(e, c.exposure, st)
-	c.workspace.Show(st)
-	c.export.Show(st)
+	placement.SetStatus(e, st)
+	boundary.SetStatus(e, c.out, st)
+	release.SetStatus(e, c.out, st)
+	edge.SetStatus(e, st)
+	edge.SetPlanStatus(e, c.exposure, st)
+	c.workspace.SetStatus(st)
+	c.export.SetStatus(st)
 }
 
 func (c *composition) phase() steading.EnvironmentPhase {
@@ -45,7 +45,7 @@ func (c *composition) phase() steading.EnvironmentPhase {
 		return steading.EnvironmentPending
 	case !c.workspace.Deploys():
 		return steading.EnvironmentRegistered
-	case !e.HasPlace():
+	case !e.IsPlaced():
 		return steading.EnvironmentPending
 	case origin.AwaitsData(e):
 		return origin.Phase(e)
@@ -68,7 +68,7 @@ func (c *composition) message() string {
 	case c.out.Ready && scheduled != "":
 		return scheduled
 	default:
-		return cmp.Or(pause, firstProblem(c.out.Conditions), scheduled, release.Unseen(c.env), c.out.Waiting(), c.workspace.Message())
+		return cmp.Or(pause, firstProblem(c.out.Conditions), scheduled, release.StaleMessage(c.env), c.out.Waiting(), c.workspace.Message())
 	}
 }
 

@@ -27,15 +27,15 @@ const software = "function-steading"
 
 // The result of a CRD check is cached for these times. The shorter one applies after a mismatch.
 const (
-	verdictHolds      = 5 * time.Minute
-	verdictWrongHolds = 30 * time.Second
+	checkTTL    = 5 * time.Minute
+	mismatchTTL = 30 * time.Second
 )
 
-// contextAsked is set in the function context when the previous call requested the CRDs.
-const contextAsked = "steading.dev/definitions-asked"
+// contextCRDsRequested is set in the function context when the previous call requested the CRDs.
+const contextCRDsRequested = "steading.dev/definitions-asked"
 
-// written maps a composite's kind to the kinds whose CRDs must be current: its own, its claim's and its children's.
-var written = map[schema.GroupVersionKind][]definitions.Kind{
+// requiredKinds maps a composite's kind to the kinds whose CRDs must be current: its own, its claim's and its children's.
+var requiredKinds = map[schema.GroupVersionKind][]definitions.Kind{
 	steading.GroupVersion.WithKind(steading.XTenantKind): append(
 		definitions.Of(steading.GroupVersion, steading.XTenantKind, steading.TenantKind),
 		definitions.Of(runtimev1.GroupVersion, runtimev1.HomeKind)...),
@@ -75,30 +75,30 @@ func variantOf(in compose.Input) schema.GroupVersionKind {
 	return in.Composite.GroupVersionKind()
 }
 
-// served checks that the installed CRDs match this build. A function has no API client, so it requests the CRDs as required resources,
+// crdChecker checks that the installed CRDs match this build. A function has no API client, so it requests the CRDs as required resources,
 // and Crossplane calls it again with them. Crossplane also watches required resources, so a frozen composite is reconciled as soon as a
 // CRD changes.
 //
 // Required schemas would be cheaper. But if Crossplane reads a schema just before the API server publishes a change, it caches the old
 // one for up to an hour.
-type served struct {
+type crdChecker struct {
 	clock clock.PassiveClock
 
 	mu       sync.Mutex
-	verdicts map[schema.GroupVersionKind]dated
+	verdicts map[schema.GroupVersionKind]cachedResult
 }
 
-type dated struct {
+type cachedResult struct {
 	definitions.Verdict
 	at time.Time
 }
 
-func newServed(c clock.PassiveClock) *served {
-	return &served{clock: c, verdicts: map[schema.GroupVersionKind]dated{}}
+func newCRDChecker(c clock.PassiveClock) *crdChecker {
+	return &crdChecker{clock: c, verdicts: map[schema.GroupVersionKind]cachedResult{}}
 }
 
-// A view is the result of the CRD check for one call.
-type view struct {
+// A crdCheckResult is the result of the CRD check for one call.
+type crdCheckResult struct {
 	definitions.Verdict
 	// asks lists the CRDs to request from Crossplane.
 	asks *fnv1.Requirements
@@ -106,46 +106,46 @@ type view struct {
 	first bool
 }
 
-// view checks the CRDs for a composite kind. marked is true if the composite reports outdated CRDs, which another replica may have found;
+// check checks the CRDs for a composite kind. marked is true if the composite reports outdated CRDs, which another replica may have found;
 // the cached result then expires sooner.
-func (s *served) view(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest, marked bool) view {
-	kinds := written[kind]
+func (s *crdChecker) check(kind schema.GroupVersionKind, req *fnv1.RunFunctionRequest, marked bool) crdCheckResult {
+	kinds := requiredKinds[kind]
 	if len(kinds) == 0 || !slices.Contains(req.GetMeta().GetCapabilities(), fnv1.Capability_CAPABILITY_REQUIRED_RESOURCES) {
-		return view{} // The CRDs cannot be checked.
+		return crdCheckResult{} // The CRDs cannot be checked.
 	}
 	found, shown := findingsIn(req, kinds)
-	_, asked := sdk.GetContextKey(req, contextAsked)
+	_, asked := sdk.GetContextKey(req, contextCRDsRequested)
 	switch {
 	case shown:
-		v := judge(found)
-		s.keep(kind, v)
+		v := evaluateFindings(found)
+		s.storeResult(kind, v)
 		if v.Holds() || asked {
 			// Repeating the requirements signals that nothing more is needed. Another replica may have sent them, so the response must
 			// not depend on this replica's cache.
-			return view{Verdict: v, asks: ask(kinds)}
+			return crdCheckResult{Verdict: v, asks: crdRequirements(kinds)}
 		}
 		// Crossplane sent the CRDs because an earlier reconcile required them. They are no longer needed.
-		return view{}
-	case s.known(kind, marked):
-		return view{}
+		return crdCheckResult{}
+	case s.recentlyPassed(kind, marked):
+		return crdCheckResult{}
 	default:
-		return view{asks: ask(kinds), first: true}
+		return crdCheckResult{asks: crdRequirements(kinds), first: true}
 	}
 }
 
-// judge evaluates the findings. If even the composite's own CRD is absent, the caller is rendering offline, and the check passes.
-func judge(found []definitions.Finding) definitions.Verdict {
+// evaluateFindings evaluates the findings. If even the composite's own CRD is absent, the caller is rendering offline, and the check passes.
+func evaluateFindings(found []definitions.Finding) definitions.Verdict {
 	if found[0].Absent {
 		return definitions.Verdict{}
 	}
 	return definitions.Judge(software, found...)
 }
 
-// known reports whether a recent check passed.
-func (s *served) known(kind schema.GroupVersionKind, marked bool) bool {
-	holds := verdictHolds
+// recentlyPassed reports whether a recent check passed.
+func (s *crdChecker) recentlyPassed(kind schema.GroupVersionKind, marked bool) bool {
+	holds := checkTTL
 	if marked {
-		holds = verdictWrongHolds
+		holds = mismatchTTL
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -153,14 +153,14 @@ func (s *served) known(kind schema.GroupVersionKind, marked bool) bool {
 	return ok && !v.Holds() && s.clock.Since(v.at) < holds
 }
 
-func (s *served) keep(kind schema.GroupVersionKind, v definitions.Verdict) {
+func (s *crdChecker) storeResult(kind schema.GroupVersionKind, v definitions.Verdict) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.verdicts[kind] = dated{v, s.clock.Now()}
+	s.verdicts[kind] = cachedResult{v, s.clock.Now()}
 }
 
-// ask returns the requirements for the CRDs of kinds.
-func ask(kinds []definitions.Kind) *fnv1.Requirements {
+// crdRequirements returns the requirements for the CRDs of kinds.
+func crdRequirements(kinds []definitions.Kind) *fnv1.Requirements {
 	r := &fnv1.Requirements{Resources: make(map[string]*fnv1.ResourceSelector, len(kinds))}
 	for _, k := range kinds {
 		r.Resources[k.Definition] = &fnv1.ResourceSelector{

@@ -58,7 +58,7 @@ func (c *crossplane) replicas(n int) {
 	c.functions, c.next = nil, 0
 	for range n {
 		f := NewFunction(Composers(), NewMetrics(prometheus.NewRegistry()))
-		f.served = newServed(c.clock)
+		f.served = newCRDChecker(c.clock)
 		c.functions = append(c.functions, f)
 	}
 }
@@ -256,7 +256,7 @@ func TestHeldIsReadyForWhatIsThere(t *testing.T) {
 // children's.
 func TestEveryCompositeHasItsDefinitionsChecked(t *testing.T) {
 	for kind := range Composers() {
-		kinds := written[kind]
+		kinds := requiredKinds[kind]
 		if len(kinds) < 3 || kinds[0].Kind != kind.Kind || kinds[1].Kind != strings.TrimPrefix(kind.Kind, "X") {
 			t.Errorf("%s: %d definitions are checked", kind.Kind, len(kinds))
 		}

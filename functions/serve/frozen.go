@@ -69,7 +69,7 @@ func conditionOf(u *unstructured.Unstructured, t xpv2.ConditionType) xpv2.Condit
 // conditions to Unknown.
 func reportDefinitions(in compose.Input, v definitions.Verdict, out *compose.Output) {
 	if !v.Holds() {
-		v = verdictOfChildren(in)
+		v = mismatchOfChildren(in)
 	}
 	said, now := conditionOf(in.Composite, steading.ConditionDefinitionsCurrent), v.Condition()
 	if !v.Holds() && (said.Status == "" || said.Status == corev1.ConditionTrue) {
@@ -81,8 +81,8 @@ func reportDefinitions(in compose.Input, v definitions.Verdict, out *compose.Out
 	}
 }
 
-// verdictOfChildren returns the first CRD mismatch that a child reports.
-func verdictOfChildren(in compose.Input) definitions.Verdict {
+// mismatchOfChildren returns the first CRD mismatch that a child reports.
+func mismatchOfChildren(in compose.Input) definitions.Verdict {
 	for _, name := range slices.Sorted(maps.Keys(in.Children)) {
 		if c := conditionOf(in.Children[name], steading.ConditionDefinitionsCurrent); c.Status == "False" {
 			return definitions.Verdict{Reason: c.Reason, Message: c.Message}

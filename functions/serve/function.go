@@ -28,12 +28,12 @@ type Function struct {
 
 	composers map[schema.GroupVersionKind]compose.Composer
 	metrics   *Metrics
-	served    *served
+	served    *crdChecker
 }
 
 // NewFunction returns a Function with the given composers.
 func NewFunction(composers map[schema.GroupVersionKind]compose.Composer, m *Metrics) *Function {
-	return &Function{composers: composers, metrics: m, served: newServed(clock.RealClock{})}
+	return &Function{composers: composers, metrics: m, served: newCRDChecker(clock.RealClock{})}
 }
 
 // RunFunction composes one composite. A composer's error becomes a fatal result, and Crossplane changes nothing.
@@ -48,10 +48,10 @@ func (f *Function) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest
 		return rsp, nil
 	}
 	in := compose.Input{Composite: xr, Children: observedChildren(req)}
-	seen := f.served.view(variantOf(in), req, conditionOf(xr, steading.ConditionDefinitionsCurrent).Status == "False")
+	seen := f.served.check(variantOf(in), req, conditionOf(xr, steading.ConditionDefinitionsCurrent).Status == "False")
 	rsp.Requirements = seen.asks
 	if seen.first {
-		response.SetContextKey(rsp, contextAsked, structpb.NewBoolValue(true))
+		response.SetContextKey(rsp, contextCRDsRequested, structpb.NewBoolValue(true))
 		return rsp, ctxError(ctx)
 	}
 	outcome := f.compose(composer, in, seen.Verdict, rsp)
@@ -83,7 +83,7 @@ func (f *Function) compose(composer compose.Composer, in compose.Input, v defini
 		fatal(rsp, err)
 		return "fatal"
 	case v.Holds():
-		rsp.GetMeta().Ttl = durationpb.New(verdictWrongHolds)
+		rsp.GetMeta().Ttl = durationpb.New(mismatchTTL)
 		return "held"
 	case out.Ready:
 		return "ready"

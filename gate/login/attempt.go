@@ -28,9 +28,9 @@ var (
 type purpose string
 
 const (
-	forAddress  purpose = "address"
-	forPage     purpose = "page"
-	forTerminal purpose = "terminal"
+	forEnvironment purpose = "address"
+	forWebUI       purpose = "page"
+	forTerminal    purpose = "terminal"
 )
 
 // An attempt is a sign-in in progress. It is stored in a cookie that is named after the OAuth state, so that each tab has its own.
@@ -65,9 +65,9 @@ func parseAttempt(cookie string) attempt {
 // digest, because a ticket without one would work in any browser.
 func (a attempt) wellFormed() bool {
 	switch a.purpose {
-	case forAddress:
+	case forEnvironment:
 		return digest.MatchString(a.client) && len(a.back) <= maxOrigin+site.MaxReturn
-	case forPage:
+	case forWebUI:
 		return a.back == ownPath(a.back)
 	case forTerminal:
 		return challenge.MatchString(a.client) && port.MatchString(a.back)

@@ -65,7 +65,7 @@ func (l *Login) sessionOf(r *http.Request) (session, error) {
 
 func (l *Login) checkCookie(ctx context.Context, s session) error {
 	if !s.invited() && s.left() <= 0 {
-		return errEnded
+		return errSessionEnded
 	}
 	return l.check(ctx, s, v1alpha1.SessionBrowser)
 }
@@ -101,7 +101,7 @@ func (l *Login) signIn(w http.ResponseWriter, r *http.Request) {
 	case err == nil:
 		page.Redirect(w, back)
 	case refused(err):
-		l.toProvider(w, r, attempt{purpose: forPage, back: back, verifier: oauth2.GenerateVerifier()})
+		l.toProvider(w, r, attempt{purpose: forWebUI, back: back, verifier: oauth2.GenerateVerifier()})
 	default:
 		l.fail(w, r, back, err)
 	}
@@ -116,8 +116,8 @@ func ownPath(path string) string {
 	return path
 }
 
-// enter sets the cookie of a session that is recorded in the Account, and redirects the browser to back.
-func (l *Login) enter(w http.ResponseWriter, r *http.Request, s session, back string) {
+// setSessionCookie sets the cookie of a session that is recorded in the Account, and redirects the browser to back.
+func (l *Login) setSessionCookie(w http.ResponseWriter, r *http.Request, s session, back string) {
 	s.Refresh = ""
 	_, s.Groups = l.platform.Tenants(s.User, s.Groups)
 	sealed, err := l.sealer.seal(r.Context(), inCookie, s)

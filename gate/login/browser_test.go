@@ -34,7 +34,7 @@ func TestAnInvitationReturnsToTheURLThatTheBrowserAskedFor(t *testing.T) {
 func TestAnInvitationReturnsToNoOtherHost(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	at, _ := url.Parse(w.login)
-	foreign := attempt{purpose: forAddress, back: "https://example.org/", client: browser}
+	foreign := attempt{purpose: forEnvironment, back: "https://example.org/", client: browser}
 	w.client.Jar.SetCookies(at, []*http.Cookie{{Name: site.Cookies{Plain: true}.Name(destinationCookie), Value: foreign.String()}})
 	w.want(w.inviteBrowser(), "You are signed in")
 }

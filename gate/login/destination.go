@@ -27,7 +27,7 @@ func (l *Login) takeDestination(w http.ResponseWriter, r *http.Request) string {
 	}
 	l.cookies.Set(w, destinationCookie, "", 0)
 	a := parseAttempt(cookie.Value)
-	if to, _, exposed := l.wayBack(a); exposed {
+	if to, _, exposed := l.returnURL(a); exposed {
 		return to.String()
 	}
 	return ownPath(a.back)

@@ -86,13 +86,13 @@ func (l *Login) offer(ctx context.Context, query url.Values) (offer, error) {
 func (l *Login) offerLink(ctx context.Context, sealed string) (offer, error) {
 	link, err := l.openLink(ctx, inLink, sealed)
 	return offer{user: link.User, accept: func() (session, error) {
-		s, err := l.takeOver(ctx, link, v1alpha1.SessionBrowser)
+		s, err := l.redeemLink(ctx, link, v1alpha1.SessionBrowser)
 		return s, asOldLink(err)
 	}}, asOldLink(err)
 }
 
 func asOldLink(err error) error {
-	if errors.Is(err, errEnded) {
+	if errors.Is(err, errSessionEnded) {
 		return errOldLink
 	}
 	return err
@@ -129,5 +129,5 @@ func (l *Login) acceptInvitation(w http.ResponseWriter, r *http.Request) {
 		l.fail(w, r, "", err)
 		return
 	}
-	l.enter(w, r, s, l.takeDestination(w, r))
+	l.setSessionCookie(w, r, s, l.takeDestination(w, r))
 }

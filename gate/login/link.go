@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/gate/validity"
 )
 
-// handOver returns a sealed, single-use link or code that signs another device in as the same invited user. It expires within minutes.
-func (l *Login) handOver(ctx context.Context, parent session, u use) (string, error) {
+// createDeviceLink returns a sealed, single-use link or code that signs another device in as the same invited user. It expires within minutes.
+func (l *Login) createDeviceLink(ctx context.Context, parent session, u use) (string, error) {
 	now := time.Now()
 	link := session{Visitor: parent.Visitor, ID: rand.Text(), Account: parent.Account, Listed: now.Unix(), Until: now.Add(attemptLife).Unix()}
 	err := l.record(ctx, link, func(a *v1alpha1.Account) error {
@@ -30,7 +30,7 @@ func (l *Login) handOver(ctx context.Context, parent session, u use) (string, er
 	return l.sealer.seal(ctx, u, link)
 }
 
-// openLink returns the link or code that [Login.handOver] sealed, if it is still valid.
+// openLink returns the link or code that [Login.createDeviceLink] sealed, if it is still valid.
 func (l *Login) openLink(ctx context.Context, u use, sealed string) (session, error) {
 	link, err := l.sealer.open(ctx, u, sealed)
 	if err != nil {
@@ -44,13 +44,13 @@ func (s session) checkLinkIn(a *v1alpha1.Account) error {
 		return err
 	}
 	if s.left() <= 0 || !validity.AcceptsLink(a, s.ID, time.Now()) && !s.isUnlistedIn(a) {
-		return errEnded
+		return errSessionEnded
 	}
 	return nil
 }
 
-// takeOver exchanges a link or code for a new session, which no longer depends on the parent session.
-func (l *Login) takeOver(ctx context.Context, link session, t v1alpha1.SessionType) (session, error) {
+// redeemLink exchanges a link or code for a new session, which no longer depends on the parent session.
+func (l *Login) redeemLink(ctx context.Context, link session, t v1alpha1.SessionType) (session, error) {
 	s := session{Visitor: link.Visitor, ID: rand.Text(), Account: link.Account, Listed: time.Now().Unix()}
 	return s, l.record(ctx, s, func(a *v1alpha1.Account) error {
 		if err := link.checkLinkIn(a); err != nil {
@@ -73,7 +73,7 @@ func (l *Login) link(ctx context.Context, s session) (string, error) {
 	if a := l.platform.Account(s.User); a == nil || forCI(a) {
 		return "", errForCI
 	}
-	sealed, err := l.handOver(ctx, s, inLink)
+	sealed, err := l.createDeviceLink(ctx, s, inLink)
 	return l.o.URL + signin.InvitationPath + "?" + url.Values{signin.ParamLink: {sealed}}.Encode(), err
 }
 

@@ -45,7 +45,7 @@ func (s session) checkBinding(a *v1alpha1.Account) error {
 	case !bound && s.invited():
 		return ErrRevoked
 	case !bound:
-		return errEnded
+		return errSessionEnded
 	case forCI(a) && time.Now().After(a.Spec.Invitation.ExpiresAt.Time):
 		return errExpired
 	}
@@ -57,7 +57,7 @@ func (s session) checkIn(a *v1alpha1.Account) error {
 		return err
 	}
 	if !validity.Accepts(a, s.ID, time.Now()) {
-		return errEnded
+		return errSessionEnded
 	}
 	return nil
 }
@@ -91,7 +91,7 @@ func (l *Login) record(ctx context.Context, s session, change func(*v1alpha1.Acc
 	}
 	err = l.platform.Record(ctx, of, change)
 	if errors.Is(err, ErrRevoked) && !s.invited() {
-		return errEnded
+		return errSessionEnded
 	}
 	return unavailable(err)
 }
@@ -113,8 +113,8 @@ func (l *Login) entryOf(a *v1alpha1.Account, s session, t v1alpha1.SessionType) 
 	return entry
 }
 
-// list adds a new session to its Account. It does nothing for a user without an Account.
-func (l *Login) list(ctx context.Context, s *session, t v1alpha1.SessionType) error {
+// addToAccount adds a new session to its Account. It does nothing for a user without an Account.
+func (l *Login) addToAccount(ctx context.Context, s *session, t v1alpha1.SessionType) error {
 	if s.Account == "" {
 		return nil
 	}
@@ -128,8 +128,8 @@ func (l *Login) list(ctx context.Context, s *session, t v1alpha1.SessionType) er
 	})
 }
 
-// unlist revokes a session.
-func (l *Login) unlist(ctx context.Context, s session) error {
+// revokeInAccount revokes a session.
+func (l *Login) revokeInAccount(ctx context.Context, s session) error {
 	if s.Account == "" {
 		return nil
 	}
@@ -150,7 +150,7 @@ func (l *Login) open(ctx context.Context, s *session, t v1alpha1.SessionType) (s
 	if tenants, _ := l.platform.Tenants(s.User, s.Groups); len(tenants) == 0 && s.IDToken == "" {
 		return signin.Grant{}, noTenant(*s) // A user without a role causes no write.
 	}
-	if err := l.list(ctx, s, t); err != nil {
+	if err := l.addToAccount(ctx, s, t); err != nil {
 		return signin.Grant{}, err
 	}
 	return l.firstGrant(ctx, s)
@@ -167,7 +167,7 @@ func (l *Login) firstGrant(ctx context.Context, s *session) (signin.Grant, error
 
 // abandon revokes a session that the user has not received.
 func (l *Login) abandon(ctx context.Context, s session) {
-	if err := l.unlist(context.WithoutCancel(ctx), s); err != nil && !refused(err) {
+	if err := l.revokeInAccount(context.WithoutCancel(ctx), s); err != nil && !refused(err) {
 		l.log.Warn("Cannot remove the session of a failed sign-in from the Account", "user", s.User, "error", err)
 	}
 }

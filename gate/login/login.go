@@ -117,9 +117,9 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 // start begins a browser's sign-in for an environment's URL.
 func (l *Login) start(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
-	a := attempt{purpose: forAddress, back: query.Get(site.ParamReturn), client: query.Get(site.ParamBrowser), verifier: oauth2.GenerateVerifier()}
-	if _, _, ok := l.wayBack(a); !ok {
-		foreignWayBack.Write(w, r)
+	a := attempt{purpose: forEnvironment, back: query.Get(site.ParamReturn), client: query.Get(site.ParamBrowser), verifier: oauth2.GenerateVerifier()}
+	if _, _, ok := l.returnURL(a); !ok {
+		invalidReturnURL.Write(w, r)
 		return
 	}
 	another := query.Has(site.ParamAgain) && l.o.Provider.Issuer != ""
@@ -127,7 +127,7 @@ func (l *Login) start(w http.ResponseWriter, r *http.Request) {
 	case err != nil && !refused(err):
 		l.fail(w, r, a.retry(), err)
 	case err == nil && s.invited() && !another:
-		l.toAddress(w, r, a, s.Visitor, s.ID)
+		l.redirectWithTicket(w, r, a, s.Visitor, s.ID)
 	default:
 		l.toProvider(w, r, a)
 	}
@@ -169,9 +169,9 @@ func (l *Login) callback(w http.ResponseWriter, r *http.Request) {
 	}
 	l.cookies.Set(w, query.Get("state"), "", 0)
 	a := parseAttempt(cookie.Value)
-	switch _, _, exposed := l.wayBack(a); {
-	case !a.wellFormed(), a.purpose == forAddress && !exposed, a.purpose != forAddress && l.o.APIServer == nil:
-		foreignWayBack.Write(w, r)
+	switch _, _, exposed := l.returnURL(a); {
+	case !a.wellFormed(), a.purpose == forEnvironment && !exposed, a.purpose != forEnvironment && l.o.APIServer == nil:
+		invalidReturnURL.Write(w, r)
 	case query.Get("error") != "":
 		l.fail(w, r, a.retry(), signin.RefusedError(fmt.Sprintf("the identity provider answered %.60s: %.300s", query.Get("error"), query.Get("error_description"))))
 	case a.purpose == forTerminal:
@@ -186,14 +186,14 @@ func (l *Login) finish(w http.ResponseWriter, r *http.Request, a attempt, code s
 	if err == nil {
 		err = l.bind(r.Context(), &s)
 	}
-	if err == nil && a.purpose == forPage && s.Account == "" && l.o.issuesAccounts() {
+	if err == nil && a.purpose == forWebUI && s.Account == "" && l.o.issuesAccounts() {
 		err = noTenant(s)
 	}
 	var origin string
 	switch {
 	case err != nil:
-	case a.purpose == forPage:
-		err = l.list(r.Context(), &s, v1alpha1.SessionBrowser)
+	case a.purpose == forWebUI:
+		err = l.addToAccount(r.Context(), &s, v1alpha1.SessionBrowser)
 	default:
 		origin, err = l.originOf(r, s)
 	}
@@ -202,11 +202,11 @@ func (l *Login) finish(w http.ResponseWriter, r *http.Request, a attempt, code s
 		return
 	}
 	l.takeDestination(w, r)
-	if a.purpose == forPage {
-		l.enter(w, r, s, a.back)
+	if a.purpose == forWebUI {
+		l.setSessionCookie(w, r, s, a.back)
 		return
 	}
-	l.toAddress(w, r, a, s.Visitor, origin)
+	l.redirectWithTicket(w, r, a, s.Visitor, origin)
 }
 
 // originOf returns the origin of a ticket for a user who has just signed in at the identity provider. That is the browser's session
@@ -228,11 +228,11 @@ func (l *Login) originOf(r *http.Request, s session) (string, error) {
 	return validity.AccountID(a), nil
 }
 
-// toAddress redirects the browser back to the host that requested the sign-in, with a ticket.
-func (l *Login) toAddress(w http.ResponseWriter, r *http.Request, a attempt, who ticket.Visitor, origin string) {
-	back, env, ok := l.wayBack(a)
+// redirectWithTicket redirects the browser back to the host that requested the sign-in, with a ticket.
+func (l *Login) redirectWithTicket(w http.ResponseWriter, r *http.Request, a attempt, who ticket.Visitor, origin string) {
+	back, env, ok := l.returnURL(a)
 	if !ok {
-		foreignWayBack.Write(w, r)
+		invalidReturnURL.Write(w, r)
 		return
 	}
 	who.Groups = append(env.Owners.Among(who.Groups), env.Team.Among(who.User, who.Groups)...)
@@ -249,9 +249,9 @@ func (l *Login) toAddress(w http.ResponseWriter, r *http.Request, a attempt, who
 	page.Redirect(w, site.Link(back, signed))
 }
 
-// wayBack validates an attempt's return URL, and returns it with its environment. It accepts only a host that an environment exposes, and
+// returnURL validates an attempt's return URL, and returns it with its environment. It accepts only a host that an environment exposes, and
 // no port other than the login service's own, because another party may listen there.
-func (l *Login) wayBack(a attempt) (*url.URL, Environment, bool) {
+func (l *Login) returnURL(a attempt) (*url.URL, Environment, bool) {
 	u, err := url.Parse(a.back)
 	if err != nil || !a.wellFormed() || !secure(u) || u.User != nil || u.Port() != "" && u.Port() != l.address.Port() && !site.Local(u.Hostname()) {
 		return nil, Environment{}, false

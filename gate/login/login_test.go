@@ -226,7 +226,7 @@ func TestNamesAreThoseOfTheAPIServer(t *testing.T) {
 }
 
 func FuzzAnAttemptSurvivesItsCookie(f *testing.F) {
-	for _, seed := range []string{"", "a.b", "a.b.c.!", attempt{forAddress, "https://" + host + "/a.b", browser, "verifier"}.String()} {
+	for _, seed := range []string{"", "a.b", "a.b.c.!", attempt{forEnvironment, "https://" + host + "/a.b", browser, "verifier"}.String()} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, cookie string) {

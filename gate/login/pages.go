@@ -11,7 +11,7 @@ var nothingHere = page.Page{
 	Text: "Open the address of an environment, and it sends you here if you have to sign in.",
 }
 
-var foreignWayBack = page.Page{
+var invalidReturnURL = page.Page{
 	Status: http.StatusBadRequest, Tone: page.Broken, Title: "This login leads nowhere",
 	Text: "The address to return to does not belong to an environment of this platform.",
 }

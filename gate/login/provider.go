@@ -53,17 +53,17 @@ type client struct {
 	config   oauth2.Config
 	provider *oidc.Provider
 	verifier *oidc.IDTokenVerifier
-	offers   offers
+	offers   providerMetadata
 }
 
-// offers are the parts of the provider's configuration that go-oidc does not read.
-type offers struct {
+// providerMetadata are the parts of the provider's configuration that go-oidc does not read.
+type providerMetadata struct {
 	Scopes     []string `json:"scopes_supported"`
 	Revocation string   `json:"revocation_endpoint"`
 }
 
-// vouched is the result of a user's authentication at the provider.
-type vouched struct {
+// authResult is the result of a user's authentication at the provider.
+type authResult struct {
 	claims           map[string]any
 	idToken, refresh string
 	// expires is when the ID token expires.
@@ -94,18 +94,18 @@ func (d *discovery) client(ctx context.Context) (*client, error) {
 }
 
 // exchange redeems a code, and completes the ID token's claims from UserInfo.
-func (c *client) exchange(ctx context.Context, code string, a attempt) (vouched, error) {
+func (c *client) exchange(ctx context.Context, code string, a attempt) (authResult, error) {
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := c.config.Exchange(ctx, code, oauth2.VerifierOption(a.verifier))
 	if err != nil {
-		return vouched{}, fmt.Errorf("cannot exchange the code: %w", err)
+		return authResult{}, fmt.Errorf("cannot exchange the code: %w", err)
 	}
 	v, id, err := c.verify(ctx, token)
 	if err != nil {
-		return vouched{}, err
+		return authResult{}, err
 	}
 	if id.Nonce != a.nonce() {
-		return vouched{}, errors.New("the ID token belongs to another login")
+		return authResult{}, errors.New("the ID token belongs to another login")
 	}
 	if slices.ContainsFunc(c.fromUserInfo, v.missing) || a.purpose == forTerminal {
 		v.add(c.userInfo(ctx, token, id.Subject), c.fromUserInfo)
@@ -114,20 +114,20 @@ func (c *client) exchange(ctx context.Context, code string, a attempt) (vouched,
 }
 
 // refresh checks with the provider that a user is still authenticated. It returns the new refresh token even together with an error.
-func (c *client) refresh(ctx context.Context, s session) (vouched, error) {
+func (c *client) refresh(ctx context.Context, s session) (authResult, error) {
 	ctx = oidc.ClientContext(ctx, c.http)
 	token, err := c.config.TokenSource(ctx, &oauth2.Token{RefreshToken: s.Refresh}).Token()
 	if invalidGrant(err) {
-		return vouched{}, errEnded
+		return authResult{}, errSessionEnded
 	}
 	if err != nil {
-		return vouched{}, fmt.Errorf("cannot refresh a session: %w", err)
+		return authResult{}, fmt.Errorf("cannot refresh a session: %w", err)
 	}
-	v, info := vouched{refresh: token.RefreshToken}, c.userInfo(ctx, token, s.Subject)
+	v, info := authResult{refresh: token.RefreshToken}, c.userInfo(ctx, token, s.Subject)
 	switch raw, _ := token.Extra("id_token").(string); {
 	// Gitea refreshes the tokens of a user who may no longer sign in, and only rejects them when they are used.
 	case info == nil && (s.UserInfo || raw == ""):
-		return v, errEnded
+		return v, errSessionEnded
 	case raw == "":
 		v.claims = info
 	default:
@@ -140,8 +140,8 @@ func (c *client) refresh(ctx context.Context, s session) (vouched, error) {
 	return v, nil
 }
 
-func (c *client) verify(ctx context.Context, token *oauth2.Token) (vouched, *oidc.IDToken, error) {
-	v := vouched{refresh: token.RefreshToken}
+func (c *client) verify(ctx context.Context, token *oauth2.Token) (authResult, *oidc.IDToken, error) {
+	v := authResult{refresh: token.RefreshToken}
 	v.idToken, _ = token.Extra("id_token").(string)
 	id, err := c.verifier.Verify(ctx, v.idToken)
 	if err != nil {
@@ -154,11 +154,13 @@ func (c *client) verify(ctx context.Context, token *oauth2.Token) (vouched, *oid
 	return v, id, nil
 }
 
-func (v *vouched) missing(claim string) bool { return v.claims[claim] == nil || v.claims[claim] == "" }
+func (v *authResult) missing(claim string) bool {
+	return v.claims[claim] == nil || v.claims[claim] == ""
+}
 
 // add copies the wanted claims that the ID token does not have from UserInfo's claims. email_verified is copied only together with email,
 // because it does not apply to a different email address.
-func (v *vouched) add(info map[string]any, wanted []string) {
+func (v *authResult) add(info map[string]any, wanted []string) {
 	v.userInfo = info != nil
 	for _, claim := range wanted {
 		if !v.missing(claim) || info[claim] == nil {

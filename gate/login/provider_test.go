@@ -38,7 +38,7 @@ func TestScopesFollowTheDiscoveryDocument(t *testing.T) {
 				claims.Groups = ""
 			}
 			supported := strings.Fields(tc.supported)
-			c := &client{settings: p, offers: offers{Scopes: supported}, config: oauth2.Config{Scopes: p.scopes(supported, claims)}}
+			c := &client{settings: p, offers: providerMetadata{Scopes: supported}, config: oauth2.Config{Scopes: p.scopes(supported, claims)}}
 			query := func(options ...oauth2.AuthCodeOption) url.Values {
 				u, err := url.Parse(c.config.AuthCodeURL("state", options...))
 				if err != nil {
@@ -67,7 +67,7 @@ func TestUserInfoOnlyAddsMissingClaims(t *testing.T) {
 		"empty claims": {claims{"email": "", "groups": nil}, claims{"email": "a@b", "groups": "g"}, claims{"email": "a@b", "groups": "g"}},
 		"no UserInfo":  {claims{"groups": "g"}, nil, claims{"groups": "g"}},
 	} {
-		v := vouched{claims: tc.token}
+		v := authResult{claims: tc.token}
 		v.add(tc.info, []string{"email", "groups"})
 		if diff := cmp.Diff(tc.want, v.claims); diff != "" {
 			t.Errorf("%s: -want +got:\n%s", name, diff)

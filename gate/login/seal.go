@@ -52,7 +52,7 @@ func (s *sealer) seal(ctx context.Context, u use, what session) (string, error) 
 	return base64.RawURLEncoding.EncodeToString(c.Seal(nil, nil, plain, []byte(u))), err //nolint:gosec // This cipher draws its own nonce.
 }
 
-// open decrypts a session. It returns errEnded for any text that this platform has not sealed for the given use.
+// open decrypts a session. It returns errSessionEnded for any text that this platform has not sealed for the given use.
 func (s *sealer) open(ctx context.Context, u use, text string) (what session, _ error) {
 	c, err := s.current(ctx, false)
 	if err != nil {
@@ -60,11 +60,11 @@ func (s *sealer) open(ctx context.Context, u use, text string) (what session, _ 
 	}
 	sealed, err := base64.RawURLEncoding.DecodeString(text)
 	if err != nil {
-		return what, errEnded
+		return what, errSessionEnded
 	}
 	plain, err := c.Open(nil, nil, sealed, []byte(u))
 	if err != nil || json.Unmarshal(plain, &what) != nil {
-		return session{}, errEnded
+		return session{}, errSessionEnded
 	}
 	return what, nil
 }

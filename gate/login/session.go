@@ -42,8 +42,8 @@ const (
 	// ErrRevoked means that the user's Account was deleted or replaced.
 	ErrRevoked signin.RefusedError = "your invitation was revoked: ask the platform's operator for a new one"
 
-	errEnded signin.RefusedError = "your session has ended"
-	errTaken signin.RefusedError = "your name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to free it"
+	errSessionEnded signin.RefusedError = "your session has ended"
+	errTaken        signin.RefusedError = "your name belongs to an invitation, or to another account at the identity provider: ask the platform's operator to free it"
 )
 
 // A session identifies a signed-in user. The client stores it in encrypted form.
@@ -85,7 +85,7 @@ func invitedSession(a *v1alpha1.Account) session {
 }
 
 // providerSession returns the session of a user whom the provider has just authenticated.
-func (l *Login) providerSession(v vouched) (session, error) {
+func (l *Login) providerSession(v authResult) (session, error) {
 	who, err := l.o.Claims.visitor(l.o.Provider.Issuer, v.claims)
 	subject, _ := v.claims["sub"].(string)
 	if err == nil && subject == "" {
@@ -172,7 +172,7 @@ func (l *Login) renew(ctx context.Context, s session) (session, error) {
 	case s.invited(), s.left() > tokenLife, s.Refresh == "" && s.left() > 0:
 		return s, nil
 	case s.Refresh == "", l.o.Provider.Issuer == "":
-		return s, errEnded
+		return s, errSessionEnded
 	}
 	client, err := l.provider.client(ctx)
 	if err != nil {
@@ -190,16 +190,16 @@ func (l *Login) renew(ctx context.Context, s session) (session, error) {
 	case err != nil:
 		return s, err
 	case next.User != s.User, next.Subject != s.Subject, s.IDToken != "" && next.IDToken == "":
-		return s, errEnded
+		return s, errSessionEnded
 	}
 	next.ID, next.Account, next.Refresh = s.ID, s.Account, s.Refresh
 	next.Listed = s.Listed
 	return next, nil
 }
 
-// end revokes a session, with all its copies and derived credentials. A session that is already invalid is not an error.
-func (l *Login) end(ctx context.Context, s session) error {
-	if err := l.unlist(ctx, s); err != nil && !refused(err) {
+// revokeSession revokes a session, with all its copies and derived credentials. A session that is already invalid is not an error.
+func (l *Login) revokeSession(ctx context.Context, s session) error {
+	if err := l.revokeInAccount(ctx, s); err != nil && !refused(err) {
 		return err
 	}
 	if s.Refresh == "" || s.Account != "" { // Some providers revoke all of a user's refresh tokens together.

@@ -15,7 +15,7 @@ func (l *Login) signOut(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if err == nil {
-		err = l.end(r.Context(), s)
+		err = l.revokeSession(r.Context(), s)
 	}
 	if err != nil && !refused(err) {
 		l.fail(w, r, site.LoginConfirmSignOutPath, err) // The browser keeps its cookie, so the user can try again.

@@ -41,7 +41,7 @@ func (l *Login) terminal(w http.ResponseWriter, r *http.Request) {
 		l.toProvider(w, r, a)
 		return
 	}
-	sealed, err := l.handOver(r.Context(), s, inCode(a.client))
+	sealed, err := l.createDeviceLink(r.Context(), s, inCode(a.client))
 	if err != nil {
 		l.fail(w, r, "", err)
 		return
@@ -95,7 +95,7 @@ func (l *Login) serve(do operation) http.HandlerFunc {
 }
 
 func (l *Login) advise(err error) string {
-	if errors.Is(err, errEnded) {
+	if errors.Is(err, errSessionEnded) {
 		return err.Error() + ": run kubectl steading login " + l.o.URL
 	}
 	return err.Error()
@@ -148,7 +148,7 @@ func (l *Login) redeem(ctx context.Context, q signin.Request) (s session, g sign
 func (l *Login) redeemInvitedCode(ctx context.Context, a attempt, sealed string) (s session, g signin.Grant, _ error) {
 	link, err := l.openLink(ctx, inCode(a.client), sealed)
 	if err == nil {
-		s, err = l.takeOver(ctx, link, v1alpha1.SessionTerminal)
+		s, err = l.redeemLink(ctx, link, v1alpha1.SessionTerminal)
 	}
 	if refused(err) {
 		err = errBadCode
@@ -211,5 +211,5 @@ func (l *Login) endTerminal(ctx context.Context, q signin.Request, _ *signin.Ans
 	if err != nil {
 		return err
 	}
-	return l.end(ctx, s)
+	return l.revokeSession(ctx, s)
 }

@@ -18,7 +18,7 @@ const maxVerified = 128
 // An environment is the gate's state for one environment, which persists across changes of its route.
 type environment struct {
 	name  string
-	route atomic.Pointer[version]
+	route atomic.Pointer[routeSnapshot]
 
 	mu sync.Mutex
 	// open contains the requests that are held or being forwarded, each with its cancel function.
@@ -27,8 +27,8 @@ type environment struct {
 	reports
 }
 
-// A version is an immutable snapshot of a route.
-type version struct {
+// A routeSnapshot is an immutable snapshot of a route.
+type routeSnapshot struct {
 	route.Route
 	// replaced is closed when there is a newer version.
 	replaced chan struct{}
@@ -40,14 +40,14 @@ type version struct {
 
 func newEnvironment(name string) *environment {
 	e := &environment{name: name, open: map[*visit]context.CancelFunc{}}
-	e.route.Store(&version{replaced: make(chan struct{})})
+	e.route.Store(&routeSnapshot{replaced: make(chan struct{})})
 	return e
 }
 
-func (e *environment) current() *version { return e.route.Load() }
+func (e *environment) current() *routeSnapshot { return e.route.Load() }
 
 func (e *environment) replace(r route.Route) {
-	next := &version{Route: r, replaced: make(chan struct{})}
+	next := &routeSnapshot{Route: r, replaced: make(chan struct{})}
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	before := e.route.Swap(next)
@@ -99,7 +99,7 @@ func (g *Gate) hold(e *environment) (release func()) {
 }
 
 // admits reports whether a visitor may open a path of a host. A nil visitor is not signed in.
-func (r *version) admits(host, path string, who *ticket.Visitor) bool {
+func (r *routeSnapshot) admits(host, path string, who *ticket.Visitor) bool {
 	switch way, _ := r.Match(host, path); way.Access {
 	case route.AccessPublic:
 		return true
@@ -114,10 +114,10 @@ func (r *version) admits(host, path string, who *ticket.Visitor) bool {
 
 // secret returns the key that signs the route's sessions. It includes the platform's public key, so that a new platform key invalidates all
 // sessions.
-func (r *version) secret(cookieKey []byte) []byte { return slices.Concat(cookieKey, r.PublicKey) }
+func (r *routeSnapshot) secret(cookieKey []byte) []byte { return slices.Concat(cookieKey, r.PublicKey) }
 
 // verify returns the credential in a session or a token, if it is valid for the host.
-func (r *version) verify(kind ticket.Kind, text, host string, cookieKey []byte) (*ticket.Pass, error) {
+func (r *routeSnapshot) verify(kind ticket.Kind, text, host string, cookieKey []byte) (*ticket.Pass, error) {
 	r.mu.Lock()
 	p := r.verified[text]
 	r.mu.Unlock()

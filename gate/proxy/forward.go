@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/gate/site"
 )
 
-// quiet discards the log messages about apps and clients that disconnect, because tenants could fill the gate's log with them.
-var quiet = log.New(io.Discard, "", 0)
+// discardLog discards the log messages about apps and clients that disconnect, because tenants could fill the gate's log with them.
+var discardLog = log.New(io.Discard, "", 0)
 
 // fromIngress are the headers that the ingress controller sets. The app gets them as it would without a gate.
 var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto"}
@@ -28,7 +28,7 @@ var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "
 // their headers.
 var tunnelsHTTP = regexp.MustCompile(`(?i)h2|http|tls`)
 
-var hungUp = page.Page{
+var noResponse = page.Page{
 	Status: http.StatusBadGateway, Tone: page.Broken, Title: "The app gave no answer",
 	Text: "It closed the connection, or does not speak HTTP on this port. It may have received your request.",
 }
@@ -50,7 +50,7 @@ func (v *visit) forward(ctx context.Context) bool {
 		if err == nil {
 			_ = v.r.Body.Close() // The transport must not read it after the handler has returned.
 		} else if !v.refuse() {
-			v.show(hungUp)
+			v.show(noResponse)
 		}
 		return true
 	}
@@ -60,7 +60,7 @@ func (v *visit) forward(ctx context.Context) bool {
 // send proxies the request to one backend. It returns an error if there was no response to pass back.
 func (v *visit) send(r *http.Request, backend string) (failure error) {
 	p := httputil.ReverseProxy{
-		Transport: v.gate.backends.transport(r), BufferPool: v.gate.backends, ErrorLog: quiet,
+		Transport: v.gate.backends.transport(r), BufferPool: v.gate.backends, ErrorLog: discardLog,
 		Rewrite:        func(p *httputil.ProxyRequest) { v.rewrite(p, backend) },
 		ModifyResponse: v.prepareResponse,
 		ErrorHandler:   func(_ http.ResponseWriter, _ *http.Request, err error) { failure = err },

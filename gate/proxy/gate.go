@@ -97,7 +97,7 @@ func (g *Gate) Set(name string, r route.Route) {
 		delete(g.byName, name)
 	}
 	if r.Restore != "" {
-		g.hurry()
+		g.triggerReport()
 	}
 }
 
@@ -120,12 +120,12 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch {
 	case v.route.Restore != "":
 		v.show(restoring())
-	case v.way().Access != route.AccessPublic && !v.signIn(r.Context()):
+	case v.matchedPath().Access != route.AccessPublic && !v.signIn(r.Context()):
 	case r.URL.Path == site.WaitPath:
 		v.watch(r.Context())
 	case r.URL.Path == site.EnterPath, r.URL.Path == site.JoinPath, r.URL.Path == site.SignInPath, r.URL.Path == site.SignOutPath:
 		v.redirect("/") // The host does not require sign-in, or no longer does.
 	default:
-		v.pass(r.Context())
+		v.serveApp(r.Context())
 	}
 }

@@ -25,7 +25,7 @@ func (v *visit) refer(session ticket.Pass) bool {
 	if v.r.Method != http.MethodGet || v.r.Header.Get("Sec-Fetch-Dest") != "document" {
 		return false
 	}
-	hosts := slices.DeleteFunc(v.route.closedHosts(), func(host string) bool { return !v.route.admits(host, "/", &session.Visitor) })
+	hosts := slices.DeleteFunc(v.route.protectedHosts(), func(host string) bool { return !v.route.admits(host, "/", &session.Visitor) })
 	digest := ticket.Digest(strings.Join(hosts, " "))
 	if len(hosts) < 2 || session.Hosts == digest {
 		return false
@@ -53,7 +53,7 @@ func (v *visit) refer(session ticket.Pass) bool {
 // browser in as another user.
 func (v *visit) join() {
 	if v.r.Method != http.MethodPost || !v.isOwn(v.r.Header.Get("Origin")+"/") {
-		v.show(foreign)
+		v.show(crossOriginRejected)
 		return
 	}
 	text, _ := io.ReadAll(io.LimitReader(v.r.Body, maxReferral)) // A truncated referral is invalid.
@@ -75,7 +75,7 @@ func (v *visit) join() {
 func (v *visit) signOut() {
 	v.cookies().Set(v.w, sessionCookie, "", 0)
 	p := v.signedOut()
-	for _, host := range v.route.closedHosts() {
+	for _, host := range v.route.protectedHosts() {
 		if host != v.host {
 			p.Calls = append(p.Calls, page.Call{Origin: v.origin(host), Path: site.SignOutPath})
 		}
@@ -83,8 +83,8 @@ func (v *visit) signOut() {
 	v.show(p)
 }
 
-// closedHosts returns the hosts that require sign-in.
-func (r *version) closedHosts() (hosts []string) {
+// protectedHosts returns the hosts that require sign-in.
+func (r *routeSnapshot) protectedHosts() (hosts []string) {
 	for _, h := range r.Hosts {
 		if root, _ := r.Match(h.Name, "/"); root.Access != route.AccessPublic {
 			hosts = append(hosts, h.Name)

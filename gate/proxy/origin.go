@@ -8,9 +8,9 @@ import (
 	"github.com/steading-dev/steading/gate/route"
 )
 
-// fromElsewhere reports whether a page outside this environment caused the browser to send the request. All environments are same-site, so
+// isCrossOrigin reports whether a page outside this environment caused the browser to send the request. All environments are same-site, so
 // SameSite does not block the cookie. Following a link is allowed, as with SameSite=Lax.
-func (v *visit) fromElsewhere() bool {
+func (v *visit) isCrossOrigin() bool {
 	h := v.r.Header
 	site, origin := h.Get("Sec-Fetch-Site"), h.Get("Origin")
 	switch {

@@ -15,7 +15,7 @@ var unknownHost = page.Page{
 	Text: "Its environment was deleted, or no longer exposes this service.",
 }
 
-var foreign = page.Page{
+var crossOriginRejected = page.Page{
 	Status: http.StatusForbidden, Tone: page.Locked, Title: "Another site sent this request",
 	Text: "Your login counts only for links that you follow, and for requests from this environment's own pages.",
 }
@@ -32,22 +32,22 @@ func restoring() page.Page {
 	}
 }
 
-func crowded() page.Page {
+func tooManyWaiting() page.Page {
 	return page.Page{
 		Status: http.StatusServiceUnavailable, Tone: page.Paused, Title: "Too many requests are waiting",
 		Text: "The environment is not ready yet. Your request was not passed on, so you can send it again.",
 	}
 }
 
-// late returns the page for a held request that timed out before the environment was ready.
-func (v *visit) late() page.Page {
+// timedOut returns the page for a held request that timed out before the environment was ready.
+func (v *visit) timedOut() page.Page {
 	p := v.waiting()
 	p.Tone, p.Title = page.Paused, v.route.Environment+" is not ready yet"
 	p.Text = "Your request was not passed on, so you can send it again."
 	return p
 }
 
-func stopped(r *version) page.Page {
+func stopped(r *routeSnapshot) page.Page {
 	return page.Page{
 		Status: http.StatusServiceUnavailable, Tone: page.Paused, Title: r.Environment + " is stopped", Detail: r.Message,
 		Text: "Opening this address does not start it.", Advice: "Its owners can start it with:", Command: r.command("start"),
@@ -57,7 +57,7 @@ func stopped(r *version) page.Page {
 func (v *visit) waiting() page.Page {
 	r := v.route
 	watch := site.WaitPath + "?seen=" + r.progress()
-	if prefix := v.way().Prefix; prefix != "/" {
+	if prefix := v.matchedPath().Prefix; prefix != "/" {
 		watch += "&" + site.ParamPrefix + "=" + prefix
 	}
 	p := page.Page{
@@ -86,7 +86,7 @@ func (v *visit) waiting() page.Page {
 
 // needsToken returns the page for a client that cannot follow a sign-in redirect. problem describes why the client's token was rejected, if
 // it sent one.
-func needsToken(r *version, problem string) page.Page {
+func needsToken(r *routeSnapshot, problem string) page.Page {
 	return page.Page{
 		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login", Text: problem,
 		Advice: "Open it in a browser, or send the header " + site.HeaderToken + " with the output of:", Command: r.command("token"),
@@ -94,7 +94,7 @@ func needsToken(r *version, problem string) page.Page {
 }
 
 // needsPlugin returns the page for a browser on a platform without an OIDC provider.
-func needsPlugin(r *version) page.Page {
+func needsPlugin(r *routeSnapshot) page.Page {
 	return page.Page{
 		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login",
 		Advice: "This command prints a link that signs you in:", Command: r.command("open"),
@@ -134,6 +134,6 @@ func (v *visit) signInLink(label string, query url.Values) page.Link {
 	return page.Link{Label: label, URL: (&url.URL{Path: site.SignInPath, RawQuery: query.Encode()}).String()}
 }
 
-func (r *version) command(verb string) string {
+func (r *routeSnapshot) command(verb string) string {
 	return fmt.Sprintf("kubectl steading %s %s/%s", verb, r.Tenant, r.Environment)
 }

@@ -11,9 +11,9 @@ import (
 )
 
 const (
-	// askEvery is how often a start is requested while a request is waiting.
-	askEvery     = 10 * time.Second
-	writeTimeout = 10 * time.Second
+	// startRequestInterval is how often a start is requested while a request is waiting.
+	startRequestInterval = 10 * time.Second
+	writeTimeout         = 10 * time.Second
 )
 
 // reports tracks the pending writes of an environment to its cluster, and the times of the last ones.
@@ -34,17 +34,17 @@ func (r *reports) follow(s route.State) {
 	}
 }
 
-// askForStart queues a start request if the environment is asleep or its start is blocked.
-func (g *Gate) askForStart(e *environment) {
+// requestStart queues a start request if the environment is asleep or its start is blocked.
+func (g *Gate) requestStart(e *environment) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if wakes(e.current().State) && time.Since(e.askedAt) >= askEvery {
+	if wakes(e.current().State) && time.Since(e.askedAt) >= startRequestInterval {
 		e.wanted = true
-		g.hurry()
+		g.triggerReport()
 	}
 }
 
-func (g *Gate) hurry() {
+func (g *Gate) triggerReport() {
 	select {
 	case g.urgent <- struct{}{}:
 	default:
@@ -92,7 +92,7 @@ func (e *environment) due(now time.Time, replica string) map[string]string {
 		due[route.AnnotationHeld], e.confirmed = r.Restore, r.Restore
 		due[route.AnnotationHeldBy+replica] = r.Restore
 	}
-	if (e.wanted || e.held > 0) && wakes(r.State) && r.Restore == "" && now.Sub(e.askedAt) >= askEvery {
+	if (e.wanted || e.held > 0) && wakes(r.State) && r.Restore == "" && now.Sub(e.askedAt) >= startRequestInterval {
 		due[route.AnnotationWake], e.askedAt = stamp, now
 	}
 	e.wanted = false

@@ -74,8 +74,8 @@ func (v *visit) identify() bool {
 		v.toLogin(v.r.URL.RequestURI(), false)
 	case p == nil:
 		v.show(needsToken(v.route, ""))
-	case v.fromElsewhere():
-		v.show(foreign)
+	case v.isCrossOrigin():
+		v.show(crossOriginRejected)
 	default:
 		return v.admit(p, v.r.URL.RequestURI()) && !v.refer(*p)
 	}

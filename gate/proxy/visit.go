@@ -20,7 +20,7 @@ const watchFor = 20 * time.Second
 type visit struct {
 	gate  *Gate
 	env   *environment
-	route *version
+	route *routeSnapshot
 	host  string
 	// path determines the access and the backends.
 	path string
@@ -42,8 +42,8 @@ func pathOf(r *http.Request) string {
 	return r.URL.EscapedPath()
 }
 
-// way returns the route's settings for the request's host and path. The result admits nobody if the route does not have the host.
-func (v *visit) way() route.Path {
+// matchedPath returns the route's settings for the request's host and path. The result admits nobody if the route does not have the host.
+func (v *visit) matchedPath() route.Path {
 	way, _ := v.route.Match(v.host, v.path)
 	return way
 }
@@ -55,25 +55,25 @@ func (v *visit) backends() []string {
 	if v.route.State != route.Running && v.route.State != route.Starting {
 		return nil
 	}
-	return v.way().Backends
+	return v.matchedPath().Backends
 }
 
-// leavesAsleep reports whether the environment needs a start that this request may not trigger. Such a request must not be held either,
+// cannotWake reports whether the environment needs a start that this request may not trigger. Such a request must not be held either,
 // because the gate keeps requesting a start while any request is held.
-func (v *visit) leavesAsleep() bool { return wakes(v.route.State) && !v.way().Wake }
+func (v *visit) cannotWake() bool { return wakes(v.route.State) && !v.matchedPath().Wake }
 
-// pass forwards the request to the app, at most once. Until the app accepts connections, a browser gets the waiting page, and other clients
+// serveApp forwards the request to the app, at most once. Until the app accepts connections, a browser gets the waiting page, and other clients
 // are held.
-func (v *visit) pass(ctx context.Context) {
+func (v *visit) serveApp(ctx context.Context) {
 	ctx, leave := v.env.enter(ctx, v)
 	defer leave()
 	var until time.Time
 	for !v.refuse() && !v.forward(ctx) {
-		if v.leavesAsleep() {
+		if v.cannotWake() {
 			v.show(stopped(v.route))
 			return
 		}
-		v.gate.askForStart(v.env)
+		v.gate.requestStart(v.env)
 		if page.Navigation(v.r) || v.route.State == route.Stopped {
 			v.show(v.waiting())
 			return
@@ -83,14 +83,14 @@ func (v *visit) pass(ctx context.Context) {
 		}
 		release := v.gate.hold(v.env)
 		if release == nil {
-			v.show(crowded())
+			v.show(tooManyWaiting())
 			return
 		}
 		news := v.await(ctx, until)
 		release()
 		if !news {
 			if !v.refuse() {
-				v.show(v.late())
+				v.show(v.timedOut())
 			}
 			return
 		}
@@ -139,18 +139,18 @@ func (v *visit) await(ctx context.Context, until time.Time) bool {
 // 204 after a timeout.
 func (v *visit) watch(ctx context.Context) {
 	v.w.Header().Set("Cache-Control", "no-store")
-	if v.leavesAsleep() {
+	if v.cannotWake() {
 		return
 	}
 	release := v.gate.hold(v.env)
 	if release == nil {
-		v.show(crowded())
+		v.show(tooManyWaiting())
 		return
 	}
 	defer release()
 	seen, until := v.r.URL.Query().Get("seen"), time.Now().Add(watchFor)
 	for seen == v.route.progress() && v.admitted() {
-		v.gate.askForStart(v.env)
+		v.gate.requestStart(v.env)
 		if !v.await(ctx, until) {
 			v.w.WriteHeader(http.StatusNoContent)
 			return
@@ -163,7 +163,9 @@ func (v *visit) watch(ctx context.Context) {
 }
 
 // progress returns a digest of the route's fields that the waiting page shows.
-func (r *version) progress() string { return ticket.Digest(string(r.State) + r.Message + r.Restore) }
+func (r *routeSnapshot) progress() string {
+	return ticket.Digest(string(r.State) + r.Message + r.Restore)
+}
 
 func (v *visit) show(p page.Page) {
 	if v.visitor != nil {

@@ -44,7 +44,7 @@ func TestTwoHundredRequestsAskForOneStartAndEachIsSentOnce(t *testing.T) {
 	// The pod has an IP address before its app listens.
 	late := closedPort(t)
 	w.set(func(r *route.Route) { r.State, r.Hosts[0].Backends = route.Starting, []string{late} })
-	if asked, most := w.writes(route.AnnotationWake), 1+int(time.Since(began)/askEvery); asked > most {
+	if asked, most := w.writes(route.AnnotationWake), 1+int(time.Since(began)/startRequestInterval); asked > most {
 		t.Errorf("a start was asked for %d times, want at most %d", asked, most)
 	}
 	w.get(web, "/", token, browser).want(http.StatusServiceUnavailable, "dev is starting")

@@ -66,9 +66,9 @@ func MainContainer(e *steading.Environment, p *corev1.Pod) string {
 	return cmp.Or(p.Annotations["kubectl.kubernetes.io/default-container"], p.Spec.Containers[0].Name)
 }
 
-// HoldingUp returns the running or failed init container that a container is waiting for. If there is none, it returns the container
+// BlockingContainer returns the running or failed init container that a container is waiting for. If there is none, it returns the container
 // itself.
-func HoldingUp(p *corev1.Pod, container string) string {
+func BlockingContainer(p *corev1.Pod, container string) string {
 	if Status(p, container).State.Waiting == nil {
 		return container
 	}

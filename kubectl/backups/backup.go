@@ -19,7 +19,7 @@ type backup struct {
 	name, keepFor string
 	wait          bool
 	timeout       time.Duration
-	lock          lock
+	lock          encryptionFlags
 }
 
 func backupCommand(c *client.Client) *cobra.Command {

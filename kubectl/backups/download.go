@@ -29,7 +29,7 @@ import (
 type download struct {
 	caller     *client.Client
 	from, file string
-	lock       lock
+	lock       encryptionFlags
 	key        Key
 }
 
@@ -80,7 +80,7 @@ func (o *download) run(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("%w; choose another with --file", err)
 	}
 	var saved answer.Answer
-	err = ask(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error {
+	err = requestBundle(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error {
 		if saved = a; a.Download == nil {
 			return errors.New("the platform's answer has no file")
 		}

@@ -28,23 +28,23 @@ import (
 // maxKeyFile is the maximum number of bytes read from a key or passphrase file.
 const maxKeyFile = 64 << 10
 
-// A lock holds the flags that select who can decrypt a new bundle.
+// A encryptionFlags holds the flags that select who can decrypt a new bundle.
 //
 // A passphrase never leaves this process. It encrypts a new private key, which is stored with the bundle in the format that age -i reads.
-type lock struct {
+type encryptionFlags struct {
 	recipients     []string
 	ask            bool
 	passphraseFile string
 }
 
-func (l *lock) flags(cmd *cobra.Command, fileFlag string) {
+func (l *encryptionFlags) flags(cmd *cobra.Command, fileFlag string) {
 	cmd.Flags().StringArrayVarP(&l.recipients, "recipient", "r", nil, "Encrypt to this age public key, and not to the platform's; can be repeated")
 	cmd.Flags().BoolVarP(&l.ask, "passphrase", "p", false, "Ask for a passphrase, and encrypt to that and not to the platform's key")
 	cmd.Flags().StringVar(&l.passphraseFile, fileFlag, "", "Like --passphrase, from the first line of this file; - is standard input")
 }
 
 // encryption returns the encryption that the flags request, or nil if they request none.
-func (l *lock) encryption(cmd *cobra.Command) (*backupv1.Encryption, error) {
+func (l *encryptionFlags) encryption(cmd *cobra.Command) (*backupv1.Encryption, error) {
 	for i, text := range l.recipients {
 		// The error omits the value, because users paste private keys by mistake.
 		if parsed, err := age.ParseRecipients(strings.NewReader(text)); err != nil || len(parsed) != 1 {
@@ -177,8 +177,8 @@ func (k *Key) identity(streams terminal.Streams, b client.Backup) ([]byte, error
 	return unlock(b.Status.Encryption.LockedIdentity, secret)
 }
 
-// A Loan is a private key that is stored in a Secret for the duration of one operation.
-type Loan struct {
+// A TemporaryKey is a private key that is stored in a Secret for the duration of one operation.
+type TemporaryKey struct {
 	// Secret contains the key. It is nil if the backup needs no key.
 	Secret *steading.LocalSecretReference
 	caller *client.Client
@@ -186,11 +186,11 @@ type Loan struct {
 	notes  io.Writer
 }
 
-// Lend puts the key of a backup into a Secret of the tenant's namespace, if the backup needs one.
-func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, b client.Backup) (Loan, error) {
+// Upload puts the key of a backup into a Secret of the tenant's namespace, if the backup needs one.
+func (k *Key) Upload(ctx context.Context, streams terminal.Streams, c *client.Client, namespace string, b client.Backup) (TemporaryKey, error) {
 	identity, err := k.identity(streams, b)
 	if err != nil || identity == nil {
-		return Loan{}, err
+		return TemporaryKey{}, err
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{GenerateName: "backup-key-"}, Data: map[string][]byte{names.IdentityKey: identity}}
 	ref := client.Ref{Resource: corev1.SchemeGroupVersion.WithResource("secrets"), Namespace: namespace}
@@ -201,17 +201,17 @@ func (k *Key) Lend(ctx context.Context, streams terminal.Streams, c *client.Clie
 		return c.Create(ctx, ref, secret)
 	})
 	if err != nil {
-		return Loan{}, fmt.Errorf("cannot hand the key to the platform: %w", err)
+		return TemporaryKey{}, fmt.Errorf("cannot hand the key to the platform: %w", err)
 	}
 	ref.Name = secret.Name
-	return Loan{Secret: &steading.LocalSecretReference{Name: secret.Name}, caller: c, ref: ref, notes: streams.Err}, nil
+	return TemporaryKey{Secret: &steading.LocalSecretReference{Name: secret.Name}, caller: c, ref: ref, notes: streams.Err}, nil
 }
 
-// TakeBack deletes the Secret.
-func (l Loan) TakeBack(ctx context.Context) { l.TakeBackIf(ctx, true) }
+// Delete deletes the Secret.
+func (l TemporaryKey) Delete(ctx context.Context) { l.DeleteIf(ctx, true) }
 
-// TakeBackIf deletes the Secret if the operation has finished. Otherwise it prints the command to delete the Secret later.
-func (l Loan) TakeBackIf(ctx context.Context, ended bool) {
+// DeleteIf deletes the Secret if the operation has finished. Otherwise it prints the command to delete the Secret later.
+func (l TemporaryKey) DeleteIf(ctx context.Context, ended bool) {
 	if l.Secret != nil && (!ended || l.caller.Discard(ctx, l.ref) != nil) {
 		terminal.Sayf(l.notes, "The platform still has your key. When the work has ended: kubectl delete secret %s -n %s", l.ref.Name, l.ref.Namespace)
 	}

@@ -108,12 +108,12 @@ func (o *listing) files(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	b, err := chooseOrLeave(cmd.Context(), o.caller, e, o.from)
+	b, err := chooseIfRequired(cmd.Context(), o.caller, e, o.from)
 	if err != nil {
 		return err
 	}
 	spec := backupv1.BundleRequestSpec{Type: backupv1.RequestList, Selection: o.Selection, Recursive: o.recursive}
-	return ask(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error { return o.show(cmd, a) })
+	return requestBundle(cmd, o.caller, e, b, &o.key, spec, func(a answer.Answer) error { return o.show(cmd, a) })
 }
 
 func (o *listing) show(cmd *cobra.Command, a answer.Answer) error {

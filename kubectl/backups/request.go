@@ -13,21 +13,21 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
-// ask sends a BundleRequest, and provides the backup's key to the platform until the request is done.
-func ask(cmd *cobra.Command, c *client.Client, e *steading.Environment, b client.Backup, key *Key, spec backupv1.BundleRequestSpec, use func(answer.Answer) error) error {
+// requestBundle sends a BundleRequest, and provides the backup's key to the platform until the request is done.
+func requestBundle(cmd *cobra.Command, c *client.Client, e *steading.Environment, b client.Backup, key *Key, spec backupv1.BundleRequestSpec, use func(answer.Answer) error) error {
 	ctx := cmd.Context()
-	loan, err := key.Lend(cmd.Context(), cmdline.Streams(cmd), c, e.Namespace, b)
+	loan, err := key.Upload(cmd.Context(), cmdline.Streams(cmd), c, e.Namespace, b)
 	if err != nil {
 		return err
 	}
-	defer loan.TakeBack(cmd.Context())
+	defer loan.Delete(cmd.Context())
 	spec.From = steading.BackupSource{Export: b.Export, Environment: e.Name, KeySecretRef: loan.Secret}
 	return c.RequestBundle(ctx, e, spec, cmd.ErrOrStderr(), use)
 }
 
-// chooseOrLeave returns the backup to use if it is named or needs a key. Otherwise it returns a Backup without an export, so that the
+// chooseIfRequired returns the backup to use if it is named or needs a key. Otherwise it returns a Backup without an export, so that the
 // platform, which can read the bucket, chooses one.
-func chooseOrLeave(ctx context.Context, c *client.Client, e *steading.Environment, export string) (client.Backup, error) {
+func chooseIfRequired(ctx context.Context, c *client.Client, e *steading.Environment, export string) (client.Backup, error) {
 	b, err := c.ChooseBackup(ctx, e, export, io.Discard)
 	if export == "" && !b.NeedsKey {
 		b = client.Backup{Environment: e.Name}

@@ -102,16 +102,16 @@ func (o *restore) run(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("environment %s has expired; to get its data into a new one: kubectl steading clone %s NEW", e.Name, client.NameOf(e))
 	}
 	o.caller.Announce(cmd.Context(), cmd.ErrOrStderr(), e)
-	b, err := chooseOrLeave(cmd.Context(), o.caller, e, o.from)
+	b, err := chooseIfRequired(cmd.Context(), o.caller, e, o.from)
 	if err != nil {
 		return err
 	}
-	loan, err := o.key.Lend(cmd.Context(), cmdline.Streams(cmd), o.caller, e.Namespace, b)
+	loan, err := o.key.Upload(cmd.Context(), cmdline.Streams(cmd), o.caller, e.Namespace, b)
 	if err != nil {
 		return err
 	}
 	status, err := o.carryOut(cmd, e, o.consent.Apply(steading.BackupSource{Export: b.Export, KeySecretRef: loan.Secret}))
-	loan.TakeBackIf(cmd.Context(), status != nil)
+	loan.DeleteIf(cmd.Context(), status != nil)
 	if err != nil {
 		return err
 	}
@@ -147,13 +147,13 @@ func (o *restore) report(cmd *cobra.Command, e *steading.Environment, status bac
 		terminal.Sayf(cmd.ErrOrStderr(), "It has the backup's copy of the project's folder too. A running watch sends yours again, and so does kubectl steading sync %s", client.NameOf(e))
 	}
 	if status.SafetyExport != "" {
-		o.sayUndo(cmd.ErrOrStderr(), client.NameOf(e), status.SafetyExport)
+		o.printUndo(cmd.ErrOrStderr(), client.NameOf(e), status.SafetyExport)
 	}
 	return nil
 }
 
-// sayUndo prints the command that restores the same data from the safety copy.
-func (o *restore) sayUndo(w io.Writer, target, safetyExport string) {
+// printUndo prints the command that restores the same data from the safety copy.
+func (o *restore) printUndo(w io.Writer, target, safetyExport string) {
 	flags := ""
 	if o.Component != "" {
 		flags = " --component " + o.Component

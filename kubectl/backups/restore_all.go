@@ -44,7 +44,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	if i := slices.IndexFunc(known, func(b client.Backup) bool { return b.Export == o.from && b.Status.Encryption != nil }); i >= 0 {
 		private = known[i]
 	}
-	loan, err := o.key.Lend(ctx, cmdline.Streams(cmd), o.caller, namespace, private)
+	loan, err := o.key.Upload(ctx, cmdline.Streams(cmd), o.caller, namespace, private)
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (o *restore) runAll(cmd *cobra.Command, tenant string) error {
 	lines := client.NewSteps(cmd.ErrOrStderr())
 	spec := backupv1.TenantRestoreSpec{All: &backupv1.AllEnvironments{CreatedBy: newest}, From: from}
 	r, err := o.caller.Restore(ctx, namespace, "all", spec, client.RestoreOptions{Timeout: o.timeout, Progress: cmd.ErrOrStderr()})
-	loan.TakeBackIf(ctx, r != nil)
+	loan.DeleteIf(ctx, r != nil)
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func (o *restore) reportAll(out, notes io.Writer, tenant string, status backupv1
 	client.PrintOmissions(notes, status.NotIncluded)
 	client.PrintNotes(notes, status.Progress)
 	if status.SafetyExport != "" {
-		o.sayUndo(notes, "--all "+tenant, status.SafetyExport)
+		o.printUndo(notes, "--all "+tenant, status.SafetyExport)
 	}
 	if status.Phase != backupv1.Complete {
 		return fmt.Errorf("cannot restore all of %s: %s", tenant, status.Message)

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// atOnce is the maximum number of concurrent image builds.
-const atOnce = 4
+// maxConcurrentBuilds is the maximum number of concurrent image builds.
+const maxConcurrentBuilds = 4
 
 // A Builder builds images for the nodes of one context.
 type Builder struct {
@@ -33,7 +33,7 @@ type Builder struct {
 	Log io.Writer
 
 	mu   sync.Mutex
-	sums sums
+	sums checksumCache
 	// started maps repository:tag to a function that returns the build's result. Several services may need the same base.
 	started sync.Map
 	// slots limits the number of concurrent builds. A build acquires a slot only after its bases are built.
@@ -45,7 +45,7 @@ func (b *Builder) Build(ctx context.Context, recipes []Recipe) (map[string]strin
 	images := make([]string, len(recipes))
 	all, ctx := errgroup.WithContext(ctx)
 	b.started.Clear()
-	b.slots = make(chan struct{}, atOnce)
+	b.slots = make(chan struct{}, maxConcurrentBuilds)
 	for i, r := range recipes {
 		all.Go(func() (err error) {
 			images[i], err = b.image(ctx, r)
@@ -113,7 +113,7 @@ func (b *Builder) ensure(ctx context.Context, r Recipe, tag string, log io.Write
 		return "", ctx.Err()
 	}
 	_, _ = fmt.Fprintln(log, "building", tagged, "for", strings.Join(b.Platforms, " and "))
-	r.sayKeys(ctx, log)
+	r.logExcludedKeys(ctx, log)
 	// A file that is saved before the build has read it may or may not be in the image, and the next build must not rely on the tag.
 	changed := sync.OnceValue(func() bool {
 		after, err := r.Tag(ctx, b.Platforms)
@@ -195,7 +195,7 @@ func (l *lines) Write(p []byte) (int, error) {
 		if end < 0 {
 			return len(p), nil
 		}
-		if line := colors.ReplaceAllString(string(l.rest[:end]), ""); strings.TrimSpace(line) != "" && !strings.Contains(line, needless) {
+		if line := colors.ReplaceAllString(string(l.rest[:end]), ""); strings.TrimSpace(line) != "" && !strings.Contains(line, fsverityWarning) {
 			_, _ = fmt.Fprintf(l.builder.Log, "%s | %s\n", l.name, terminal.Plain(line))
 		}
 		l.rest = l.rest[end+1:]
@@ -206,5 +206,5 @@ func (l *lines) flush() { _, _ = l.Write([]byte("\n")) }
 
 var colors = regexp.MustCompile("\x1b\\[[0-9;]*m")
 
-// needless identifies a warning to suppress, which buildctl prints for every build on most file systems.
-const needless = `msg="failed check for fsverity support"`
+// fsverityWarning identifies a warning to suppress, which buildctl prints for every build on most file systems.
+const fsverityWarning = `msg="failed check for fsverity support"`

@@ -79,7 +79,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 		return "", err
 	}
 	onSent()
-	result, err := j.ask(ctx, runner, job, agents)
+	result, err := j.submit(ctx, runner, job, agents)
 	if err == nil && len(job.Modes) > 0 && !result.ModesSet {
 		_, _ = fmt.Fprintln(j.log, "warning: this builder is older than v0.6.0, and gives every directory the mode 755. "+
 			"Ask an operator to upgrade the platform"+j.cluster.orDocker())
@@ -88,7 +88,7 @@ func (j remoteJob) run(ctx context.Context, tag string, onSent func()) (digest s
 	if err == nil && len(j.Copies) > 0 {
 		layer := j.open(ctx, builder.Run)
 		defer layer.Close() //nolint:errcheck // The same.
-		result, err = j.ask(ctx, layer, j.layerJob(result), nil)
+		result, err = j.submit(ctx, layer, j.layerJob(result), nil)
 	}
 	if err != nil {
 		return "", err
@@ -114,24 +114,24 @@ func (j remoteJob) send(ctx context.Context, files *filesync.Client) (map[string
 	}
 	began := time.Now()
 	if err := <-begun; err != nil {
-		return nil, j.cluster.lost(ctx, j.pod, err)
+		return nil, j.cluster.connectionLostError(ctx, j.pod, err)
 	}
 	sent, err := mirror(files, wanted)
-	if errors.Is(err, filesync.ErrUnread) {
+	if errors.Is(err, filesync.ErrReadFailed) {
 		return nil, err
 	}
 	if err != nil {
-		return nil, j.cluster.lost(ctx, j.pod, err)
+		return nil, j.cluster.connectionLostError(ctx, j.pod, err)
 	}
 	_, _ = fmt.Fprintf(j.log, "sent %d of %d files (%s) in %.1fs\n", sent.files, sent.of, terminal.Bytes(sent.bytes), time.Since(began).Seconds())
 	return modes, nil
 }
 
-func (j remoteJob) ask(ctx context.Context, conn io.ReadWriter, job builder.Job, agents sshAgents) (builder.Result, error) {
-	result, err := builder.Ask(conn, job, j.log, agents.answer)
+func (j remoteJob) submit(ctx context.Context, conn io.ReadWriter, job builder.Job, agents sshAgents) (builder.Result, error) {
+	result, err := builder.RunJob(conn, job, j.log, agents.answer)
 	switch {
 	case err != nil:
-		return result, j.cluster.lost(ctx, j.pod, err)
+		return result, j.cluster.connectionLostError(ctx, j.pod, err)
 	case result.Limit != "":
 		return result, j.cluster.overLimit(result.Limit)
 	case result.Digest == "":

@@ -32,13 +32,13 @@ type stage struct {
 	steps []instruction
 }
 
-// unread matches unsupported Dockerfile syntax: a custom escape character, here-documents, ONBUILD triggers, and a stage named by a
+// unsupportedSyntax matches unsupported Dockerfile syntax: a custom escape character, here-documents, ONBUILD triggers, and a stage named by a
 // variable. These would need BuildKit's parser, which is too large a dependency for this one use.
-var unread = regexp.MustCompile(`(?im)^\s*(#\s*escape\s*=|ONBUILD\s)|<<|from=\S*[$"']`)
+var unsupportedSyntax = regexp.MustCompile(`(?im)^\s*(#\s*escape\s*=|ONBUILD\s)|<<|from=\S*[$"']`)
 
 // stagesOf parses a Dockerfile into stages. It returns nil if the Dockerfile uses unsupported syntax.
 func stagesOf(text string) (all []stage) {
-	if unread.MatchString(text) {
+	if unsupportedSyntax.MatchString(text) {
 		return nil
 	}
 	for _, in := range instructionsOf(text) {

@@ -83,15 +83,15 @@ func contextFiles(folder, ownIgnores string) ([]file, error) {
 	}
 	return walk(folder, func(name string, folder bool) (bool, error) {
 		ignored, err := matcher.MatchesOrParentMatches(name)
-		if ignored && folder && !slices.ContainsFunc(matcher.Patterns(), func(p *patternmatcher.Pattern) bool { return bringsBack(p, name) }) {
+		if ignored && folder && !slices.ContainsFunc(matcher.Patterns(), func(p *patternmatcher.Pattern) bool { return mayReinclude(p, name) }) {
 			return true, fs.SkipDir
 		}
 		return ignored, err
 	})
 }
 
-// bringsBack reports whether an exception pattern could re-include a file below an ignored directory.
-func bringsBack(p *patternmatcher.Pattern, folder string) bool {
+// mayReinclude reports whether an exception pattern could re-include a file below an ignored directory.
+func mayReinclude(p *patternmatcher.Pattern, folder string) bool {
 	pattern := filepath.ToSlash(p.String())
 	if i := strings.IndexAny(pattern, `*?[\`); i >= 0 && strings.HasPrefix(folder+"/", pattern[:i]) {
 		return p.Exclusion() && (strings.Contains(pattern, "**") || strings.Count(pattern, "/") > strings.Count(folder, "/"))
@@ -121,8 +121,8 @@ func (c Copy) files(ctx context.Context) ([]file, error) {
 	return files, nil
 }
 
-// sayKeys logs the key files that are excluded from the layer.
-func (r Recipe) sayKeys(ctx context.Context, log io.Writer) {
+// logExcludedKeys logs the key files that are excluded from the layer.
+func (r Recipe) logExcludedKeys(ctx context.Context, log io.Writer) {
 	for _, c := range r.Copies {
 		_, keys, _ := c.selection().List(ctx) // The build reports a failure.
 		if len(keys) > 0 {

@@ -86,11 +86,11 @@ func placementsOf(in instruction, folder string) (all []placement) {
 
 func copies(in instruction) bool { return (in.name == "COPY" || in.name == "ADD") && len(in.args) > 1 }
 
-// blind matches commands that read no file content, such as those at the end of many Dockerfiles.
-var blind = regexp.MustCompile(`^((chmod|chown|mkdir)( [\w./:+=-]+)+( && |$))+$`)
+// readsNoFiles matches commands that read no file content, such as those at the end of many Dockerfiles.
+var readsNoFiles = regexp.MustCompile(`^((chmod|chown|mkdir)( [\w./:+=-]+)+( && |$))+$`)
 
 func mayRead(in instruction) bool {
-	return in.name == "RUN" && !blind.MatchString(strings.Join(in.args, " "))
+	return in.name == "RUN" && !readsNoFiles.MatchString(strings.Join(in.args, " "))
 }
 
 // take records the context files that an instruction reads, directly or through other stages. It clears the steps of those stages, so that

@@ -73,7 +73,7 @@ func contextMode(f file) fs.FileMode {
 }
 
 // want adds files and their parent directories to all, under folder.
-func (s *sums) want(all map[string]wanted, folder string, files []file, mode func(file) fs.FileMode) error {
+func (s *checksumCache) want(all map[string]wanted, folder string, files []file, mode func(file) fs.FileMode) error {
 	for _, f := range files {
 		w := wanted{Entry: filesync.Entry{Kind: filesync.KindOf(f.info.Mode())}}
 		switch {
@@ -163,7 +163,7 @@ func putChanges(c *filesync.Client, all map[string]wanted, total *sent) error {
 func putFile(c *filesync.Client, name string, w wanted) error {
 	f, err := os.Open(w.from)
 	if err != nil {
-		return fmt.Errorf("%w: %w", filesync.ErrUnread, err)
+		return fmt.Errorf("%w: %w", filesync.ErrReadFailed, err)
 	}
 	defer f.Close() //nolint:errcheck // It was only read.
 	_, err = c.PutFile(name, w.Mode, false, f)

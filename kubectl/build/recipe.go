@@ -52,7 +52,7 @@ type Recipe struct { //nolint:recvcheck // Only the methods that add bases modif
 	// Bases are built first. [Recipe.AddBases] sets them.
 	Bases []Base
 
-	sums *sums
+	sums *checksumCache
 	// rewritten replaces the Dockerfile, if the Dockerfile refers to a base.
 	rewritten string
 }
@@ -161,7 +161,7 @@ func (r Recipe) remote() bool {
 // describe writes values in an unambiguous encoding, so that different lists produce different output.
 func describe(to io.Writer, values ...any) { _, _ = fmt.Fprintf(to, "%q\n", values) }
 
-func (s *sums) describeContext(to io.Writer, folder, ownIgnores string) error {
+func (s *checksumCache) describeContext(to io.Writer, folder, ownIgnores string) error {
 	if !filepath.IsAbs(folder) {
 		describe(to, folder)
 		return nil
@@ -174,7 +174,7 @@ func (s *sums) describeContext(to io.Writer, folder, ownIgnores string) error {
 }
 
 // describeContextFiles adds only the unusual modes to the description, so that a context without any keeps the tag that v0.5.0 gave it.
-func (s *sums) describeContextFiles(to io.Writer, files []file) error {
+func (s *checksumCache) describeContextFiles(to io.Writer, files []file) error {
 	modes, err := unusualModes(files)
 	if err != nil {
 		return err
@@ -187,7 +187,7 @@ func (s *sums) describeContextFiles(to io.Writer, files []file) error {
 	return s.describeFiles(to, files)
 }
 
-func (s *sums) describeFiles(to io.Writer, files []file) error {
+func (s *checksumCache) describeFiles(to io.Writer, files []file) error {
 	for _, f := range files {
 		describe(to, f.name, f.mode().String(), f.link)
 		if f.info.Mode().IsRegular() {

@@ -23,12 +23,12 @@ import (
 const (
 	// awake is how long an idle builder is kept awake so that it can start. After that, the build keeps it running.
 	awake = time.Minute
-	// learnEnd is how long to wait for the kubelet to report why a container terminated.
-	learnEnd = 15 * time.Second
+	// terminationTimeout is how long to wait for the kubelet to report why a container terminated.
+	terminationTimeout = 15 * time.Second
 )
 
-// passing lists the reasons for rejection that are temporary, such as those that clear when another builder stops.
-var passing = []xpv2.ConditionReason{
+// transientReasons lists the reasons for rejection that are temporary, such as those that clear when another builder stops.
+var transientReasons = []xpv2.ConditionReason{
 	steading.ReasonPendingDecision, steading.ReasonWaitingForPlacement, steading.ReasonNotAdmitted, steading.ReasonOverTenantTotal,
 }
 
@@ -74,35 +74,35 @@ func (s *start) step(ctx context.Context) (bool, error) {
 	}
 	s.claim = e
 	if power.Asleep(e) || e.Spec.State == steading.StateStopped {
-		s.say("")
+		s.printProgress("")
 		return false, s.wake(ctx)
 	}
 	if err := refusal(e); err != nil {
 		return false, err
 	}
 	if e.Status.GetCondition(steading.ConditionBoundaryReady).Status != corev1.ConditionTrue && e.Status.Power == "" || e.AwaitsRestart() {
-		s.say(e.Status.Message)
+		s.printProgress(e.Status.Message)
 		return false, nil
 	}
 	pod, err := s.findPod(ctx)
 	switch {
-	case err != nil && !enter.Lacks(err):
+	case err != nil && !enter.IsMissing(err):
 		return false, err
 	case err == nil && pod.Container.State.Running != nil && pod.DeletionTimestamp == nil:
 		s.pod = &pod
 		return true, nil
-	case pod.Container.State.Waiting != nil && endOf(pod).ContainerID != "" && pod.DeletionTimestamp == nil:
-		return false, s.restart(ctx, fmt.Errorf("BuildKit ends: %s", lastLine(endOf(pod).Message)))
+	case pod.Container.State.Waiting != nil && lastTermination(pod).ContainerID != "" && pod.DeletionTimestamp == nil:
+		return false, s.restart(ctx, fmt.Errorf("BuildKit ends: %s", lastLine(lastTermination(pod).Message)))
 	case e.Status.Phase == steading.EnvironmentFailed:
 		return false, s.restart(ctx, errors.New(e.Status.Message))
 	default:
-		s.say(e.Status.Message)
+		s.printProgress(e.Status.Message)
 		return false, nil
 	}
 }
 
-// say prints once that the builder is starting. After that, it prints only messages about waiting for capacity.
-func (s *start) say(message string) {
+// printProgress prints once that the builder is starting. After that, it prints only messages about waiting for capacity.
+func (s *start) printProgress(message string) {
 	if s.said == "" {
 		s.said = "Starting builder " + client.NameOf(s.claim)
 		terminal.Say(s.Log, s.said)
@@ -135,7 +135,7 @@ func (s *start) restart(ctx context.Context, cause error) error {
 		return cause
 	}
 	s.restarted = true
-	s.say("")
+	s.printProgress("")
 	change := power.Change{State: steading.StateRunning, Restart: true}
 	return s.Caller.Patch(ctx, s.ref(), change.Edit(s.claim.DeepCopy()))
 }
@@ -144,7 +144,7 @@ func (s *start) restart(ctx context.Context, cause error) error {
 // grant.
 func refusal(e *steading.Environment) error {
 	for _, kind := range []xpv2.ConditionType{steading.ConditionAdmitted, steading.ConditionPlaced} {
-		if c := e.Status.GetCondition(kind); e.Status.Context == nil && c.Status == corev1.ConditionFalse && !slices.Contains(passing, c.Reason) {
+		if c := e.Status.GetCondition(kind); e.Status.Context == nil && c.Status == corev1.ConditionFalse && !slices.Contains(transientReasons, c.Reason) {
 			return errors.New(c.Message)
 		}
 	}
@@ -161,8 +161,8 @@ func (c *Cluster) findPod(ctx context.Context) (_ enter.BuilderPod, err error) {
 	return c.stack.BuilderPod(ctx)
 }
 
-// endOf returns the last termination state of BuildKit's container, or the zero value.
-func endOf(pod enter.BuilderPod) corev1.ContainerStateTerminated {
+// lastTermination returns the last termination state of BuildKit's container, or the zero value.
+func lastTermination(pod enter.BuilderPod) corev1.ContainerStateTerminated {
 	return *cmp.Or(pod.Container.State.Terminated, pod.Container.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
 }
 
@@ -171,16 +171,16 @@ func lastLine(text string) string {
 	return text[strings.LastIndex(text, "\n")+1:]
 }
 
-// lost returns an error that explains why the connection closed during a build.
-func (c *Cluster) lost(ctx context.Context, was enter.BuilderPod, cause error) error {
+// connectionLostError returns an error that explains why the connection closed during a build.
+func (c *Cluster) connectionLostError(ctx context.Context, was enter.BuilderPod, cause error) error {
 	var end corev1.ContainerStateTerminated
-	_ = client.Poll(ctx, learnEnd, func() (bool, error) { // If polling fails, report cause.
+	_ = client.Poll(ctx, terminationTimeout, func() (bool, error) { // If polling fails, report cause.
 		now, err := c.stack.BuilderPod(ctx)
 		if err != nil || now.UID != was.UID || now.DeletionTimestamp != nil {
 			return true, err
 		}
-		if endOf(now).ContainerID == was.Container.ContainerID {
-			end = endOf(now)
+		if lastTermination(now).ContainerID == was.Container.ContainerID {
+			end = lastTermination(now)
 		}
 		return end.ContainerID != "", nil
 	})

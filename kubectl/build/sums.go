@@ -6,9 +6,9 @@ import (
 	"time"
 )
 
-// sums caches file checksums, so that one command does not reread a file for the tag, for the builder, and for the check after the build. A
+// checksumCache caches file checksums, so that one command does not reread a file for the tag, for the builder, and for the check after the build. A
 // nil *sums caches nothing.
-type sums struct{ known sync.Map }
+type checksumCache struct{ known sync.Map }
 
 type stamp struct {
 	path     string
@@ -16,7 +16,7 @@ type stamp struct {
 	modified time.Time
 }
 
-func (s *sums) of(f file) ([sha256.Size]byte, error) {
+func (s *checksumCache) of(f file) ([sha256.Size]byte, error) {
 	if s == nil {
 		return sumOf(f.path)
 	}

@@ -107,15 +107,15 @@ func pathTo(p Part, reason string) []Part {
 	children := p.Parts
 	p.Parts = nil
 	if len(children) > 0 {
-		next := slices.MaxFunc(children, func(a, b Part) int { return suspicion(a, reason) - suspicion(b, reason) })
-		if suspicion(next, reason) > 0 {
+		next := slices.MaxFunc(children, func(a, b Part) int { return causeScore(a, reason) - causeScore(b, reason) })
+		if causeScore(next, reason) > 0 {
 			return append([]Part{p}, pathTo(next, reason)...)
 		}
 	}
 	return []Part{p}
 }
 
-func suspicion(p Part, reason string) int {
+func causeScore(p Part, reason string) int {
 	most := p.State.Urgency()
 	switch {
 	case most > 0 && reason != "" && p.Reason == reason:
@@ -126,7 +126,7 @@ func suspicion(p Part, reason string) int {
 		return 0 // Another service blocks this one.
 	}
 	for _, child := range p.Parts {
-		most = max(most, suspicion(child, reason))
+		most = max(most, causeScore(child, reason))
 	}
 	return most
 }

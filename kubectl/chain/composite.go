@@ -29,7 +29,7 @@ type object struct {
 var kindOrder = []string{"Origin", "Placement", "Boundary", "Release", "Workload", "Edge", "Updater", "FinalExport", "BackupSchedule"}
 
 // composites returns the claim's composite with its managed resources, or nothing if the caller may not read it.
-func (r *reading) composites(ctx context.Context) []Part {
+func (r *chainBuilder) composites(ctx context.Context) []Part {
 	claim := client.RefOf(r.Claim)
 	ref := client.Ref{
 		Resource: steading.GroupVersion.WithResource("x" + claim.Resource.Resource),

@@ -15,7 +15,7 @@ import (
 )
 
 // environment adds the information specific to an environment: its context, components, pods, quota and stages.
-func (r *reading) environment(ctx context.Context, e *steading.Environment) {
+func (r *chainBuilder) environment(ctx context.Context, e *steading.Environment) {
 	r.place(ctx, e)
 	r.environmentFacts(e)
 	r.services(e)
@@ -30,7 +30,7 @@ func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 	namespace := e.Status.Namespace
 	switch {
 	case namespace == "", e.Status.Context == nil:
-	case StateOf(e.Status.GetCondition(steading.ConditionBoundaryReady)) != Good && !isFolded(e): // The namespace may be somebody else's.
+	case StateOf(e.Status.GetCondition(steading.ConditionBoundaryReady)) != Good && !isInitialRollout(e): // The namespace may be somebody else's.
 	case e.Status.Context.Name != steading.PlatformContext:
 		r.Notes = append(r.Notes, "Its pods are on another cluster: kubectl steading connect "+r.Tenant+"/"+r.Name+" -- kubectl get pods")
 	default:
@@ -43,7 +43,7 @@ func (r *reading) environment(ctx context.Context, e *steading.Environment) {
 }
 
 // place adds the Context that the environment runs on or requests, because a failure there is often the cause.
-func (r *reading) place(ctx context.Context, e *steading.Environment) {
+func (r *chainBuilder) place(ctx context.Context, e *steading.Environment) {
 	var name string
 	switch {
 	case e.Status.Context != nil:
@@ -78,19 +78,19 @@ func (c *Chain) Refused() bool {
 	})
 }
 
-// foreignRefusals lists the rejection reasons whose message comes from a registry, a chart or another object. Admission writes all other
+// externalRejections lists the rejection reasons whose message comes from a registry, a chart or another object. Admission writes all other
 // messages itself, and includes a remedy.
-var foreignRefusals = []xpv2.ConditionReason{
+var externalRejections = []xpv2.ConditionReason{
 	steading.ReasonTenantNotReady, steading.ReasonChartNotResolved, steading.ReasonComponentRefused, steading.ReasonServicesInvalid,
 }
 
 // NamesRemedy reports whether the cause is a rejection whose message includes the remedy, which the general advice would only repeat.
 func (c *Chain) NamesRemedy() bool {
-	return c.Refused() && !slices.Contains(foreignRefusals, xpv2.ConditionReason(c.Cause.Reason))
+	return c.Refused() && !slices.Contains(externalRejections, xpv2.ConditionReason(c.Cause.Reason))
 }
 
-// LacksVolume reports whether the cause is a deleted volume, which no change to the claim can fix.
-func (c *Chain) LacksVolume() bool {
+// VolumeLost reports whether the cause is a deleted volume, which no change to the claim can fix.
+func (c *Chain) VolumeLost() bool {
 	return c.Cause != nil && slices.Contains(losses, xpv2.ConditionReason(c.Cause.Reason))
 }
 

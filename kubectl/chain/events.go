@@ -14,7 +14,7 @@ import (
 const maxEvents = 20
 
 // events adds the events that a Ref selects, and keeps the latest.
-func (r *reading) events(ctx context.Context, ref client.Ref) {
+func (r *chainBuilder) events(ctx context.Context, ref client.Ref) {
 	for _, e := range slices.Backward(list[corev1.Event](ctx, r, ref)) {
 		event := Event{
 			Time: cmp.Or(e.LastTimestamp.Time, e.EventTime.Time, e.CreationTimestamp.Time), Count: max(e.Count, 1),

@@ -21,7 +21,7 @@ const maxPods = 20
 const reasonNotReady = "NotReady"
 
 // pods puts the most urgent pods below the parts that deployed them.
-func (r *reading) pods(ctx context.Context, e *steading.Environment) {
+func (r *chainBuilder) pods(ctx context.Context, e *steading.Environment) {
 	ref := client.Ref{Resource: client.Pods, Namespace: e.Status.Namespace}
 	pods := list[*corev1.Pod](ctx, r, ref)
 	if slices.Contains(r.sources, ref) { // The caller may list the pods.
@@ -43,20 +43,20 @@ func (r *reading) pods(ctx context.Context, e *steading.Environment) {
 	}
 }
 
-func (r *reading) podWithStep(pod *corev1.Pod) Part {
+func (r *chainBuilder) podWithStep(pod *corev1.Pod) Part {
 	p := podPart(pod)
 	switch {
 	case p.Message != "":
 	case p.isPendingPod():
 		p.Message = stepOf(pod, r.Events)
 	case p.Reason == reasonNotReady && pod.Labels[names.LabelService] != "":
-		p.Message = answerOfCheck(pod, r.Events)
+		p.Message = checkOutput(pod, r.Events)
 	}
 	return p
 }
 
-// answerOfCheck returns what a pod's check printed when it last failed, or "".
-func answerOfCheck(pod *corev1.Pod, events []Event) string {
+// checkOutput returns what a pod's check printed when it last failed, or "".
+func checkOutput(pod *corev1.Pod, events []Event) string {
 	for _, e := range events {
 		if _, answer, ok := strings.Cut(e.Message, "probe failed: "); ok && e.Object == "Pod/"+pod.Name {
 			return "its check says: " + brief(answer)
@@ -102,7 +102,7 @@ func stepOf(pod *corev1.Pod, events []Event) string {
 }
 
 // deployerOf returns the part that deployed a pod, using Helm's conventional instance label. A pod without the label belongs to the claim.
-func (r *reading) deployerOf(pod *corev1.Pod) *Part {
+func (r *chainBuilder) deployerOf(pod *corev1.Pod) *Part {
 	release := pod.Labels["app.kubernetes.io/instance"]
 	if service := r.Root.find(KindService, pod.Labels[names.LabelService]); service != nil {
 		return service
@@ -115,7 +115,7 @@ func (r *reading) deployerOf(pod *corev1.Pod) *Part {
 }
 
 // runtimePart returns the part that deploys the runtime and the services.
-func (r *reading) runtimePart() *Part {
+func (r *chainBuilder) runtimePart() *Part {
 	return cmp.Or(r.Root.find("Release", names.Environment(r.Tenant, r.Name)), r.Root.find(KindCondition, string(steading.ConditionDeployed)), &r.Root)
 }
 

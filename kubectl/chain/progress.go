@@ -15,7 +15,7 @@ import (
 
 // ServicesOf returns the present states of an environment's services. It makes requests only while the claim may lag behind the pods.
 func ServicesOf(ctx context.Context, c *client.Client, e *steading.Environment) []steading.ServiceStatus {
-	if !isDeploying(e) && !lacksNode(e) {
+	if !isDeploying(e) && !isUnschedulable(e) {
 		return e.Status.Services
 	}
 	return read(ctx, c, e).Services
@@ -26,15 +26,15 @@ func isDeploying(e *steading.Environment) bool {
 	return phase == string(steading.EnvironmentProvisioning) || phase == Starting
 }
 
-// lacksNode reports whether the environment is unschedulable. It is false during the brief scheduling delay of every start.
-func lacksNode(e *steading.Environment) bool {
+// isUnschedulable reports whether the environment is unschedulable. It is false during the brief scheduling delay of every start.
+func isUnschedulable(e *steading.Environment) bool {
 	return e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonUnschedulable
 }
 
 // progress brings the services and their parts up to date with the pods.
-func (r *reading) progress(e *steading.Environment, pods []*corev1.Pod) {
+func (r *chainBuilder) progress(e *steading.Environment, pods []*corev1.Pod) {
 	r.Services = progressOf(e, pods)
-	if lacksNode(e) {
+	if isUnschedulable(e) {
 		markUnscheduled(r.Services, pods)
 	}
 	for _, s := range r.Services {

@@ -63,7 +63,7 @@ func TestTheServiceWithoutANodeIsNamed(t *testing.T) {
 	for reason, want := range map[xpv2.ConditionReason]string{steading.ReasonUnschedulable: "no node takes its pod", steading.ReasonRollingOut: ""} {
 		e := &steading.Environment{Status: steading.EnvironmentStatus{Services: []steading.ServiceStatus{{Name: "db"}, {Name: "web"}}}}
 		e.Status.SetConditions(xpv2.Condition{Type: steading.ConditionDeployed, Reason: reason})
-		r := &reading{}
+		r := &chainBuilder{}
 		r.progress(e, []*corev1.Pod{pod})
 		if r.Services[0].Message != want || r.Services[1].Message != "" {
 			t.Errorf("%s: the services are %+v", reason, r.Services)

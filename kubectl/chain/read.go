@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A reading is a Chain under construction.
-type reading struct {
+// A chainBuilder is a Chain under construction.
+type chainBuilder struct {
 	Chain
 	caller *client.Client
 	// sources are the objects read in addition to the claim. They must be watched to keep the chain current.
@@ -26,10 +26,10 @@ func Read(ctx context.Context, c *client.Client, claim client.Claim) (*Chain, er
 	return &read(ctx, c, claim).Chain, ctx.Err()
 }
 
-func read(ctx context.Context, c *client.Client, claim client.Claim) *reading {
+func read(ctx context.Context, c *client.Client, claim client.Claim) *chainBuilder {
 	s, status := summarize(claim)
-	r := &reading{Chain: Chain{Summary: s, Claim: claim}, caller: c}
-	conditions := unfold(claim, s, conditionParts(status, claim.GetDeletionTimestamp() != nil))
+	r := &chainBuilder{Chain: Chain{Summary: s, Claim: claim}, caller: c}
+	conditions := addPendingAdmission(claim, s, conditionParts(status, claim.GetDeletionTimestamp() != nil))
 	if i := slices.IndexFunc(conditions, func(p Part) bool { return p.Name == string(steading.ConditionDeployed) }); i >= 0 && checkIsOverdue(claim) {
 		conditions[i].State = Broken
 	}
@@ -56,7 +56,7 @@ func read(ctx context.Context, c *client.Client, claim client.Claim) *reading {
 }
 
 // list reads objects for the chain. It returns nil if the caller does not have permission to list them.
-func list[T any](ctx context.Context, r *reading, ref client.Ref) []T {
+func list[T any](ctx context.Context, r *chainBuilder, ref client.Ref) []T {
 	items, err := client.List[T](ctx, r.caller, ref)
 	if kerrors.IsForbidden(err) {
 		return nil

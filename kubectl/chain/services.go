@@ -21,7 +21,7 @@ func StateOfService(s steading.ServiceState) State { return cmp.Or(serviceStates
 
 // services adds each service below the part that deploys it, and adds a fact with the service's image, ports and share of the environment's
 // size.
-func (r *reading) services(e *steading.Environment) {
+func (r *chainBuilder) services(e *steading.Environment) {
 	r.Services = e.Status.Services
 	parent := r.runtimePart()
 	for _, s := range e.Status.Services {

@@ -18,7 +18,7 @@ func TestTheCauseIsTheServiceThatOthersWaitFor(t *testing.T) {
 		steading.ServiceFailed:   {State: Broken, Reason: string(steading.ReasonContainerCrashing)},
 	} {
 		deployed.Kind, deployed.Name = KindCondition, string(steading.ConditionDeployed)
-		r := &reading{Chain: Chain{Summary: Summary{Tenant: "acme", Name: "shop", State: deployed.State}, Root: Part{Parts: []Part{deployed}}}}
+		r := &chainBuilder{Chain: Chain{Summary: Summary{Tenant: "acme", Name: "shop", State: deployed.State}, Root: Part{Parts: []Part{deployed}}}}
 		r.services(&steading.Environment{Status: steading.EnvironmentStatus{Services: []steading.ServiceStatus{
 			{Name: "web", State: steading.ServiceWaiting}, {Name: "db", State: state}, {Name: "cache", State: steading.ServiceRunning},
 		}}})
@@ -31,7 +31,7 @@ func TestTheCauseIsTheServiceThatOthersWaitFor(t *testing.T) {
 func TestAServicesPodSaysWhatHoldsItUp(t *testing.T) {
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: "db-1", Labels: map[string]string{names.LabelService: "db"}}}
 	pod.Status.Phase = corev1.PodPending
-	r := &reading{Chain: Chain{Events: []Event{{Object: "Pod/db-1", Reason: "Pulling", Message: `Pulling image "postgres:17"`}}}}
+	r := &chainBuilder{Chain: Chain{Events: []Event{{Object: "Pod/db-1", Reason: "Pulling", Message: `Pulling image "postgres:17"`}}}}
 	if got := r.podWithStep(pod).Message; got != "pulling image postgres:17" {
 		t.Errorf("during the pull: %q", got)
 	}

@@ -74,7 +74,7 @@ func (w *Writer) Await(ctx context.Context, e *steading.Environment, succeeded, 
 	s := terminal.NewScreen(w.Err)
 	s.Gap()
 	show.Why(s, last)
-	if !last.LacksVolume() {
+	if !last.VolumeLost() {
 		s.Paragraph("The claim stays. To correct it: kubectl edit environment " + e.Name + " -n " + e.Namespace)
 	}
 	return errors.Join(s.Flush(), terminal.Exit(1))
@@ -87,7 +87,7 @@ func (w *Writer) Submit(ctx context.Context, e *steading.Environment) error {
 		return nil
 	}
 	if !w.IsDryRun() {
-		w.Caller.Sign(ctx, e)
+		w.Caller.AnnotateCreator(ctx, e)
 	}
 	err := w.Caller.CreateOwn(ctx, e, func() error { return w.Caller.Create(ctx, w.Ref(e), manifest.Of(e)) })
 	if kerrors.IsNotFound(err) {

@@ -19,8 +19,8 @@ func PersonOf(e *steading.Environment) string {
 	return cmp.Or(e.Spec.Person, e.Annotations[names.AnnotationUpBy])
 }
 
-// Sign annotates a new environment with the caller's user name.
-func (c *Client) Sign(ctx context.Context, e *steading.Environment) {
+// AnnotateCreator annotates a new environment with the caller's user name.
+func (c *Client) AnnotateCreator(ctx context.Context, e *steading.Environment) {
 	if user := c.UserName(ctx); user != "" {
 		metav1.SetMetaDataAnnotation(&e.ObjectMeta, names.AnnotationUpBy, user)
 	}

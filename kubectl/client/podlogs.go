@@ -32,7 +32,7 @@ func readPodLog(ctx context.Context, t *Target, o LogOptions, out io.Writer) err
 		return err
 	}
 	container := t.ContainerIn(&p)
-	if first := podlog.HoldingUp(&p, container); t.Container == "" && first != container {
+	if first := podlog.BlockingContainer(&p, container); t.Container == "" && first != container {
 		t.Sayf("Container %s has not started. This is the log of %s, which runs before it.", container, first)
 		container = first
 	}

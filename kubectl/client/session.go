@@ -96,16 +96,16 @@ func (s *TokenSession) client(ctx context.Context) (*Client, error) {
 	}
 	cfg := rest.CopyConfig(s.Server)
 	cfg.BearerToken = s.bearer
-	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return notingRefusals{next, &s.refused} })
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return unauthorizedRecorder{next, &s.refused} })
 	return For(cfg, s.target.Namespace()), nil
 }
 
-type notingRefusals struct {
+type unauthorizedRecorder struct {
 	next    http.RoundTripper
 	refused *atomic.Bool
 }
 
-func (n notingRefusals) RoundTrip(r *http.Request) (*http.Response, error) {
+func (n unauthorizedRecorder) RoundTrip(r *http.Request) (*http.Response, error) {
 	response, err := n.next.RoundTrip(r)
 	if err == nil && response.StatusCode == http.StatusUnauthorized {
 		n.refused.Store(true)

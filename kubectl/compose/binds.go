@@ -84,8 +84,8 @@ var (
 	dataNames       = []string{"data", "storage", "uploads", "logs", "cache", "backups"}
 )
 
-// sortBinds classifies each bind mount. It reads nothing outside the repository, because an untrusted compose file could mount ~/.ssh.
-func (p *Project) sortBinds(ctx context.Context) {
+// classifyBinds classifies each bind mount. It reads nothing outside the repository, because an untrusted compose file could mount ~/.ssh.
+func (p *Project) classifyBinds(ctx context.Context) {
 	p.binds = map[string][]bind{}
 	room, sent := int64(maxBytesOfBinds), map[string]bool{}
 	for _, name := range p.ServiceNames() {
@@ -97,9 +97,9 @@ func (p *Project) sortBinds(ctx context.Context) {
 			}
 			b := bind{ServiceVolumeConfig: mount}
 			if p.holds(b.Source) {
-				p.sortInside(ctx, s, &b)
+				p.classifyInside(ctx, s, &b)
 			} else {
-				sortOutside(&b)
+				classifyOutside(&b)
 			}
 			if b.kind == bindSettings {
 				size, small := b.selectFiles(ctx)
@@ -141,7 +141,7 @@ func (p *Project) mountsOf(s types.ServiceConfig) []types.ServiceVolumeConfig {
 	return all
 }
 
-func sortOutside(b *bind) {
+func classifyOutside(b *bind) {
 	source := path.Clean(filepath.ToSlash(b.Source))
 	info, err := os.Stat(b.Source)
 	switch {
@@ -158,7 +158,7 @@ func sortOutside(b *bind) {
 	}
 }
 
-func (p *Project) sortInside(ctx context.Context, s types.ServiceConfig, b *bind) {
+func (p *Project) classifyInside(ctx context.Context, s types.ServiceConfig, b *bind) {
 	info, err := os.Stat(b.Source)
 	folder := err == nil && info.IsDir()
 	switch {
@@ -257,9 +257,9 @@ func (b *bind) isIgnored(ctx context.Context) (ignored bool) {
 	return ignored
 }
 
-// shown returns a path as users write it in a compose file. The result must be the same in every checkout, because volumes are named after
+// displayPath returns a path as users write it in a compose file. The result must be the same in every checkout, because volumes are named after
 // it.
-func (p *Project) shown(name string) string {
+func (p *Project) displayPath(name string) string {
 	relative, err := filepath.Rel(p.WorkingDir, name)
 	upward := slices.ContainsFunc(p.origins.upward, func(written string) bool { return filepath.Clean(written) == relative })
 	switch {
@@ -275,11 +275,11 @@ func (p *Project) shown(name string) string {
 	}
 }
 
-// shownFile is like [Project.shown], for a file whose symbolic links were resolved. The checkout's own path may contain a link, such as
+// displayFilePath is like [Project.displayPath], for a file whose symbolic links were resolved. The checkout's own path may contain a link, such as
 // /tmp on macOS.
-func (p *Project) shownFile(file localFile) string {
+func (p *Project) displayFilePath(file localFile) string {
 	if within, err := filepath.Rel(resolved(p.root), file.path); err == nil && filepath.IsLocal(within) {
-		return p.shown(filepath.Join(p.root, within))
+		return p.displayPath(filepath.Join(p.root, within))
 	}
-	return p.shown(file.path)
+	return p.displayPath(file.path)
 }

@@ -53,7 +53,7 @@ func translate(t *testing.T, f files) *Stack {
 	return Translate(load(t, f.write(t)), Options{Tenant: "acme", Name: "shop"})
 }
 
-func (s *Stack) text(verdict Verdict) string {
+func (s *Stack) text(verdict Outcome) string {
 	var lines []string
 	for _, f := range s.Report.With(verdict) {
 		lines = append(lines, f.Service+" "+f.Key+": "+f.Text)
@@ -61,7 +61,7 @@ func (s *Stack) text(verdict Verdict) string {
 	return strings.Join(lines, "\n")
 }
 
-func (s *Stack) want(t *testing.T, verdict Verdict, phrases ...string) {
+func (s *Stack) want(t *testing.T, verdict Outcome, phrases ...string) {
 	t.Helper()
 	for _, phrase := range phrases {
 		if !strings.Contains(s.text(verdict), phrase) {
@@ -471,7 +471,7 @@ func TestAChangedValueGetsAKeyBesideTheOld(t *testing.T) {
 	edited := maps.Clone(shop)
 	edited[".env"] = "TAG=1\nNAME=another"
 	first, second, third := translate(t, shop), translate(t, edited), translate(t, edited)
-	second.Beside(first.Secret)
+	second.VersionSecretKeys(first.Secret)
 	for i, service := range second.Spec.Services {
 		if changed := !cmp.Equal(service, first.Spec.Services[i]); changed != (service.Name == "web") {
 			t.Errorf("%s has changed: %t", service.Name, changed)
@@ -482,7 +482,7 @@ func TestAChangedValueGetsAKeyBesideTheOld(t *testing.T) {
 			t.Errorf("%s is overwritten", key)
 		}
 	}
-	if third.Beside(second.Secret); !cmp.Equal(second.Spec, third.Spec) {
+	if third.VersionSecretKeys(second.Secret); !cmp.Equal(second.Spec, third.Spec) {
 		t.Errorf("without an edit:\n%s", cmp.Diff(second.Spec, third.Spec))
 	}
 }

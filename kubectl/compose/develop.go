@@ -60,7 +60,7 @@ func (s *service) develop() {
 		t := Trigger{Service: s.out.Name, Reaction: reactions[rule.Action], Command: rule.Exec.Command, Source: s.watched(rule)}
 		switch {
 		case s.onVolume(rule.Path) == "":
-			s.changed("develop", "%s is outside the repository, and is not watched", s.project.shown(rule.Path))
+			s.changed("develop", "%s is outside the repository, and is not watched", s.project.displayPath(rule.Path))
 			continue
 		case sendsFiles(rule):
 			if t.Sent = s.sendWatched(&t.Source, s.targetOf(rule)); !t.Sent {
@@ -143,7 +143,7 @@ func (s *service) sendWatched(source *folder.Source, target string) bool {
 		return false
 	}
 	if isFile(source.Local) && filepath.Base(source.Local) != path.Base(target) && path.Ext(target) == "" && path.Ext(source.Local) != "" {
-		s.changed("develop", "%s becomes the file %s; for a folder, add the file's name to the target", s.project.shown(source.Local), target)
+		s.changed("develop", "%s becomes the file %s; for a folder, add the file's name to the target", s.project.displayPath(source.Local), target)
 	}
 	source.To = path.Join(servicesFolder, s.in.Name, target)
 	var outer steading.Mount

@@ -83,7 +83,7 @@ func (s *service) searchFile(key, file string) {
 		return
 	}
 	if content, err := readSmall(file); err == nil {
-		s.search(key, s.project.shown(file), string(content))
+		s.search(key, s.project.displayPath(file), string(content))
 	}
 }
 

@@ -49,7 +49,7 @@ func (p *Project) Bind(to Binding) {
 		for i := range binds {
 			switch b := &binds[i]; {
 			case b.kind != bindSettings && b.kind != bindData && b.kind != bindSource, !p.holds(b.Source):
-			case slices.Contains(to.Volumes, names.ComposeVolume(p.shown(b.Source))):
+			case slices.Contains(to.Volumes, names.ComposeVolume(p.displayPath(b.Source))):
 				b.kind = bindKept
 			case !to.Synced:
 			case !isFile(b.Source) && isDatabaseFolder(p.Services[name], b.Target):
@@ -105,12 +105,12 @@ func (s *service) mountSynced(key string, m steading.Mount) {
 
 func (s *service) mountFolder(b bind) {
 	if b.Volume != nil && !b.Volume.NoCopy && isEmpty(b.Source) {
-		s.changed("volumes", "%s is empty, and is not filled with the image's files from %s", s.project.shown(b.Source), b.Target)
+		s.changed("volumes", "%s is empty, and is not filled with the image's files from %s", s.project.displayPath(b.Source), b.Target)
 	}
 	if to := s.onVolume(b.Source); to != "" {
 		s.mountSynced("volumes", steading.Mount{Path: b.Target, SubPath: to, ReadOnly: b.ReadOnly})
 	} else {
-		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy it there", s.project.shown(b.Source))
+		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy it there", s.project.displayPath(b.Source))
 	}
 }
 
@@ -163,12 +163,12 @@ func (t *translation) completeFolder(services []*service) {
 // planMount adds a mount's files to the sync plan, and reserves the mount points of the mounts nested in it.
 func (s *service) planMount(m steading.Mount) {
 	plan := &s.Sync.Plan
-	plan.AddPlace(filesync.Place{Path: m.SubPath, File: s.isFileMount(m)})
+	plan.AddPlace(filesync.MountPoint{Path: m.SubPath, File: s.isFileMount(m)})
 	var hidden []string
 	cover := func(target string, file bool) {
 		if target != m.Path && below(target, m.Path) && !withinAnother(s.out.Mounts, m, target) {
 			hidden = append(hidden, m.SubPath+target[len(m.Path):])
-			plan.AddPlace(filesync.Place{Path: m.SubPath + target[len(m.Path):], File: file})
+			plan.AddPlace(filesync.MountPoint{Path: m.SubPath + target[len(m.Path):], File: file})
 		}
 	}
 	for _, inner := range s.out.Mounts {

@@ -21,16 +21,16 @@ var translated = []string{
 
 // A rule defines the finding for keys that have no equivalent in a claim.
 type rule struct {
-	verdict Verdict
+	verdict Outcome
 	text    string
 	keys    []string
 }
 
-const closed = "the host is closed to environments: remove it"
+const hostAccessDenied = "the host is closed to environments: remove it"
 
 var rules = []rule{
 	{Refused, "no service gets privileges: remove it", []string{"privileged"}},
-	{Refused, closed, []string{"devices", "device_cgroup_rules", "use_api_socket", "credential_spec"}},
+	{Refused, hostAccessDenied, []string{"devices", "device_cgroup_rules", "use_api_socket", "credential_spec"}},
 	{Refused, "it is not translated: remove it, and give GPUs by extendedResources in the claim", []string{"gpus", "models"}},
 	{Refused, "a plugin of docker runs it: give the service an image", []string{"provider"}},
 	{Changed, "has no effect", []string{
@@ -58,7 +58,7 @@ func (s *service) otherKeys() {
 		switch mode {
 		case "":
 		case "host":
-			s.refuse(key, closed)
+			s.refuse(key, hostAccessDenied)
 		default:
 			s.changed(key, "has no effect; each service has namespaces of its own")
 		}

@@ -76,7 +76,7 @@ func (s *service) hookVariables(key string, hook int, variables types.MappingWit
 			s.refuse(key, "a dev container's hook cannot have its own variables: move %s to the service's environment", name)
 		default:
 			hidden := fmt.Sprintf("COMPOSE_%s_%d_ENV_%d", strings.ToUpper(key), hook, i)
-			s.hideVariable(hidden, *value)
+			s.addSecretVariable(hidden, *value)
 			all = append(all, name+"=$("+hidden+")")
 		}
 	}

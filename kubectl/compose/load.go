@@ -80,14 +80,14 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 	}
 	p.Warnings = append(p.Warnings, p.unusedProfiles()...)
 	p.root = folder.RootOf(p.WorkingDir)
-	p.SortBinds(ctx)
+	p.ClassifyBinds(ctx)
 	return p, nil
 }
 
-// SortBinds classifies the bind mounts by inspecting their sources. [Load] calls it. Call it again after the project's files have changed.
-func (p *Project) SortBinds(ctx context.Context) {
+// ClassifyBinds classifies the bind mounts by inspecting their sources. [Load] calls it. Call it again after the project's files have changed.
+func (p *Project) ClassifyBinds(ctx context.Context) {
 	if len(p.Services) <= steading.MostServices { // Larger projects are rejected without reading their directories.
-		p.sortBinds(ctx)
+		p.classifyBinds(ctx)
 	}
 }
 

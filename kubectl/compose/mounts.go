@@ -137,7 +137,7 @@ func (s *service) onlyShowsImage(mount types.ServiceVolumeConfig) bool {
 }
 
 func (s *service) bind(b bind) {
-	source := s.project.shown(b.Source)
+	source := s.project.displayPath(b.Source)
 	switch b.kind {
 	case bindClock:
 		s.changed("volumes", "%s is left out; set TZ for the time zone", source)
@@ -162,7 +162,7 @@ func (s *service) bind(b bind) {
 		s.changed("volumes", "%s has to be in the image, because %s; edits arrive with the next up, and what is written there is not kept", source, b.why)
 		for _, name := range s.project.secretFiles(b.Source) {
 			relative, _ := filepath.Rel(b.Source, name) // name is inside b.Source.
-			s.sendAlong(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
+			s.sendRepositoryFile(localFile{path: name}, path.Join(b.Target, filepath.ToSlash(relative)))
 		}
 	case bindSettings:
 		if b.failure != nil {
@@ -176,7 +176,7 @@ func (s *service) bind(b bind) {
 		}
 		for _, file := range b.files {
 			if target := path.Join(b.Target, file.below); !s.hiddenIn(b, target) {
-				s.sendAlong(file, target)
+				s.sendRepositoryFile(file, target)
 			}
 		}
 		if !b.ReadOnly && b.folder {
@@ -194,9 +194,9 @@ func (s *service) hiddenIn(b bind, target string) bool {
 	})
 }
 
-func (s *service) sendAlong(file localFile, target string) {
+func (s *service) sendRepositoryFile(file localFile, target string) {
 	if !s.project.holds(file.path) {
-		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy the file there", s.project.shownFile(file))
+		s.refuse("volumes", "%s leads out of the repository, and is not sent: copy the file there", s.project.displayFilePath(file))
 		return
 	}
 	s.sendFile("volumes", file, target)
@@ -204,17 +204,17 @@ func (s *service) sendAlong(file localFile, target string) {
 
 // sendFile puts a file of this computer into the Secret. Any file may hold a password.
 func (s *service) sendFile(key string, file localFile, target string) {
-	source := s.project.shownFile(file)
+	source := s.project.displayFilePath(file)
 	content, err := readSmall(file.path)
 	if failure := new(*fs.PathError); errors.As(err, failure) {
 		err = (*failure).Err
 	}
 	// Windows has no executable bit.
-	file.executable = file.executable || s.project.system == "windows" && folder.BeginsAsProgram(file.path)
+	file.executable = file.executable || s.project.system == "windows" && folder.HasExecutableHeader(file.path)
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
 	} else if s.free(key, target) {
-		s.addFile(steading.File{Path: target, From: s.hide(names.ComposeFileKey(source), content), Executable: file.executable})
+		s.addFile(steading.File{Path: target, From: s.storeInSecret(names.ComposeFileKey(source), content), Executable: file.executable})
 	}
 }
 
@@ -261,10 +261,10 @@ func (s *service) fileObject(key, folder string, use types.FileReferenceConfig, 
 	case object.Environment != "" && object.Content == "" && !set:
 		s.refuse(key, "%s takes the variable %s, which is not set: set it in .env or in the shell", use.Source, object.Environment)
 	case !s.free(key, target):
-	case key == "configs" && object.Environment == "" && !s.project.origins.made(object.Content) && fits(object.Content, maxValue):
+	case key == "configs" && object.Environment == "" && !s.project.origins.isInterpolated(object.Content) && fits(object.Content, maxValue):
 		s.addFile(steading.File{Path: target, Content: object.Content, Executable: executable})
 	default:
-		from := s.hide(names.ComposeFileKey(key+":"+use.Source), []byte(object.Content))
+		from := s.storeInSecret(names.ComposeFileKey(key+":"+use.Source), []byte(object.Content))
 		s.addFile(steading.File{Path: target, From: from, Executable: executable})
 	}
 }

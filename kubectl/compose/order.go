@@ -13,8 +13,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// chore matches typical names of one-off services.
-var chore = regexp.MustCompile(`(?i)(^|[-_.])(init|setup|seed(er)?|bootstrap|migrat(e|or|ions?)|create[-_]?buckets?)($|[-_.])`)
+// oneOffName matches typical names of one-off services.
+var oneOffName = regexp.MustCompile(`(?i)(^|[-_.])(init|setup|seed(er)?|bootstrap|migrat(e|or|ions?)|create[-_]?buckets?)($|[-_.])`)
 
 // once determines whether a service is a one-off job, which the environment waits for to complete. A compose file states this only if
 // another service waits for the job's completion.
@@ -33,7 +33,7 @@ func (s *service) once() {
 		s.out.Once = *extension.Once
 	case s.awaited(types.ServiceConditionCompletedSuccessfully):
 		s.out.Once = true
-	case chore.MatchString(s.in.Name) && !always && len(s.in.Ports)+len(s.in.Expose) == 0 && s.in.HealthCheck == nil && !s.awaited(types.ServiceConditionHealthy):
+	case oneOffName.MatchString(s.in.Name) && !always && len(s.in.Ports)+len(s.in.Expose) == 0 && s.in.HealthCheck == nil && !s.awaited(types.ServiceConditionHealthy):
 		s.out.Once = true
 		s.changed("restart", "by its name it runs once, to its end; if it should keep running, add x-steading: {once: false}")
 	}

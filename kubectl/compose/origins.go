@@ -90,9 +90,9 @@ func (o *origins) watch(options *loader.Options) {
 	options.Interpolate.TypeCastMapping = casts
 }
 
-// gave reports whether a variable of a service has a value that is not written in the compose file.
-func (o *origins) gave(name, value string) bool {
-	if o.made(value) || o.made(name+"="+value) {
+// isExternalValue reports whether a variable of a service has a value that is not written in the compose file.
+func (o *origins) isExternalValue(name, value string) bool {
+	if o.isInterpolated(value) || o.isInterpolated(name+"="+value) {
 		return true
 	}
 	// A variable that is listed without a value inherits one.
@@ -102,7 +102,7 @@ func (o *origins) gave(name, value string) bool {
 	})
 }
 
-func (o *origins) made(text string) bool {
+func (o *origins) isInterpolated(text string) bool {
 	_, ok := o.private[text]
 	return ok
 }
@@ -112,7 +112,7 @@ func (o *origins) made(text string) bool {
 func (o *origins) privateWords(command []string) []bool {
 	private := make([]bool, len(command))
 	for i, word := range command {
-		private[i] = o.made(word)
+		private[i] = o.isInterpolated(word)
 	}
 	for line, written := range o.private {
 		if slices.Equal(split(line), command) {

@@ -124,7 +124,7 @@ func (s *service) inheritVariables(of *service) {
 		case !variableName.MatchString(name):
 			s.refuse(preStartKey, "a variable cannot be called %q: use letters, digits, _, . and -", name[:min(len(name), 20)])
 		default:
-			s.hideVariable(name, *value)
+			s.addSecretVariable(name, *value)
 		}
 	}
 }

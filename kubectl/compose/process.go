@@ -49,8 +49,8 @@ func (s *service) variables() {
 			s.unsetVariable(name)
 		case !variableName.MatchString(name):
 			s.refuse("environment", "a variable cannot be called %q: use letters, digits, _, . and -", name[:min(len(name), 20)])
-		case *value != "" && (written[name] == nil || s.project.origins.gave(name, *value) || looksSecret(name, *value) || !fits(*value, maxValue)):
-			s.hideVariable(name, *value)
+		case *value != "" && (written[name] == nil || s.project.origins.isExternalValue(name, *value) || looksSecret(name, *value) || !fits(*value, maxValue)):
+			s.addSecretVariable(name, *value)
 		default:
 			s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, Value: *value})
 		}
@@ -84,8 +84,8 @@ func looksSecret(name, value string) bool {
 
 func fits(text string, most int) bool { return len(text) <= most && utf8.ValidString(text) }
 
-func (s *service) hideVariable(name, value string) {
-	s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, From: s.hide(names.ComposeVariableKey(s.out.Name, name), []byte(value))})
+func (s *service) addSecretVariable(name, value string) {
+	s.out.Env = append(s.out.Env, steading.ServiceVariable{Name: name, From: s.storeInSecret(names.ComposeVariableKey(s.out.Name, name), []byte(value))})
 }
 
 // words returns a command for the claim. A word that is secret, or too long, is replaced by a variable.
@@ -105,7 +105,7 @@ func (s *service) wordsOf(key, label string, command []string, longest int) []st
 			return nil
 		}
 		name := fmt.Sprintf("COMPOSE_%s_%d", strings.ToUpper(label), i)
-		s.hideVariable(name, words[i])
+		s.addSecretVariable(name, words[i])
 		words[i] = "$(" + name + ")"
 	}
 	return words

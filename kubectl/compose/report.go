@@ -5,20 +5,20 @@ import (
 	"slices"
 )
 
-// A Verdict is the outcome of translating a key.
-type Verdict string
+// A Outcome is the outcome of translating a key.
+type Outcome string
 
 // Values of Verdict. A changed key works differently than under docker, or has no effect. A refused key prevents the whole project from
 // starting.
 const (
-	Kept    Verdict = "kept"
-	Changed Verdict = "changed"
-	Refused Verdict = "refused"
+	Kept    Outcome = "kept"
+	Changed Outcome = "changed"
+	Refused Outcome = "refused"
 )
 
 // A Finding is the translation result for one key. A key with several entries, such as volumes, may have several findings.
 type Finding struct {
-	Verdict Verdict
+	Verdict Outcome
 	// Service is empty for a key at the top of the file.
 	Service string
 	Key     string
@@ -30,14 +30,14 @@ type Finding struct {
 type Report []Finding //nolint:recvcheck // Only Add changes it.
 
 // Add adds a finding, unless the report already contains it.
-func (r *Report) Add(verdict Verdict, service, key, text string) {
+func (r *Report) Add(verdict Outcome, service, key, text string) {
 	if f := (Finding{verdict, service, key, text}); !slices.Contains(*r, f) {
 		*r = append(*r, f)
 	}
 }
 
 // With returns the findings with the given outcome, sorted by service and key.
-func (r Report) With(verdict Verdict) []Finding {
+func (r Report) With(verdict Outcome) []Finding {
 	found := slices.DeleteFunc(slices.Clone(r), func(f Finding) bool { return f.Verdict != verdict })
 	slices.SortStableFunc(found, func(a, b Finding) int { return cmp.Or(cmp.Compare(a.Service, b.Service), cmp.Compare(a.Key, b.Key)) })
 	return found

@@ -45,8 +45,8 @@ func (s *Stack) SetRuntimeSecret(name, value string) {
 	}
 }
 
-// hide stores a value in the Secret, and returns a reference to it.
-func (s *Stack) hide(key string, value []byte) *steading.KeyReference {
+// storeInSecret stores a value in the Secret, and returns a reference to it.
+func (s *Stack) storeInSecret(key string, value []byte) *steading.KeyReference {
 	s.Secret[key] = value
 	return &steading.KeyReference{VariablesFrom: steading.VariablesFrom{Kind: "Secret", Name: names.ComposeSecret(s.environment)}, Key: key}
 }
@@ -59,12 +59,12 @@ func (s *Stack) dropUnused() {
 	})
 }
 
-// Beside renames the Secret's keys so that none overwrites a different stored value. A changed value then changes the claim like any other
+// VersionSecretKeys renames the Secret's keys so that none overwrites a different stored value. A changed value then changes the claim like any other
 // edit: it restarts its services once, it can be waited for, and a rollback still finds the old value.
-func (s *Stack) Beside(stored map[string][]byte) {
+func (s *Stack) VersionSecretKeys(stored map[string][]byte) {
 	renamed, secret := map[string]string{}, map[string][]byte{}
 	for key, value := range s.Secret {
-		renamed[key] = keyBeside(stored, key, value)
+		renamed[key] = versionedKey(stored, key, value)
 		secret[renamed[key]] = value
 	}
 	s.Secret = secret
@@ -73,8 +73,8 @@ func (s *Stack) Beside(stored map[string][]byte) {
 	}
 }
 
-// keyBeside returns the revision of key that already stores the value, or else the first unused revision.
-func keyBeside(stored map[string][]byte, key string, value []byte) string {
+// versionedKey returns the revision of key that already stores the value, or else the first unused revision.
+func versionedKey(stored map[string][]byte, key string, value []byte) string {
 	var found string
 	for candidate, data := range stored {
 		if names.IsComposeRevision(candidate, key) && bytes.Equal(data, value) && (found == "" || candidate < found) {

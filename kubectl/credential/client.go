@@ -62,8 +62,8 @@ func Describe(ctx context.Context, login string) (p signin.Platform, _ error) {
 	return p, nil
 }
 
-// Ask sends a request to an endpoint of a login service. The response can contain a session even if an error is returned.
-func Ask(ctx context.Context, login, path string, q signin.Request) (a signin.Answer, _ error) {
+// Post sends a request to an endpoint of a login service. The response can contain a session even if an error is returned.
+func Post(ctx context.Context, login, path string, q signin.Request) (a signin.Answer, _ error) {
 	body, err := json.Marshal(q)
 	if err != nil {
 		return a, err

@@ -25,15 +25,15 @@ func (m *Memory) Grant(ctx context.Context, refused string) (signin.Grant, error
 	if m.session.serves(refused) {
 		return m.session.Grant, nil
 	}
-	answer, err := Ask(ctx, m.session.Login, signin.TokenPath, signin.Request{Session: m.session.Sealed})
+	answer, err := Post(ctx, m.session.Login, signin.TokenPath, signin.Request{Session: m.session.Sealed})
 	m.session.update(answer)
 	return m.session.Grant, err
 }
 
-// End revokes the session at the login service.
-func (m *Memory) End(ctx context.Context) error {
+// Revoke revokes the session at the login service.
+func (m *Memory) Revoke(ctx context.Context) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	_, err := Ask(ctx, m.session.Login, signin.EndPath, signin.Request{Session: m.session.Sealed})
+	_, err := Post(ctx, m.session.Login, signin.EndPath, signin.Request{Session: m.session.Sealed})
 	return err
 }

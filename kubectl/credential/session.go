@@ -131,7 +131,7 @@ func (f File) Current(ctx context.Context, refused string) (Session, error) {
 		return s, err
 	}
 	// Ignore cancellation, because the response may contain the only valid refresh token.
-	answer, failed := Ask(context.WithoutCancel(ctx), s.Login, signin.TokenPath, signin.Request{Session: s.Sealed})
+	answer, failed := Post(context.WithoutCancel(ctx), s.Login, signin.TokenPath, signin.Request{Session: s.Sealed})
 	if answer.Session == "" {
 		return s, failed
 	}

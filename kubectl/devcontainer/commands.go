@@ -45,7 +45,7 @@ func (t *translation) commands() {
 		t.step("in-the-background", strings.Join(later, " && ")+" &", local || alsoLocal, "")
 	}
 	if attach != "" {
-		t.say(compose.Changed, "postAttachCommand", "it runs at each start, in the background and without a terminal")
+		t.addFinding(compose.Changed, "postAttachCommand", "it runs at each start, in the background and without a terminal")
 	}
 }
 

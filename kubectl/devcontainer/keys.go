@@ -20,13 +20,13 @@ var kept = []string{
 }
 
 const (
-	ofTheEditor = "the editor comes by SSH and does not read it; list extensions in .vscode/extensions.json"
-	ofRights    = "it has no effect: the container has the default capabilities and system calls"
+	ofTheEditor          = "the editor comes by SSH and does not read it; list extensions in .vscode/extensions.json"
+	noEffectOnPrivileges = "it has no effect: the container has the default capabilities and system calls"
 )
 
 // differences explains how the keys that have no equivalent are handled.
 var differences = map[string]string{
-	"capAdd": ofRights, "securityOpt": ofRights,
+	"capAdd": noEffectOnPrivileges, "securityOpt": noEffectOnPrivileges,
 	"extensions": ofTheEditor, "settings": ofTheEditor,
 	"initializeCommand": "it is not run; if the build needs it, run it yourself first",
 	"appPort":           "nothing is published on this computer: kubectl steading open reaches every port",
@@ -38,40 +38,40 @@ var differences = map[string]string{
 // otherKeys gives each key of the file a finding.
 func (t *translation) otherKeys() {
 	if t.Privileged {
-		t.say(compose.Refused, "privileged", "it opens the host, which is closed to environments: remove it")
+		t.addFinding(compose.Refused, "privileged", "it opens the host, which is closed to environments: remove it")
 	}
 	t.forwardPorts()
 	if len(t.Build.Options) > 0 {
-		t.say(compose.Changed, "build", "its options have no effect")
+		t.addFinding(compose.Changed, "build", "its options have no effect")
 	}
 	var tools map[string]json.RawMessage
 	_ = json.Unmarshal(t.keys["customizations"], &tools) // It is absent, or was read as an object before.
 	for _, tool := range slices.Sorted(maps.Keys(tools)) {
 		if tool == "vscode" {
-			t.say(compose.Changed, "customizations", ofTheEditor)
+			t.addFinding(compose.Changed, "customizations", ofTheEditor)
 		} else if tool != "steading" {
-			t.say(compose.Changed, "customizations", "those for %.40s have no effect", tool)
+			t.addFinding(compose.Changed, "customizations", "those for %.40s have no effect", tool)
 		}
 	}
 	for feature := range t.Features {
 		if strings.Contains(feature, "docker-in-docker") || strings.Contains(feature, "-of-docker") || strings.Contains(feature, "docker-from-docker") {
-			t.say(compose.Changed, "features", "docker's feature starts no daemon; set spec.docker.enabled, if the Tenant allows it")
+			t.addFinding(compose.Changed, "features", "docker's feature starts no daemon; set spec.docker.enabled, if the Tenant allows it")
 		}
 	}
 	if t.HasFeatures() {
-		t.say(compose.Changed, "features", "the devcontainer CLI installs them into the image; their entrypoints, mounts and lifecycle commands are left out")
+		t.addFinding(compose.Changed, "features", "the devcontainer CLI installs them into the image; their entrypoints, mounts and lifecycle commands are left out")
 	}
 	for _, key := range slices.Sorted(maps.Keys(t.keys)) {
 		switch {
 		case slices.ContainsFunc(t.stack.Report, func(f compose.Finding) bool { return f.Service == filepath.Base(t.Path) && f.Key == key }):
 		case t.options.SkipCommands && strings.HasSuffix(key, "Command") && key != "overrideCommand":
-			t.say(compose.Changed, key, "it is skipped")
+			t.addFinding(compose.Changed, key, "it is skipped")
 		case slices.Contains(kept, key):
-			t.say(compose.Kept, key, "")
+			t.addFinding(compose.Kept, key, "")
 		case differences[key] != "":
-			t.say(compose.Changed, key, "%s", differences[key])
+			t.addFinding(compose.Changed, key, "%s", differences[key])
 		default:
-			t.say(compose.Changed, key, "it has no effect")
+			t.addFinding(compose.Changed, key, "it has no effect")
 		}
 	}
 }

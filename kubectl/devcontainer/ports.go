@@ -45,10 +45,10 @@ func (t *translation) forwardPorts() {
 		if _, ok := t.forward(string(entry)); ok {
 			forwarded = append(forwarded, string(entry))
 		} else {
-			t.say(compose.Changed, "forwardPorts", "%.60q is not forwarded: write a port, or SERVICE:PORT", entry)
+			t.addFinding(compose.Changed, "forwardPorts", "%.60q is not forwarded: write a port, or SERVICE:PORT", entry)
 		}
 	}
 	if len(forwarded) > 0 {
-		t.say(compose.Changed, "forwardPorts", "up --watch puts %s on localhost while it runs", strings.Join(forwarded, ", "))
+		t.addFinding(compose.Changed, "forwardPorts", "up --watch puts %s on localhost while it runs", strings.Join(forwarded, ", "))
 	}
 }

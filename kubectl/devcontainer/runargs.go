@@ -31,15 +31,15 @@ func (t *translation) runArgs() {
 		case flag == "--shm-size":
 			bytes, err := units.RAMInBytes(value)
 			if err != nil || bytes <= 0 {
-				t.say(compose.Refused, key, "write --shm-size as a size, such as 1g")
+				t.addFinding(compose.Refused, key, "write --shm-size as a size, such as 1g")
 			}
 			t.runtime.ShmSize = resource.NewQuantity((max(bytes-1, 0)>>20+1)<<20, resource.BinarySI)
 		case flag == "--privileged" && value != "false", flag == "--device":
-			t.say(compose.Refused, key, "%s opens the host, which is closed to environments: remove it", flag)
+			t.addFinding(compose.Refused, key, "%s opens the host, which is closed to environments: remove it", flag)
 		case flag == "--gpus":
-			t.say(compose.Changed, key, "--gpus has no effect: choose a class with GPUs by --class")
+			t.addFinding(compose.Changed, key, "--gpus has no effect: choose a class with GPUs by --class")
 		default:
-			t.say(compose.Changed, key, "%s has no effect", flag)
+			t.addFinding(compose.Changed, key, "%s has no effect", flag)
 		}
 	}
 }

@@ -51,7 +51,7 @@ func (p *Plan) Apply(stack *compose.Stack, image string) {
 	}
 }
 
-func (t *translation) say(verdict compose.Verdict, key, format string, args ...any) {
+func (t *translation) addFinding(verdict compose.Outcome, key, format string, args ...any) {
 	t.stack.Report.Add(verdict, filepath.Base(t.Path), key, fmt.Sprintf(format, args...))
 }
 
@@ -59,10 +59,10 @@ func (t *translation) source() {
 	const key = "workspaceFolder"
 	t.runtime.WorkingDir, t.runtime.Home = t.Folder, &steading.HomeVolume{Path: t.home}
 	if t.root != t.wanted {
-		t.say(compose.Changed, key, "the repository is at %s, not at %s", t.root, t.wanted)
+		t.addFinding(compose.Changed, key, "the repository is at %s, not at %s", t.root, t.wanted)
 	}
 	if t.copies() {
-		t.say(compose.Changed, key, "it is a copy of this folder, without .git, .env and what git ignores. The next up brings what you changed here and not there")
+		t.addFinding(compose.Changed, key, "it is a copy of this folder, without .git, .env and what git ignores. The next up brings what you changed here and not there")
 		return
 	}
 	repository := &steading.Repository{URL: t.origin.url, Ref: t.origin.ref}
@@ -70,10 +70,10 @@ func (t *translation) source() {
 	if t.options.Secret != "" {
 		repository.SecretRef = &steading.LocalSecretReference{Name: t.options.Secret}
 	} else if overSSH.MatchString(repository.URL) {
-		t.say(compose.Refused, key, "a clone of %s needs a key: name its Secret with --repository-secret, or send this folder with --copy", repository.URL)
+		t.addFinding(compose.Refused, key, "a clone of %s needs a key: name its Secret with --repository-secret, or send this folder with --copy", repository.URL)
 	}
 	if t.origin.unpushed {
-		t.say(compose.Changed, key, "it is a clone of %s, without what you have not pushed; --copy sends this folder instead", repository.URL)
+		t.addFinding(compose.Changed, key, "it is a clone of %s, without what you have not pushed; --copy sends this folder instead", repository.URL)
 	}
 	if t.mounted {
 		t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: t.root, Source: "."})
@@ -102,7 +102,7 @@ func (t *translation) variables() {
 		if value := t.RemoteEnv[name]; value != nil {
 			t.variable("remoteEnv", name, string(*value))
 		} else {
-			t.say(compose.Changed, "remoteEnv", "null does not unset %.40s", name)
+			t.addFinding(compose.Changed, "remoteEnv", "null does not unset %.40s", name)
 		}
 	}
 }
@@ -110,14 +110,14 @@ func (t *translation) variables() {
 func (t *translation) variable(key, name, written string) {
 	value, local := t.expand(written)
 	if local {
-		t.say(compose.Changed, key, "%s has a value of this computer, which goes into a Secret", name)
+		t.addFinding(compose.Changed, key, "%s has a value of this computer, which goes into a Secret", name)
 	}
 	switch {
 	case !variableName.MatchString(name), strings.HasPrefix(name, "STEADING_"):
-		t.say(compose.Refused, key, "a variable cannot be called %.40q: use letters, digits and _, and do not begin with STEADING_", name)
+		t.addFinding(compose.Refused, key, "a variable cannot be called %.40q: use letters, digits and _, and do not begin with STEADING_", name)
 	case strings.Contains(written, "${containerEnv:") && shellName.MatchString(name):
 		t.preamble, t.localPreamble = t.preamble+name+"="+inShell(value)+"; export "+name+"; ", t.localPreamble || local
-		t.say(compose.Changed, key, "%s builds on the image's variables, so only the lifecycle commands get it; for shells, set it with ENV in a Dockerfile", name)
+		t.addFinding(compose.Changed, key, "%s builds on the image's variables, so only the lifecycle commands get it; for shells, set it with ENV in a Dockerfile", name)
 	case local, compose.LooksSecret(name, value), len(value) > longestWord, len(t.runtime.Env) >= maxVariables:
 		t.secret[name] = value
 	default:
@@ -143,13 +143,13 @@ func (t *translation) mounts() {
 	for _, m := range t.Mounts {
 		switch source, target := t.text(m.Source), strings.TrimSuffix(t.text(m.Target), "/"); {
 		case m.Type == "bind":
-			t.say(compose.Changed, "mounts", "%s is left out: an environment cannot see this computer", target)
+			t.addFinding(compose.Changed, "mounts", "%s is left out: an environment cannot see this computer", target)
 		case within(target, t.home), within(target, t.root): // It is persisted there anyway.
 		case slices.ContainsFunc(t.runtime.Mounts, func(o steading.Mount) bool { return o.Path == target }):
 		case !strings.HasPrefix(target, "/"):
-			t.say(compose.Refused, "mounts", "%q is no absolute path: correct the mount's target", target)
+			t.addFinding(compose.Refused, "mounts", "%q is no absolute path: correct the mount's target", target)
 		case m.Type == "tmpfs":
-			t.say(compose.Changed, "mounts", "%s is an ordinary folder, which a stop empties", target)
+			t.addFinding(compose.Changed, "mounts", "%s is an ordinary folder, which a stop empties", target)
 		default:
 			volume := steading.Volume{Name: names.ComposeVolume(cmp.Or(source, target))}
 			t.runtime.Mounts = append(t.runtime.Mounts, steading.Mount{Path: target, Volume: volume.Name, ReadOnly: m.readOnly})

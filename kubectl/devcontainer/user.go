@@ -45,13 +45,13 @@ func (t *translation) user() {
 	switch {
 	case user == "":
 	case !compose.IsUser(user):
-		t.say(compose.Refused, key, "%.40q is no user: write a name or a number, such as vscode or 1000", user)
+		t.addFinding(compose.Refused, key, "%.40q is no user: write a name or a number, such as vscode or 1000", user)
 	case t.OnMachine:
-		t.say(compose.Changed, key, `on a machine all runs as the image's own user. To work as %s, end a Dockerfile with "USER %[1]s"`, user)
+		t.addFinding(compose.Changed, key, `on a machine all runs as the image's own user. To work as %s, end a Dockerfile with "USER %[1]s"`, user)
 	default:
 		t.runtime.User = user
 		if !t.overridesCommand() && own != user {
-			t.say(compose.Changed, key, "the container's own command runs as %s too", user)
+			t.addFinding(compose.Changed, key, "the container's own command runs as %s too", user)
 		}
 	}
 	t.runtime.Home.KeepUserHome = !t.OnMachine

@@ -16,9 +16,9 @@ func (c cluster) checkBucket(ctx context.Context) finding {
 	case errors.Is(err, bundles.ErrNotSetUp):
 		return absent("none is set up, so there are no backups: see docs/operate/backups.md")
 	case kerrors.IsForbidden(err):
-		return unread("the settings and Secrets of backups", err)
-	case errors.Is(err, bundles.ErrNotFromHere):
-		return doubtful("%v. A Tenant's condition BackedUp says whether the platform can", err)
+		return readFailed("the settings and Secrets of backups", err)
+	case errors.Is(err, bundles.ErrCannotCheckLocally):
+		return warning("%v. A Tenant's condition BackedUp says whether the platform can", err)
 	default:
 		return broken("%v", err)
 	}

@@ -21,10 +21,10 @@ var deploymentsRef = client.NewRef("apps", "v1", "deployments")
 
 func (c cluster) checkRegistries(_ context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	if chart := s.Spec.RuntimeChart.Repository; compose.InCloudRegistry(chart) && s.Spec.PullSecretRef == nil {
-		return doubtful("provider-runtime cannot read %s with the nodes' identity: unless it is public, set pullSecretRef to a Secret that is kept fresh", chart)
+		return warning("provider-runtime cannot read %s with the nodes' identity: unless it is public, set pullSecretRef to a Secret that is kept fresh", chart)
 	}
 	if i := slices.IndexFunc(s.Spec.AllowedImages, compose.InCloudRegistry); i >= 0 {
-		return doubtful("provider-runtime cannot read %s with the nodes' identity, and once and update need that: give Tenants a registry.pullSecretRef", s.Spec.AllowedImages[i])
+		return warning("provider-runtime cannot read %s with the nodes' identity, and once and update need that: give Tenants a registry.pullSecretRef", s.Spec.AllowedImages[i])
 	}
 	return good("none of the settings' registries is known to need a cloud's identity")
 }
@@ -38,13 +38,13 @@ func (c cluster) checkLogin(ctx context.Context, _ *runtimev1.ClusterProviderCon
 	case kerrors.IsNotFound(err):
 		return absent("no OIDC provider is connected: see docs/operate/login.md")
 	case err != nil:
-		return unread("the login's Deployment", err)
+		return readFailed("the login's Deployment", err)
 	case login.has(func(c corev1.Container) bool {
 		return slices.Contains(c.Args, "--scope=groups") && slices.ContainsFunc(c.Args, refusesGroups.MatchString)
 	}):
-		return doubtful("its provider refuses the scope groups: take that out of login.scopes")
+		return warning("its provider refuses the scope groups: take that out of login.scopes")
 	case login.Status.AvailableReplicas == 0:
-		return doubtful("no pod of it is ready: look at Deployment steading-login in namespace %s", names.SystemNamespace)
+		return warning("no pod of it is ready: look at Deployment steading-login in namespace %s", names.SystemNamespace)
 	}
 	return good("it runs")
 }
@@ -56,11 +56,11 @@ func (w workload) has(match func(corev1.Container) bool) bool {
 func (c cluster) checkOutbound(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	o := s.Spec.Outbound
 	if damaged(o.CABundle) {
-		return doubtful("a part of outbound.caBundle is no certificate, and is left out: give it whole certificates as PEM")
+		return warning("a part of outbound.caBundle is no certificate, and is left out: give it whole certificates as PEM")
 	}
 	all, err := client.List[workload](ctx, c.Caller, deploymentsRef.Named(crossplaneNamespace, ""))
 	if err != nil {
-		return unread("Crossplane's Deployments", err)
+		return readFailed("Crossplane's Deployments", err)
 	}
 	proxied := slices.IndexFunc(all, func(w workload) bool {
 		return w.has(func(c corev1.Container) bool {
@@ -71,7 +71,7 @@ func (c cluster) checkOutbound(ctx context.Context, s *runtimev1.ClusterProvider
 	case o.Proxy != "":
 		return good("environments use %s", o.Proxy)
 	case proxied >= 0:
-		return doubtful("%s has a proxy, and environments have none: set the chart's outbound.proxy", all[proxied].Name)
+		return warning("%s has a proxy, and environments have none: set the chart's outbound.proxy", all[proxied].Name)
 	case o.CABundle != "":
 		return good("environments trust the CA of the settings")
 	}

@@ -33,17 +33,17 @@ func broken(format string, args ...any) finding {
 	return finding{chain.Broken, fmt.Sprintf(format, args...)}
 }
 
-// doubtful returns a warning that the operator has to assess.
-func doubtful(format string, args ...any) finding {
+// warning returns a warning that the operator has to assess.
+func warning(format string, args ...any) finding {
 	return finding{chain.Waiting, fmt.Sprintf(format, args...)}
 }
 
-// doubtfulOr returns a warning that lists all doubts, or otherwise if there are none.
-func doubtfulOr(doubts []string, otherwise finding) finding {
+// warningOr returns a warning that lists all doubts, or otherwise if there are none.
+func warningOr(doubts []string, otherwise finding) finding {
 	if len(doubts) == 0 {
 		return otherwise
 	}
-	return doubtful("%s", strings.Join(doubts, "; "))
+	return warning("%s", strings.Join(doubts, "; "))
 }
 
 // absent returns a finding for something that is optional or not installed yet.
@@ -51,12 +51,12 @@ func absent(format string, args ...any) finding {
 	return finding{chain.Off, fmt.Sprintf(format, args...)}
 }
 
-// unread returns a warning for a check that could not read its input. Unlike [absent], this must not look harmless.
-func unread(what string, err error) finding {
+// readFailed returns a warning for a check that could not read its input. Unlike [absent], this must not look harmless.
+func readFailed(what string, err error) finding {
 	if kerrors.IsForbidden(err) {
-		return doubtful("you may not read %s: run this as a cluster administrator", what)
+		return warning("you may not read %s: run this as a cluster administrator", what)
 	}
-	return doubtful("cannot read %s: %v", what, err)
+	return warning("cannot read %s: %v", what, err)
 }
 
 // A cluster has what several checks need.
@@ -65,7 +65,7 @@ type cluster struct {
 	kubernetes string
 }
 
-type question struct {
+type namedCheck struct {
 	name  string
 	check func(context.Context) finding
 }
@@ -77,7 +77,7 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 		return nil, err
 	}
 	at := cluster{Caller: c, kubernetes: kubernetes}
-	all := []question{
+	all := []namedCheck{
 		{"Kubernetes", at.checkKubernetes}, {"Crossplane", at.checkCrossplane}, {"Storage", at.checkStorage},
 		{"Network policies", at.checkPolicies}, {"Packages", at.checkPackages}, {"Settings", at.checkSettings},
 		{"Relay", at.checkRelay}, {"Ingress", at.checkIngress}, {"Bucket", at.checkBucket}, {"Recovery kit", at.checkKit},
@@ -86,7 +86,7 @@ func Examine(ctx context.Context, c *client.Client, only ...string) ([]version.C
 		{"Proxy and CA", at.withSettings(at.checkOutbound)}, {"People", at.checkPeople},
 	}
 	if len(only) > 0 {
-		all = slices.DeleteFunc(all, func(q question) bool { return !slices.Contains(only, q.name) })
+		all = slices.DeleteFunc(all, func(q namedCheck) bool { return !slices.Contains(only, q.name) })
 	}
 	checks := make([]version.Check, len(all))
 	var running sync.WaitGroup

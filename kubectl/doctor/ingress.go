@@ -20,7 +20,7 @@ var (
 func (c cluster) checkIngress(ctx context.Context) finding {
 	s, err := client.Get[runtimev1.ClusterProviderConfig](ctx, c.Caller, settingsRef())
 	if err != nil && !kerrors.IsNotFound(err) {
-		return unread("ClusterProviderConfigs", err)
+		return readFailed("ClusterProviderConfigs", err)
 	}
 	if err != nil || exposureOf(s) == nil {
 		return c.offerIngress(ctx)
@@ -34,7 +34,7 @@ func (c cluster) checkIngress(ctx context.Context) finding {
 	case kerrors.IsNotFound(err):
 		return broken("the settings name %s, which does not exist: install it, or correct platformCluster.exposure.ingress", what)
 	case err != nil:
-		return unread(what, err)
+		return readFailed(what, err)
 	}
 	return good("host names below %s go through %s", e.Zone, what)
 }
@@ -48,7 +48,7 @@ func (c cluster) offerIngress(ctx context.Context) finding {
 	}{{"IngressClass", ingressClasses}, {"Gateway", gateways}} {
 		all, err := client.List[metav1.PartialObjectMetadata](ctx, c.Caller, kind.ref)
 		if err != nil && !kerrors.IsNotFound(err) {
-			return unread(kind.ref.Resource.Resource, err)
+			return readFailed(kind.ref.Resource.Resource, err)
 		}
 		for _, o := range all {
 			offers = append(offers, kind.name+" "+strings.TrimPrefix(o.Namespace+"/"+o.Name, "/"))

@@ -22,9 +22,9 @@ func (c cluster) checkKit(ctx context.Context) finding {
 	case kerrors.IsNotFound(err):
 		return absent("it needs a bucket")
 	case err != nil:
-		return unread("ClusterProviderConfigs", err)
+		return readFailed("ClusterProviderConfigs", err)
 	case s.Spec.RecoveryKit == nil:
-		return doubtful("the platform does not save its keys and claims: set spec.recoveryKit, as docs/operate/recovery.md says")
+		return warning("the platform does not save its keys and claims: set spec.recoveryKit, as docs/operate/recovery.md says")
 	}
 	return evaluateKit(cmp.Or(s.Status.RecoveryKit, &backupv1.RecoveryKitStatus{}), time.Now())
 }
@@ -43,7 +43,7 @@ func evaluateKit(k *backupv1.RecoveryKitStatus, now time.Time) finding {
 	case k.Failure != "":
 		return broken("%s, and the last try has failed: %s", newest, k.Failure)
 	case k.LastSuccess == nil:
-		return doubtful("%s: if that lasts, check that provider-backup runs", newest)
+		return warning("%s: if that lasts, check that provider-backup runs", newest)
 	}
 	return good("%s", newest)
 }

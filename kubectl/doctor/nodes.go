@@ -37,7 +37,7 @@ func (all nodes) values(label string) (found []string) {
 func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderConfig) finding {
 	all, err := c.nodes(ctx)
 	if err != nil {
-		return unread("Nodes", err)
+		return readFailed("Nodes", err)
 	}
 	var doubts []string
 	karpenter := len(all.values(karpenterPool)) > 0
@@ -47,14 +47,14 @@ func (c cluster) checkNodes(ctx context.Context, s *runtimev1.ClusterProviderCon
 	if karpenter && !slices.ContainsFunc(s.Spec.Classes, func(c runtimev1.Class) bool { return c.PodAnnotations[doNotDisrupt] != "" }) {
 		doubts = append(doubts, "Karpenter evicts environments to save nodes: give them a class with "+doNotDisrupt+" in podAnnotations")
 	}
-	return doubtfulOr(doubts, good("the settings suit this cluster's nodes"))
+	return warningOr(doubts, good("the settings suit this cluster's nodes"))
 }
 
 // checkGate checks whether draining a single node would make the URLs that require sign-in unavailable.
 func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConfig) finding {
 	pods, err := client.List[corev1.Pod](ctx, c.Caller, client.NewRef("", "v1", "pods").Named(names.GateNamespace, ""))
 	if err != nil {
-		return unread("the gate's pods", err)
+		return readFailed("the gate's pods", err)
 	}
 	var hosts []string
 	for _, pod := range pods {
@@ -67,11 +67,11 @@ func (c cluster) checkGate(ctx context.Context, _ *runtimev1.ClusterProviderConf
 	case len(pods) == 0:
 		return absent("no environment here has needed it yet")
 	case err != nil:
-		return unread("Nodes", err)
+		return readFailed("Nodes", err)
 	case len(hosts) == 0:
-		return doubtful("no pod of it runs: look at Deployment %s in namespace %s", names.Gate, names.GateNamespace)
+		return warning("no pod of it runs: look at Deployment %s in namespace %s", names.Gate, names.GateNamespace)
 	case len(hosts) == 1 && len(all) > 1:
-		return doubtful("it runs on one node only, whose loss would close addresses: kubectl rollout restart deployment %s -n %s", names.Gate, names.GateNamespace)
+		return warning("it runs on one node only, whose loss would close addresses: kubectl rollout restart deployment %s -n %s", names.Gate, names.GateNamespace)
 	}
 	return good("it runs on %s", strings.Join(hosts, " and "))
 }

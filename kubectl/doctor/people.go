@@ -24,11 +24,11 @@ const maxSessions = 3
 func (c cluster) checkPeople(ctx context.Context) finding {
 	tenants, err := client.List[steading.Tenant](ctx, c.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace})
 	if err != nil && !kerrors.IsNotFound(err) {
-		return unread("Tenants", err)
+		return readFailed("Tenants", err)
 	}
 	environments, err := client.List[steading.Environment](ctx, c.Caller, client.Ref{Resource: client.Environments})
 	if err != nil && !kerrors.IsNotFound(err) {
-		return unread("Environments", err)
+		return readFailed("Environments", err)
 	}
 	var doubts []string
 	session := regexp.MustCompile(names.NotOnePerson)
@@ -54,7 +54,7 @@ func (c cluster) checkPeople(ctx context.Context) finding {
 	if more := len(doubts) - maxSessions; more > 0 {
 		doubts = append(doubts[:maxSessions], fmt.Sprintf("there are %d more", more))
 	}
-	return doubtful("%s. Members need names of their own: invite them, and hand their environments over", strings.Join(doubts, "; "))
+	return warning("%s. Members need names of their own: invite them, and hand their environments over", strings.Join(doubts, "; "))
 }
 
 // checkAccounts looks for names that have a role and are not bound to a user.
@@ -63,7 +63,7 @@ func (c cluster) checkAccounts(ctx context.Context, tenants []steading.Tenant) f
 	if len(free) > 0 {
 		accounts, err := client.List[v1alpha1.Account](ctx, c.Caller, client.Ref{Resource: v1alpha1.GroupVersion.WithResource("accounts")})
 		if err != nil {
-			return unread("Accounts", err)
+			return readFailed("Accounts", err)
 		}
 		free = invite.WithoutAccount(accounts, tenants)
 	}
@@ -73,6 +73,6 @@ func (c cluster) checkAccounts(ctx context.Context, tenants []steading.Tenant) f
 	if more := len(free) - maxSessions; more > 0 {
 		free = append(free[:maxSessions], fmt.Sprintf("%d more", more))
 	}
-	return doubtful("these names have a role and no Account, so the first user who brings one from an identity provider gets that role: %s. "+
+	return warning("these names have a role and no Account, so the first user who brings one from an identity provider gets that role: %s. "+
 		"Have them sign in, invite them, or run kubectl steading invite NAME --revoke", strings.Join(free, ", "))
 }

@@ -36,7 +36,7 @@ func (c cluster) checkPackages(ctx context.Context) finding {
 	case unhealthy >= 0:
 		return broken("%s is not healthy: %s", packages[unhealthy].Name, packages[unhealthy].Message)
 	case check.State == chain.Off:
-		return doubtful("%s", check.Message)
+		return warning("%s", check.Message)
 	case check.State == chain.Good:
 		return good("all are healthy, at %s", packages[0].Version)
 	}
@@ -51,7 +51,7 @@ func (c cluster) withSettings(check func(context.Context, *runtimev1.ClusterProv
 		case kerrors.IsNotFound(err):
 			return absent("it shows once provider-runtime has its settings")
 		case err != nil:
-			return unread("ClusterProviderConfigs", err)
+			return readFailed("ClusterProviderConfigs", err)
 		}
 		return check(ctx, s)
 	}
@@ -66,7 +66,7 @@ func (c cluster) checkSettings(ctx context.Context) finding {
 		}
 		return broken("there is no ClusterProviderConfig default of runtime.steading.dev: upgrade the chart with --set packages.install=true, or apply your own")
 	case err != nil:
-		return unread("ClusterProviderConfigs", err)
+		return readFailed("ClusterProviderConfigs", err)
 	}
 	return good("environments run the chart %s:%s", s.Spec.RuntimeChart.Repository, s.Spec.RuntimeChart.Version)
 }

@@ -23,9 +23,9 @@ func (c cluster) checkPolicies(ctx context.Context) finding {
 	const risk = "Without enforcement, tenants reach each other's pods"
 	all, err := client.List[workload](ctx, c.Caller, client.NewRef("apps", "v1", "daemonsets"))
 	if err != nil {
-		return unread("DaemonSets", err)
+		return readFailed("DaemonSets", err)
 	}
-	answer := doubtful("found no network plugin that is known to enforce them: make sure that yours does. %s", risk)
+	answer := warning("found no network plugin that is known to enforce them: make sure that yours does. %s", risk)
 	for _, w := range all {
 		enforces := slices.Contains(enforcers, w.Name) || w.Name == "aws-node" && hasArgument(w, "--enable-network-policy=true")
 		switch {

@@ -25,7 +25,7 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 	ours := client.Ref{Resource: client.Pods, Labels: "app.kubernetes.io/name=" + names.ProviderRuntime}.Named(crossplaneNamespace, "")
 	pods, err := client.List[corev1.Pod](ctx, c.Caller, ours)
 	if err != nil {
-		return unread("pods", err)
+		return readFailed("pods", err)
 	}
 	if slices.ContainsFunc(pods, relayIsOff) {
 		return absent("it is turned off: logs and shells work only on clusters that their users reach")
@@ -35,21 +35,21 @@ func (c cluster) checkRelay(ctx context.Context) finding {
 	case kerrors.IsNotFound(err), err == nil && trust.Data["requestheader-client-ca-file"] == "":
 		return broken("the API server has no aggregation layer: give it --requestheader-client-ca-file, or %s", withoutRelay)
 	case err != nil:
-		return unread("the API server's settings", err)
+		return readFailed("the API server's settings", err)
 	}
 	i := slices.IndexFunc(pods, isReady)
 	if i < 0 {
 		return absent("the API server has the aggregation layer; whether it reaches the relay shows once %s runs", names.ProviderRuntime)
 	}
-	return c.knock(ctx, ours.Named(crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
+	return c.probeRelay(ctx, ours.Named(crossplaneNamespace, "https:"+pods[i].Name+":"+relayPort))
 }
 
-// knock sends a request through the API server to the relay's port, over the same network path as a relayed shell. It registers no
+// probeRelay sends a request through the API server to the relay's port, over the same network path as a relayed shell. It registers no
 // APIService, because an unreachable one would block the deletion of namespaces.
-func (c cluster) knock(ctx context.Context, pod client.Ref) finding {
+func (c cluster) probeRelay(ctx context.Context, pod client.Ref) finding {
 	api, err := c.Caller.REST()
 	if err != nil {
-		return unread("pods", err)
+		return readFailed("pods", err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, relayTimeout)
 	defer cancel()
@@ -59,7 +59,7 @@ func (c cluster) knock(ctx context.Context, pod client.Ref) finding {
 	case http.StatusOK:
 		return good("the API server reaches port %s of the providers", relayPort)
 	case http.StatusForbidden, http.StatusNotFound:
-		return unread("pods/proxy", err)
+		return readFailed("pods/proxy", err)
 	}
 	return broken("the API server does not reach port %s of pods in %s: open it in the firewall, or %s", relayPort, crossplaneNamespace, withoutRelay)
 }

@@ -21,9 +21,9 @@ func (c cluster) checkCertificates(_ context.Context, s *runtimev1.ClusterProvid
 	case s.Spec.Certificates == nil:
 		return absent("hosts have none: "+remedy, e.Zone)
 	case e.Ingress.WildcardRecord && s.Spec.Certificates.Challenge != "HTTP01":
-		return doubtful("an environment's hosts do not resolve by wildcardRecord while its certificate is issued or renewed: "+remedy, e.Zone)
+		return warning("an environment's hosts do not resolve by wildcardRecord while its certificate is issued or renewed: "+remedy, e.Zone)
 	default:
-		return doubtful("each environment orders its own, and Let's Encrypt allows a domain 50 a week. For previews, "+remedy, e.Zone)
+		return warning("each environment orders its own, and Let's Encrypt allows a domain 50 a week. For previews, "+remedy, e.Zone)
 	}
 }
 
@@ -58,15 +58,15 @@ func (c cluster) checkRoutes(ctx context.Context, s *runtimev1.ClusterProviderCo
 	ingress := exposureOf(s).Ingress
 	class, err := c.classOf(ctx, ingress)
 	if err != nil {
-		return unread("the class of the ingress controller or Gateway", err)
+		return readFailed("the class of the ingress controller or Gateway", err)
 	}
 	switch controller := class.Spec.Controller + class.Spec.ControllerName; {
 	case strings.HasPrefix(controller, "gateway.envoyproxy.io/") && ingress.RequestTimeout == "":
-		return doubtful("Envoy Gateway ends each response after 15 seconds: set ingress.requestTimeout to 0s")
+		return warning("Envoy Gateway ends each response after 15 seconds: set ingress.requestTimeout to 0s")
 	case controller == "k8s.io/ingress-nginx" && ingress.Annotations[bodySize] == "":
-		return doubtful("ingress-nginx refuses uploads above 1 MB, unless its own settings allow more: put %s into ingress.annotations", bodySize)
+		return warning("ingress-nginx refuses uploads above 1 MB, unless its own settings allow more: put %s into ingress.annotations", bodySize)
 	case controller == "ingress.k8s.aws/alb" && ingress.Annotations[group] == "" && class.Spec.Parameters == nil:
-		return doubtful("each environment gets a load balancer of its own: put %s into ingress.annotations", group)
+		return warning("each environment gets a load balancer of its own: put %s into ingress.annotations", group)
 	default:
 		return good("no further setting is known that %s needs", controller)
 	}

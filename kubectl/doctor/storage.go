@@ -25,7 +25,7 @@ const defaultClass = "storageclass.kubernetes.io/is-default-class"
 func (c cluster) checkStorage(ctx context.Context) finding {
 	all, err := client.List[storageClass](ctx, c.Caller, client.NewRef("storage.k8s.io", "v1", "storageclasses"))
 	if err != nil {
-		return unread("StorageClasses", err)
+		return readFailed("StorageClasses", err)
 	}
 	var (
 		chosen *storageClass
@@ -53,11 +53,11 @@ func (c cluster) checkStorage(ctx context.Context) finding {
 	case drivers.missingFor(*chosen) != "":
 		return broken("the default class %s, or make another class the default", drivers.missingFor(*chosen))
 	case chosen.Provisioner == "kubernetes.io/no-provisioner":
-		return doubtful("the default class %s makes no volumes: each environment waits until you create one", chosen.Name)
+		return warning("the default class %s makes no volumes: each environment waits until you create one", chosen.Name)
 	case chosen.VolumeBindingMode != "WaitForFirstConsumer" && c.hasZones(ctx):
-		return doubtful("the default class %s may put an environment's volumes into different zones: use one with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
+		return warning("the default class %s may put an environment's volumes into different zones: use one with volumeBindingMode: WaitForFirstConsumer", chosen.Name)
 	case strings.HasPrefix(chosen.Parameters["type"], "hyperdisk") && !c.raisesVolumes(ctx):
-		return doubtful("the default class %s makes no volume below 4Gi, and environments ask for 2Gi: add an entry with minVolumeSize: 4Gi to the settings' classes, and name it in each Tenant's classes.default", chosen.Name)
+		return warning("the default class %s makes no volume below 4Gi, and environments ask for 2Gi: add an entry with minVolumeSize: 4Gi to the settings' classes, and name it in each Tenant's classes.default", chosen.Name)
 	case !chosen.AllowVolumeExpansion:
 		return good("the default class is %s; its volumes cannot grow", chosen.Name)
 	}

@@ -20,29 +20,29 @@ var (
 
 const crossplaneNamespace = "crossplane-system"
 
-// judge checks a version against the range. The argument beyond is the advice for a version that is newer than the tested ones.
-func (r Range) judge(text, beyond string) finding {
+// check checks a version against the range. The argument beyond is the advice for a version that is newer than the tested ones.
+func (r Range) check(text, beyond string) finding {
 	v, err := utilversion.ParseGeneric(text)
 	if err != nil {
-		return doubtful("cannot tell its version from %q; Steading needs %s, and is tested up to %s", text, r.Oldest, r.Newest)
+		return warning("cannot tell its version from %q; Steading needs %s, and is tested up to %s", text, r.Oldest, r.Newest)
 	}
 	switch minor := utilversion.MajorMinor(v.Major(), v.Minor()); {
 	case minor.LessThan(utilversion.MustParseGeneric(r.Oldest)):
 		return broken("%s is too old: upgrade it to %s", text, r.Oldest)
 	case minor.GreaterThan(utilversion.MustParseGeneric(r.Newest)):
-		return doubtful("%s is newer than the tested %s: %s", text, r.Newest, beyond)
+		return warning("%s is newer than the tested %s: %s", text, r.Newest, beyond)
 	}
 	return good("%s", text)
 }
 
 func (c cluster) checkKubernetes(context.Context) finding {
-	return Kubernetes.judge(c.kubernetes, "it is expected to work")
+	return Kubernetes.check(c.kubernetes, "it is expected to work")
 }
 
 func (c cluster) checkCrossplane(ctx context.Context) finding {
 	all, err := client.List[workload](ctx, c.Caller, deploymentsRef.Named(crossplaneNamespace, ""))
 	if err != nil {
-		return unread("Deployments", err)
+		return readFailed("Deployments", err)
 	}
 	var found []workload
 	for _, part := range []struct{ name, remedy string }{
@@ -58,5 +58,5 @@ func (c cluster) checkCrossplane(ctx context.Context) finding {
 		}
 		found = append(found, all[i])
 	}
-	return Crossplane.judge(found[0].Labels["app.kubernetes.io/version"], "Crossplane has deprecated claims, so try it on another cluster first")
+	return Crossplane.check(found[0].Labels["app.kubernetes.io/version"], "Crossplane has deprecated claims, so try it on another cluster first")
 }

@@ -41,7 +41,7 @@ func (p pod) execByAgent(ctx context.Context, container, user string, command []
 	fromAgent, output := io.Pipe()
 	lastWords := make(chan string, 1)
 	go func() {
-		said := &beginning{}
+		said := &headBuffer{}
 		streams := remotecommand.StreamOptions{Stdin: input, Stdout: output}
 		if user != "" {
 			streams.Stderr = said

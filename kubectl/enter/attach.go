@@ -102,7 +102,7 @@ func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
 		if all[i].TTY && terminal.Is(in) {
 			in = terminal.Keyboard(in, runtime.GOOS)
 		}
-		s.Stdin = endless{from: term.NewEscapeProxy(in, keys), done: attached.Done(), detach: detach}
+		s.Stdin = untilDetachReader{from: term.NewEscapeProxy(in, keys), done: attached.Done(), detach: detach}
 	}
 	err = a.stream(attached, p, all[i], s)
 	switch {
@@ -132,15 +132,15 @@ func (a attachment) stream(ctx context.Context, p pod, c corev1.Container, s rem
 	return p.stream(ctx, "attach", query, s)
 }
 
-// endless is a reader that does not return EOF until the caller detaches, because a container runtime closes the output when the input is
+// untilDetachReader is a reader that does not return EOF until the caller detaches, because a container runtime closes the output when the input is
 // closed.
-type endless struct {
+type untilDetachReader struct {
 	from   io.Reader
 	done   <-chan struct{}
 	detach context.CancelCauseFunc
 }
 
-func (k endless) Read(p []byte) (int, error) {
+func (k untilDetachReader) Read(p []byte) (int, error) {
 	n, err := k.from.Read(p)
 	if n > 0 || err == nil { // The next read repeats the error.
 		return n, nil

@@ -19,7 +19,7 @@ type BuilderPod struct {
 	login func(context.Context) (*client.Client, error)
 }
 
-// BuilderPod returns the builder's pod. While there is none, it returns an error for which [Lacks] is true.
+// BuilderPod returns the builder's pod. While there is none, it returns an error for which [IsMissing] is true.
 func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
 	p, err := s.servicePod(ctx, "")
 	found := BuilderPod{Pod: &p.Pod, login: s.Login}
@@ -37,7 +37,7 @@ func (b BuilderPod) Run(ctx context.Context, command []string) io.ReadWriteClose
 	if err != nil {
 		return brokenConn{err}
 	}
-	return pod{Pod: *b.Pod, via: via}.converse(ctx, names.RuntimeContainer, command)
+	return pod{Pod: *b.Pod, via: via}.execConn(ctx, names.RuntimeContainer, command)
 }
 
 // A brokenConn returns its error from every read and write, like an exec that fails to start.

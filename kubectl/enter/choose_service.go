@@ -63,8 +63,8 @@ func projectServices(cmd *cobra.Command, prefix string) []string {
 	return slices.DeleteFunc(p.ServiceNames(), func(name string) bool { return !strings.HasPrefix(name, prefix) })
 }
 
-// checkLasting rejects a one-off service, which has no running container to exec into.
-func (v *visit) checkLasting() error {
+// checkLongRunning rejects a one-off service, which has no running container to exec into.
+func (v *visit) checkLongRunning() error {
 	if s, _ := client.FindService(v.Env, v.Service); s.Once {
 		return fmt.Errorf("service %s runs once and ends, so it cannot be entered: run kubectl steading logs %s %[1]s, or kubectl steading run %[2]s %[1]s -- COMMAND", s.Name, v.Name())
 	}

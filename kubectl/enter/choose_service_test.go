@@ -34,7 +34,7 @@ func TestTheServiceThatIsEntered(t *testing.T) {
 		e.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 		v, err := (&choice{Selector: client.Selector{Service: c.asked}}).visitOf(nil, e, nil)
 		if err == nil {
-			err = v.checkLasting()
+			err = v.checkLongRunning()
 		}
 		if err == nil {
 			s, err = v.SelectedService()

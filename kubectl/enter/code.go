@@ -65,7 +65,7 @@ func codeCommand(c *client.Client) *cobra.Command {
 					"install the plugin on Windows too, and run kubectl steading config-ssh there.", editor)
 			}
 			v.Sayf("Opening %s on %s. The editor needs its extension Remote - SSH.", folder, v.host(f.suffix))
-			return runInFront(context.WithoutCancel(cmd.Context()), cmd, []string{program, "--folder-uri", folderURI(v.host(f.suffix), folder)})
+			return runInForeground(context.WithoutCancel(cmd.Context()), cmd, []string{program, "--folder-uri", folderURI(v.host(f.suffix), folder)})
 		},
 	}
 	ch.addRelayFlag(cmd)

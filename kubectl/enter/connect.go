@@ -109,11 +109,11 @@ func runWith(ctx context.Context, cmd *cobra.Command, config []byte, command []s
 	if err := os.WriteFile(file, config, 0o600); err != nil {
 		return err
 	}
-	return runInFront(ctx, cmd, command, clientcmd.RecommendedConfigPathEnvVar+"="+file)
+	return runInForeground(ctx, cmd, command, clientcmd.RecommendedConfigPathEnvVar+"="+file)
 }
 
-// runInFront runs a command in the foreground on this process's streams, and propagates its exit code.
-func runInFront(ctx context.Context, cmd *cobra.Command, command []string, variables ...string) error {
+// runInForeground runs a command in the foreground on this process's streams, and propagates its exit code.
+func runInForeground(ctx context.Context, cmd *cobra.Command, command []string, variables ...string) error {
 	// The terminal sends Ctrl-C directly to the command. SIGTERM is forwarded.
 	signal.Notify(make(chan os.Signal, 1), os.Interrupt)
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGTERM)

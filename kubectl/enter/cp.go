@@ -67,19 +67,19 @@ func cpCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-// A copyOrder holds the parsed arguments of cp.
-type copyOrder struct {
+// A copyArgs holds the parsed arguments of cp.
+type copyArgs struct {
 	environment string
 	upload      bool
 	sources     []string
 	destination string
 }
 
-func parseCopy(args []string) (copyOrder, error) {
+func parseCopy(args []string) (copyArgs, error) {
 	if len(args) < 2 {
-		return copyOrder{}, errors.New("name a source and a destination, as in kubectl steading cp ./data dev:/srv")
+		return copyArgs{}, errors.New("name a source and a destination, as in kubectl steading cp ./data dev:/srv")
 	}
-	var o copyOrder
+	var o copyArgs
 	o.environment, o.destination = splitPlace(args[len(args)-1])
 	o.upload = o.environment != ""
 	for i, arg := range args[:len(args)-1] {
@@ -112,7 +112,7 @@ func splitPlace(arg string) (environment, path string) {
 	return environment, path
 }
 
-func copyFiles(cmd *cobra.Command, o copyOrder, quiet bool, connect func(context.Context) (*ssh.Client, error)) error {
+func copyFiles(cmd *cobra.Command, o copyArgs, quiet bool, connect func(context.Context) (*ssh.Client, error)) error {
 	// Once the copy has started, Ctrl-C does not close the connection, so that partial files can be removed.
 	connected, cancel := context.WithCancel(context.WithoutCancel(cmd.Context()))
 	defer cancel()

@@ -34,7 +34,7 @@ type place interface {
 	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
 	// port returns a carrier to a service's port, or to a port of the selected container if service is empty.
 	port(ctx context.Context, service, port string) (localport.Carrier, error)
-	door(ctx context.Context) (door, error)
+	sshEndpoint(ctx context.Context) (sshEndpoint, error)
 }
 
 // A choice holds the flags that select the target container and how to connect to it.
@@ -115,7 +115,7 @@ func (ch *choice) enter(ctx context.Context, c *client.Client, s project.Subject
 		return nil, err
 	}
 	if ch.wakes {
-		if err := v.rouse(ctx); err != nil {
+		if err := v.startAndWait(ctx); err != nil {
 			return nil, err
 		}
 	}

@@ -114,7 +114,7 @@ func TestTheLogIsOfWhatHoldsTheRuntimeUp(t *testing.T) {
 	} {
 		p := pod{Pod: decode[corev1.Pod](t, `status: {containerStatuses: [{name: devops, state: {waiting: {}}}],
   initContainerStatuses: [{name: agent, state: {terminated: {exitCode: 0}}}, {name: clone, `+clone+`}]}`)}
-		if got := podlog.HoldingUp(&p.Pod, "devops"); got != want {
+		if got := podlog.BlockingContainer(&p.Pod, "devops"); got != want {
 			t.Errorf("%s: got %s, want %s", clone, got, want)
 		}
 	}

@@ -18,8 +18,8 @@ import (
 const (
 	// earlierLines is the number of existing log lines shown for each service when a watch begins.
 	earlierLines = "20"
-	lookEvery    = time.Second
-	lookTimeout  = 15 * time.Second
+	pollInterval = time.Second
+	listTimeout  = 15 * time.Second
 	// wholeLogTimeout limits the transfer of the log of a run that has ended. Such a log can have tens of megabytes.
 	wholeLogTimeout = 5 * time.Minute
 )
@@ -68,8 +68,8 @@ func (s *Stack) FollowLogs(ctx context.Context, out io.Writer) {
 	f := newFollower(out, client.ServiceNames(s.Env))
 	f.limits = map[string]string{"tailLines": earlierLines}
 	defer f.streams.Wait()
-	for ; ctx.Err() == nil; client.Sleep(ctx, lookEvery) {
-		if all, err := s.look(ctx, nil); err == nil { // The sync reports a lost connection.
+	for ; ctx.Err() == nil; client.Sleep(ctx, pollInterval) {
+		if all, err := s.listContainers(ctx, nil); err == nil { // The sync reports a lost connection.
 			f.update(ctx, s, all)
 		}
 	}
@@ -82,11 +82,11 @@ func (f *follower) update(ctx context.Context, s *Stack, all []container) {
 		if last := c.LastTerminationState.Terminated; last != nil && last.ContainerID != c.ContainerID {
 			before, isKnown := f.known[last.ContainerID]
 			next[last.ContainerID] = before
-			if !isKnown && (f.known != nil || c.pod.rests(c.Name)) { // The previous run happened between updates, or has the command's output.
+			if !isKnown && (f.known != nil || c.pod.isIdle(c.Name)) { // The previous run happened between updates, or has the command's output.
 				c.stream(ctx, f.linesOf(c), true)
 			}
 		}
-		if c.ContainerID == "" || c.pod.rests(c.Name) {
+		if c.ContainerID == "" || c.pod.isIdle(c.Name) {
 			continue
 		}
 		before := f.known[c.ContainerID]
@@ -129,7 +129,7 @@ func (f *follower) drain(ctx context.Context, c container, containerID string) {
 	if stream == nil {
 		return
 	}
-	timeout := lookTimeout
+	timeout := listTimeout
 	if c.hasCompletedOnce() { // There is no next run, so the stream ends by itself.
 		timeout = wholeLogTimeout
 	}
@@ -146,11 +146,11 @@ func (f *follower) drain(ctx context.Context, c container, containerID string) {
 	}
 }
 
-// look lists the containers of the given services, or of all services if the list is nil. It times out on a dead connection.
-func (s *Stack) look(ctx context.Context, services []string) ([]container, error) {
+// listContainers lists the containers of the given services, or of all services if the list is nil. It times out on a dead connection.
+func (s *Stack) listContainers(ctx context.Context, services []string) ([]container, error) {
 	ctx, done := s.untilDropped(ctx)
 	defer done()
-	ctx, cancel := context.WithTimeout(ctx, lookTimeout)
+	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	all, err := s.containers(ctx)
 	if err != nil || services == nil {
@@ -161,7 +161,7 @@ func (s *Stack) look(ctx context.Context, services []string) ([]container, error
 		return all, nil
 	}
 	p, err := s.servicePod(ctx, "")
-	if Lacks(err) || p.DeletionTimestamp != nil {
+	if IsMissing(err) || p.DeletionTimestamp != nil {
 		return all, nil
 	}
 	return append(all, container{p.status(names.RuntimeContainer), names.RuntimeContainer, p}), err
@@ -172,7 +172,7 @@ func (s *Stack) look(ctx context.Context, services []string) ([]container, error
 func (f *followed) wasCut(c container) bool {
 	select {
 	case <-f.ended:
-		return !f.over && c.State.Running != nil && time.Since(f.at) > 3*lookEvery
+		return !f.over && c.State.Running != nil && time.Since(f.at) > 3*pollInterval
 	default:
 		return false
 	}

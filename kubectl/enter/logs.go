@@ -130,7 +130,7 @@ func (n *namespace) followServices(ctx context.Context, named []string, o client
 		n.Sayf("No container has started yet. Waiting for one.")
 	}
 	for !seen.Settled && err == nil {
-		client.Sleep(ctx, lookEvery)
+		client.Sleep(ctx, pollInterval)
 		seen, err = m.Poll(ctx)
 	}
 	if err == nil {

@@ -23,8 +23,8 @@ func (p pod) sessionArguments() []string {
 // syncCommand returns the command that receives files. An older agent rejects the session argument, so syncCommand probes for support
 // first.
 func (p pod) syncCommand(ctx context.Context) []string {
-	command := []string{agent.ProgramInItsImage, filesync.Command}
-	probe := url.Values{"container": {names.SyncContainer}, "command": {agent.ProgramInItsImage, agent.SessionsSupported}, "stdout": {"true"}}
+	command := []string{agent.PathInAgentImage, filesync.Command}
+	probe := url.Values{"container": {names.SyncContainer}, "command": {agent.PathInAgentImage, agent.SessionsSupported}, "stdout": {"true"}}
 	if p.session == "" || p.exec(ctx, probe, remotecommand.StreamOptions{Stdout: io.Discard}) != nil {
 		return command
 	}

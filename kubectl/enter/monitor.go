@@ -68,7 +68,7 @@ type Observation struct {
 
 // Exits returns the exits that the pods of all services still record.
 func (s *Stack) Exits(ctx context.Context) (exits []Exit, _ error) {
-	all, err := s.look(ctx, nil)
+	all, err := s.listContainers(ctx, nil)
 	for _, c := range all {
 		exits = append(exits, c.exits()...)
 	}
@@ -92,7 +92,7 @@ func (s *Stack) monitor(services []string) *Monitor {
 
 // Poll lists the pods once. The streams of logs that it opens last until ctx ends or the monitor is closed.
 func (m *Monitor) Poll(ctx context.Context) (Observation, error) {
-	all, err := m.stack.look(ctx, m.services)
+	all, err := m.stack.listContainers(ctx, m.services)
 	if err != nil {
 		return Observation{}, m.unlessTransient(ctx, err)
 	}

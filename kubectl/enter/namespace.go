@@ -25,7 +25,7 @@ func (n *namespace) exec(ctx context.Context, query url.Values, s remotecommand.
 }
 
 func (n *namespace) execInPod(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error {
-	if err := n.checkLasting(); err != nil {
+	if err := n.checkLongRunning(); err != nil {
 		return err
 	}
 	p, err := n.chosenPod(ctx)

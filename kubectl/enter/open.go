@@ -72,7 +72,7 @@ func (v *visit) open(cmd *cobra.Command, target string, localPort uint16) error 
 		return err
 	}
 	ctx := cmd.Context()
-	if err := v.rouse(ctx); err != nil {
+	if err := v.startAndWait(ctx); err != nil {
 		return err
 	}
 	p, err := v.place(ctx)

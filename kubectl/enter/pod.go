@@ -58,4 +58,4 @@ func (n *namespace) containerOf(p pod) string { return n.ContainerIn(&p.Pod) }
 
 func (p pod) status(container string) corev1.ContainerStatus { return podlog.Status(&p.Pod, container) }
 
-func (p pod) rests(container string) bool { return client.IsIdle(&p.Pod, container) }
+func (p pod) isIdle(container string) bool { return client.IsIdle(&p.Pod, container) }

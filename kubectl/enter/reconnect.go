@@ -12,8 +12,8 @@ import (
 const (
 	// quietAfterStop is the idle time after which a connection counts as new instead of as a reconnection.
 	quietAfterStop = 15 * time.Minute
-	// heardWithin is two agent heartbeat intervals. A connection that was active within this time before a stop was closed by that stop.
-	heardWithin = 30 * time.Second
+	// heartbeatWindow is two agent heartbeat intervals. A connection that was active within this time before a stop was closed by that stop.
+	heartbeatWindow = 30 * time.Second
 )
 
 // A contact is a file whose modification time records when this computer last had or attempted a connection to an environment. It
@@ -40,7 +40,7 @@ func (c contact) note(now time.Time) {
 // reconnects reports whether a connection lasted until the stop, and attempts have followed without a pause since.
 func (c contact) reconnects(stopped, now time.Time) bool {
 	info, err := os.Stat(string(c))
-	return err == nil && info.ModTime().After(stopped.Add(-heardWithin)) && now.Sub(info.ModTime()) < quietAfterStop
+	return err == nil && info.ModTime().After(stopped.Add(-heartbeatWindow)) && now.Sub(info.ModTime()) < quietAfterStop
 }
 
 // An activityWriter updates the time of the last contact while output arrives.
@@ -51,7 +51,7 @@ type activityWriter struct {
 }
 
 func (w *activityWriter) Write(p []byte) (int, error) {
-	if now := time.Now(); now.Sub(w.noted) > heardWithin/6 {
+	if now := time.Now(); now.Sub(w.noted) > heartbeatWindow/6 {
 		w.noted = now
 		w.contact.note(now)
 	}

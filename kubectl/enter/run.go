@@ -152,7 +152,7 @@ func (o *oneOff) run(ctx context.Context, v *visit) error {
 		return err
 	}
 	p, err := n.servicePod(ctx, spec.Name)
-	hasNone := Lacks(err) && power.IsStopped(v.Env, spec.Name)
+	hasNone := IsMissing(err) && power.IsStopped(v.Env, spec.Name)
 	if err != nil && !hasNone {
 		return err
 	}
@@ -223,7 +223,7 @@ func (p pod) takesCommands(container string, spec steading.Container, held strin
 	case held != "":
 		return status.RestartCount == 0
 	default:
-		return !spec.Once && (status.RestartCount == 0 || p.rests(container) || time.Since(status.State.Running.StartedAt.Time) > steadyAfter)
+		return !spec.Once && (status.RestartCount == 0 || p.isIdle(container) || time.Since(status.State.Running.StartedAt.Time) > steadyAfter)
 	}
 }
 

@@ -106,7 +106,7 @@ func (v *visit) proxy(cmd *cobra.Command) error {
 		return fmt.Errorf("environment %s stopped while this computer was connected, and reconnecting does not start it: "+
 			"run kubectl steading start %s", v.Env.Name, v.Name())
 	}
-	d, err := v.arrive(cmd.Context(), true)
+	d, err := v.awaitSSHEndpoint(cmd.Context(), true)
 	if err != nil {
 		return err
 	}
@@ -132,12 +132,12 @@ func (v *visit) runSSH(cmd *cobra.Command, args []string) error {
 	}
 	// This command is never an editor's automatic reconnection, even without a terminal.
 	if asleep(v.Env) || v.Env.Status.Power != steading.PowerRunning {
-		if _, err := v.arrive(cmd.Context(), true); err != nil {
+		if _, err := v.awaitSSHEndpoint(cmd.Context(), true); err != nil {
 			return err
 		}
 	}
 	command := slices.Concat([]string{program}, options, []string{v.host(hosts.Suffix)}, args)
-	return runInFront(context.WithoutCancel(cmd.Context()), cmd, command)
+	return runInForeground(context.WithoutCancel(cmd.Context()), cmd, command)
 }
 
 // sshHosts returns the settings that make ssh run this binary with the caller's current credentials.

@@ -34,10 +34,10 @@ func TestAPodThatServesNoSSHSaysWhatToDo(t *testing.T) {
 	v, p := &visit{Target: client.Target{Env: &steading.Environment{}}}, pod{}
 	p.Spec.Containers = []corev1.Container{{Name: "a"}}
 	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "a", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
-	if _, err := (&namespace{visit: v}).doorOf(p); err == nil || !strings.Contains(err.Error(), "set its spec.stopAfterIdle") {
+	if _, err := (&namespace{visit: v}).sshEndpointOf(p); err == nil || !strings.Contains(err.Error(), "set its spec.stopAfterIdle") {
 		t.Errorf("without the agent: %v", err)
 	}
-	released := door{v, func(_ context.Context, _ url.Values, s remotecommand.StreamOptions) error {
+	released := sshEndpoint{v, func(_ context.Context, _ url.Values, s remotecommand.StreamOptions) error {
 		_, _ = io.WriteString(s.Stderr, "usage: agent install FILE | clone URL REF FOLDER | credential get | sample\n")
 		return exec.CodeExitError{Err: errors.New("exit code 1"), Code: 1}
 	}}

@@ -49,8 +49,8 @@ func OpenStack(ctx context.Context, c *client.Client, e *steading.Environment, s
 	return &Stack{namespace: *n}, nil
 }
 
-// Lacks reports whether err means that a pod or container is not running yet, or no longer running.
-func Lacks(err error) bool { return errors.As(err, new(client.MissingError)) }
+// IsMissing reports whether err means that a pod or container is not running yet, or no longer running.
+func IsMissing(err error) bool { return errors.As(err, new(client.MissingError)) }
 
 // Simulated reports whether err means that the cluster only simulates pods.
 func Simulated(err error) bool { return errors.Is(err, client.ErrSimulated) }
@@ -100,18 +100,18 @@ func (s *Stack) Sync(ctx context.Context) (io.ReadWriteCloser, error) {
 		return nil, s.Missing("running pod that receives files")
 	}
 	p.session = s.Client.Session(ctx)
-	return p.converse(ctx, names.SyncContainer, p.syncCommand(ctx)), nil
+	return p.execConn(ctx, names.SyncContainer, p.syncCommand(ctx)), nil
 }
 
-// converse runs a command, and returns a connection to its input and output. If the command fails, the connection's error contains its
+// execConn runs a command, and returns a connection to its input and output. If the command fails, the connection's error contains its
 // standard error.
-func (p pod) converse(ctx context.Context, container string, command []string) io.ReadWriteCloser {
+func (p pod) execConn(ctx context.Context, container string, command []string) io.ReadWriteCloser {
 	ctx, cancel := context.WithCancel(ctx)
 	input, toAgent := io.Pipe()
 	fromAgent, output := io.Pipe()
 	context.AfterFunc(ctx, func() { output.CloseWithError(ctx.Err()) }) // On a dead connection the exec may not end.
 	go func() {
-		said := &beginning{}
+		said := &headBuffer{}
 		query := url.Values{"container": {container}, "command": command, "stdin": {"true"}, "stdout": {"true"}, "stderr": {"true"}}
 		err := p.execInBulk(ctx, query, remotecommand.StreamOptions{Stdin: input, Stdout: output, Stderr: said})
 		if errors.As(err, new(exec.CodeExitError)) { // A CodeExitError would make the plugin exit silently with the agent's code.
@@ -124,7 +124,7 @@ func (p pod) converse(ctx context.Context, container string, command []string) i
 	return struct {
 		io.Reader
 		io.WriteCloser
-	}{fromAgent, hangingUp{toAgent, cancel}}
+	}{fromAgent, cancelOnClose{toAgent, cancel}}
 }
 
 // Exec runs a command in a service, without input.
@@ -136,7 +136,7 @@ func (s *Stack) Exec(ctx context.Context, service string, command []string, out 
 // Forward forwards a port on 127.0.0.1 to a service's port until ctx is done. It picks a free port if local is zero or in use.
 func (s *Stack) Forward(ctx context.Context, service string, port, local uint16) (net.Addr, error) {
 	carry, err := s.lastingPort(ctx, service, strconv.Itoa(int(port)))
-	if err != nil && !Lacks(err) {
+	if err != nil && !IsMissing(err) {
 		return nil, err
 	}
 	l, err := localport.Listen(ctx, local)
@@ -185,7 +185,7 @@ type container struct {
 }
 
 // runsCommand reports whether the container runs, and is not merely idle after its command.
-func (c container) runsCommand() bool { return c.State.Running != nil && !c.pod.rests(c.Name) }
+func (c container) runsCommand() bool { return c.State.Running != nil && !c.pod.isIdle(c.Name) }
 
 func (s *Stack) containers(ctx context.Context) (all []container, _ error) {
 	c, err := s.Login(ctx)

@@ -32,7 +32,7 @@ func newTunnel(ctx context.Context, n *namespace) *tunnel {
 		if err != nil {
 			return p, nil, err
 		}
-		d, err := n.doorOf(p)
+		d, err := n.sshEndpointOf(p)
 		if err != nil {
 			return p, nil, err
 		}

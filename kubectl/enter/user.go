@@ -23,17 +23,17 @@ func asUser(user string, command []string) []string {
 		return command
 	}
 	unnamed := service.OneOff{Env: []string{service.UserVariable + "="}}
-	return slices.Concat(withSettings(unnamed, []string{agent.Program, service.AsCommand, user}), command)
+	return slices.Concat(withSettings(unnamed, []string{agent.Path, service.AsCommand, user}), command)
 }
 
 // withSettings returns a command line by which the agent runs a command.
 func withSettings(o service.OneOff, command []string) []string {
-	return slices.Concat([]string{agent.Program, service.RunCommand, service.Argument(o)}, command)
+	return slices.Concat([]string{agent.Path, service.RunCommand, service.Argument(o)}, command)
 }
 
 // withoutValues returns a command line of [withSettings] without the values of its variables, which may be secret.
 func withoutValues(line []string) []string {
-	if len(line) < 3 || line[0] != agent.Program || line[1] != service.RunCommand {
+	if len(line) < 3 || line[0] != agent.Path || line[1] != service.RunCommand {
 		return line
 	}
 	o, _ := service.Parse[service.OneOff](line[2]) // An argument that is not valid is left out.

@@ -34,30 +34,30 @@ func starting(e *steading.Environment, woken bool) bool {
 	}
 }
 
-// arrive returns the runtime's SSH endpoint, starting the environment first if wake is set. It does not wait for the ready check, because
+// awaitSSHEndpoint returns the runtime's SSH endpoint, starting the environment first if wake is set. It does not wait for the ready check, because
 // users also connect to find out why that check fails.
-func (v *visit) arrive(ctx context.Context, wake bool) (door, error) {
+func (v *visit) awaitSSHEndpoint(ctx context.Context, wake bool) (sshEndpoint, error) {
 	p, err := v.place(ctx)
 	if err != nil {
-		return door{}, err
+		return sshEndpoint{}, err
 	}
 	if !wake {
-		return p.door(ctx)
+		return p.sshEndpoint(ctx)
 	}
 	woken := asleep(v.Env)
 	if woken {
 		if err := v.wake(ctx); err != nil {
-			return door{}, err
+			return sshEndpoint{}, err
 		}
 	}
 	var (
-		d    door
+		d    sshEndpoint
 		said string
 	)
 	err = client.Poll(ctx, startTimeout, func() (bool, error) {
 		if !asleep(v.Env) {
 			var err error
-			d, err = p.door(ctx)
+			d, err = p.sshEndpoint(ctx)
 			if !errors.As(err, new(client.MissingError)) || !starting(v.Env, woken) {
 				return true, err
 			}
@@ -94,8 +94,8 @@ func (v *visit) wake(ctx context.Context) error {
 	return nil
 }
 
-// rouse starts an environment that is idle or outside its hours, and waits until it runs or has failed to.
-func (v *visit) rouse(ctx context.Context) error {
+// startAndWait starts an environment that is idle or outside its hours, and waits until it runs or has failed to.
+func (v *visit) startAndWait(ctx context.Context) error {
 	if !asleep(v.Env) {
 		return nil
 	}

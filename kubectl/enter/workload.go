@@ -71,7 +71,7 @@ func (w workload) exec(ctx context.Context, query url.Values, s remotecommand.St
 // ssh connects to the agent, which provider-engine puts into the container.
 func (w workload) ssh(ctx context.Context) (*ssh.Client, error) {
 	return connectBy(ctx, func(ctx context.Context, in io.Reader, out io.Writer) error {
-		said := &beginning{}
+		said := &headBuffer{}
 		s := remotecommand.StreamOptions{Stdin: in, Stdout: out, Stderr: said}
 		query := queryOf(s)
 		query["command"] = agent.SSHCommand()

@@ -25,8 +25,8 @@ import (
 )
 
 const (
-	// atOnce is the number of files that are copied concurrently, since each file needs several round trips.
-	atOnce = 16
+	// maxConcurrentFiles is the number of files that are copied concurrently, since each file needs several round trips.
+	maxConcurrentFiles = 16
 	// maxNamed is the maximum number of failures that an error lists.
 	maxNamed = 10
 )
@@ -102,7 +102,7 @@ func (c *copying) all(ctx context.Context, items []item) error {
 		}
 	}
 	group, running := errgroup.WithContext(ctx)
-	group.SetLimit(atOnce)
+	group.SetLimit(maxConcurrentFiles)
 	for _, it := range items {
 		if !it.info.IsDir() && running.Err() == nil {
 			group.Go(func() error { return c.entry(running, it) })

@@ -17,7 +17,7 @@ func (l Local) permissions(name string, info fs.FileInfo) fs.FileMode {
 	switch {
 	case l.System != "windows":
 		return info.Mode().Perm()
-	case info.IsDir(), folder.BeginsAsProgram(name):
+	case info.IsDir(), folder.HasExecutableHeader(name):
 		return 0o755
 	case privateKey.Match(beginningOf(name)):
 		return 0o600

@@ -93,7 +93,7 @@ func (j Job) walk(ctx context.Context, p *plan, it item) error {
 		p.skipped = append(p.skipped, fmt.Errorf("cannot list %s: %w", it.from, Cause(err)))
 	}
 	for _, e := range entries {
-		if !j.To.holds(e.Name()) {
+		if !j.To.isValidName(e.Name()) {
 			p.skipped = append(p.skipped, fmt.Errorf("%q in %s is not copied: no file can have that name here", e.Name(), it.from))
 		} else if err := j.walk(ctx, p, item{from: j.From.Join(it.from, e.Name()), to: j.To.Join(it.to, e.Name()), info: e}); err != nil {
 			return err

@@ -27,8 +27,8 @@ type Side interface {
 	Remove(name string) error
 
 	split(name string) (dir, base string)
-	// holds reports whether a name received from the other side is valid as a single directory entry on this side.
-	holds(base string) bool
+	// isValidName reports whether a name received from the other side is valid as a single directory entry on this side.
+	isValidName(base string) bool
 	open(name string) (io.ReadCloser, error)
 	// permissions returns the mode to set on a copy of the file.
 	permissions(name string, info fs.FileInfo) fs.FileMode
@@ -41,7 +41,7 @@ type Remote struct{ *sftp.Client }
 
 func (Remote) split(name string) (dir, base string) { return path.Split(name) }
 
-func (Remote) holds(base string) bool {
+func (Remote) isValidName(base string) bool {
 	return base != "." && base != ".." && base != "/" && path.Base(base) == base
 }
 
@@ -110,7 +110,7 @@ func (Local) Remove(name string) error { return os.Remove(name) }
 
 func (Local) split(name string) (dir, base string) { return filepath.Split(name) }
 
-func (Local) holds(base string) bool {
+func (Local) isValidName(base string) bool {
 	return filepath.IsLocal(base) && base != "." && filepath.Base(base) == base
 }
 

@@ -46,7 +46,7 @@ func (f *Folder) adopt(ctx context.Context, c *filesync.Client, all []*Incoming,
 // adoptBySending records a fetched file with the v0.4.0 agent, which records only files that it receives. It sends the file's current
 // remote content back, which changes only the modification time. Deletions, and files that have changed again, are left for the next round.
 func (f *Folder) adoptBySending(c *filesync.Client, name string, fetched filesync.Entry) error {
-	content := &limited{}
+	content := &limitedBuffer{}
 	now, err := c.Get(name, content)
 	now.Sum, _ = filesync.SumOf(bytes.NewReader(content.held.Bytes())) // Reading from memory cannot fail.
 	if err != nil || fetched.Kind == 0 || !now.SameContent(fetched) {

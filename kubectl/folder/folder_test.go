@@ -159,7 +159,7 @@ func TestModesComeFromGitWhereEveryFileIsExecutable(t *testing.T) {
 	want(t, "in a layer", files, []string{"+x new.sh", "package.json", "+x server", "+x tool.bin"})
 	w.send()
 	write(t, w.there, map[string]string{"package.json": "{1}", "tool.bin": "2"})
-	want(t, "fetched", w.fetch(BackOptions{}), map[string]error{"package.json": nil, "tool.bin": ErrActedOn})
+	want(t, "fetched", w.fetch(FetchOptions{}), map[string]error{"package.json": nil, "tool.bin": ErrSensitive})
 }
 
 func TestWhatAnotherSourceSendsIsNotCalledLeftOut(t *testing.T) {
@@ -218,7 +218,7 @@ func TestGitTellsExecutablesAndLinksWhereFilesCannot(t *testing.T) {
 
 func TestAFileThatIsMountedAloneIsWrittenInPlaceAndNeverRemoved(t *testing.T) {
 	w := newWorld(t, map[string]string{"etc/site.conf": "the first"})
-	w.AddPlace(filesync.Place{Path: "project/etc/site.conf", File: true})
+	w.AddPlace(filesync.MountPoint{Path: "project/etc/site.conf", File: true})
 	w.send()
 	mounted, err := os.Open(filepath.Join(w.there, "etc/site.conf"))
 	must(t, err)
@@ -236,11 +236,11 @@ func TestAFileThatIsMountedAloneIsWrittenInPlaceAndNeverRemoved(t *testing.T) {
 
 func TestServicesStartOnlyAfterTheWholeFirstCopyAndRestartForTheirOwnFiles(t *testing.T) {
 	w := newWorld(t, map[string]string{"api/a": "1", "web/a": "1"})
-	w.Places = []filesync.Place{{Path: "project/api"}, {Path: "project/web"}, {Path: "project/uploads"}}
+	w.Places = []filesync.MountPoint{{Path: "project/api"}, {Path: "project/web"}, {Path: "project/uploads"}}
 	w.connect(-1)
 	must(t, w.client.Begin())
 	w.client.PutFolder("project/api")
-	_, err := w.client.Inside(nil) // The directory exists, and the round is still open.
+	_, err := w.client.RemoteChanges(nil) // The directory exists, and the round is still open.
 	must(t, err)
 	w.connect(-1)
 	want(t, "after a cut", filesync.Arrived(w.volume, "project/api"), false)

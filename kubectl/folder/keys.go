@@ -39,7 +39,7 @@ func keyText(local string, info fs.FileInfo) []byte {
 
 // noteSentKey adds a private key that git does not track to the tree's SentKeys. The key is still sent, since a development server may need
 // its certificate.
-func (w walk) noteSentKey(ctx context.Context, at spot) error {
+func (w walk) noteSentKey(ctx context.Context, at walkEntry) error {
 	if w.selection != nil || at.ignored || slices.Contains(w.Settings, at.local) {
 		return nil
 	}

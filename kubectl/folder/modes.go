@@ -28,13 +28,13 @@ func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
 
 // guessesMode reports whether the mode from the file system is unreliable. On Windows no file is executable. Under WSL every file on a
 // Windows drive is executable, and git has core.fileMode turned off.
-func (w walk) guessesMode(at spot, own fs.FileMode) bool {
+func (w walk) guessesMode(at walkEntry, own fs.FileMode) bool {
 	return w.modesFromGit || at.git != nil && at.git.modes != nil && own&0o100 != 0
 }
 
 // guessMode infers a file's mode from the git index, and then from the file's first bytes, because git does not mark a script that was
 // added on Windows as executable.
-func (w walk) guessMode(at spot, now stamp) fs.FileMode {
+func (w walk) guessMode(at walkEntry, now stamp) fs.FileMode {
 	if at.git != nil && at.git.modes[at.git.keyOf(at.local)] != 0 {
 		return at.git.modes[at.git.keyOf(at.local)]
 	}
@@ -46,14 +46,14 @@ func (w walk) guessMode(at spot, now stamp) fs.FileMode {
 			return 0o644
 		}
 	}
-	if BeginsAsProgram(at.local) {
+	if HasExecutableHeader(at.local) {
 		return 0o755
 	}
 	return 0o644
 }
 
-// BeginsAsProgram reports whether a file starts with a shebang or an ELF header. It is used where file modes are unreliable.
-func BeginsAsProgram(local string) bool {
+// HasExecutableHeader reports whether a file starts with a shebang or an ELF header. It is used where file modes are unreliable.
+func HasExecutableHeader(local string) bool {
 	f, err := os.Open(local) //nolint:gosec // A file of the caller's project.
 	if err != nil {
 		return false

@@ -34,7 +34,7 @@ func (p *pendingIgnores) add(ctx context.Context, c *filesync.Client, changes []
 		if !isIgnoreFile(change) || change.Size > maxIgnoreFile || !hasGit() {
 			continue
 		}
-		content := &limited{}
+		content := &limitedBuffer{}
 		if _, err := c.Get(change.Path, content); err != nil {
 			return err
 		}

@@ -18,7 +18,7 @@ type Plan struct {
 	Dir     string
 	Sources []Source
 	// Places are the mounted paths, which must exist on the volume. They are never removed, and those that are files are written in place.
-	Places []filesync.Place
+	Places []filesync.MountPoint
 	// Ignore matches the user's ignore patterns. It may be nil.
 	Ignore *patternmatcher.PatternMatcher
 	// Databases are database directories, which are not sent.
@@ -65,19 +65,19 @@ func (p *Plan) Add(s Source) {
 }
 
 // AddPlace adds a mounted path, unless the plan already contains it.
-func (p *Plan) AddPlace(place filesync.Place) {
+func (p *Plan) AddPlace(place filesync.MountPoint) {
 	if !p.isPlace(place.Path) {
 		p.Places = append(p.Places, place)
 	}
 }
 
 func (p *Plan) isPlace(name string) bool {
-	return slices.ContainsFunc(p.Places, func(place filesync.Place) bool { return place.Path == name })
+	return slices.ContainsFunc(p.Places, func(place filesync.MountPoint) bool { return place.Path == name })
 }
 
 // holdsPlace reports whether a path is or contains a mounted path, so that removing it would break a mount of a running container.
 func (p *Plan) holdsPlace(name string) bool {
-	return slices.ContainsFunc(p.Places, func(place filesync.Place) bool { return filesync.Within(place.Path, name) })
+	return slices.ContainsFunc(p.Places, func(place filesync.MountPoint) bool { return filesync.Within(place.Path, name) })
 }
 
 // sourceOf returns the innermost source that contains a volume path, or nil.

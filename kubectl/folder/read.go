@@ -16,8 +16,8 @@ import (
 
 var errChanging = errors.New("it keeps changing")
 
-// A reading is an open file that returns an error at EOF if it was modified while it was read.
-type reading struct {
+// A checkedReader is an open file that returns an error at EOF if it was modified while it was read.
+type checkedReader struct {
 	file  *os.File
 	stamp stamp
 	// settled is true if any later write will change the stamp, so that the checksum can be cached.
@@ -27,7 +27,7 @@ type reading struct {
 }
 
 // open opens a scanned file. It rejects a symlink that has replaced the file since the scan, and does not block on a pipe.
-func open(f file) (*reading, error) {
+func open(f file) (*checkedReader, error) {
 	opened, err := os.OpenFile(f.local, os.O_RDONLY|syscall.O_NONBLOCK, 0)
 	if err != nil {
 		return nil, err
@@ -41,10 +41,10 @@ func open(f file) (*reading, error) {
 	if err != nil {
 		return nil, errors.Join(err, opened.Close())
 	}
-	return &reading{file: opened, stamp: stampOf(info), settled: stampOf(info).settled()}, nil
+	return &checkedReader{file: opened, stamp: stampOf(info), settled: stampOf(info).settled()}, nil
 }
 
-func (r *reading) Read(p []byte) (int, error) {
+func (r *checkedReader) Read(p []byte) (int, error) {
 	n, err := r.file.Read(p)
 	if r.count != nil {
 		r.count.Add(int64(n))
@@ -57,7 +57,7 @@ func (r *reading) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func (r *reading) close() { _ = r.file.Close() }
+func (r *checkedReader) close() { _ = r.file.Close() }
 
 // target returns the target of a symlink.
 func (f file) target() (string, error) {

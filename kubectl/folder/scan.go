@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 )
 
-// A Folder is a plan together with the cached results of its scans. It is not safe for concurrent use, except that [Folder.Inside] may run
+// A Folder is a plan together with the cached results of its scans. It is not safe for concurrent use, except that [Folder.RemoteChanges] may run
 // during a scan.
 type Folder struct {
 	*Plan
@@ -105,8 +105,8 @@ type walk struct {
 	tree   *Tree
 }
 
-// A spot is the current path of a walk, with the state inherited from its parents.
-type spot struct {
+// A walkEntry is the current path of a walk, with the state inherited from its parents.
+type walkEntry struct {
 	local, name string
 	// git is nil outside a repository. ignored is true if git ignores the path or one of its parents.
 	git     *repository
@@ -128,7 +128,7 @@ func (f *Folder) scan(ctx context.Context) (*Tree, error) {
 		}
 	}
 	for _, file := range t.files {
-		t.Bytes += roomOf(file.Size)
+		t.Bytes += diskUsage(file.Size)
 	}
 	for name, why := range t.left {
 		if !f.sendsElsewhere(t, name) {
@@ -152,7 +152,7 @@ func (f *Folder) sendsElsewhere(t *Tree, name string) bool {
 }
 
 func (w walk) begin(ctx context.Context) error {
-	at := spot{local: w.source.Local, name: w.source.To}
+	at := walkEntry{local: w.source.Local, name: w.source.To}
 	resolved, err := filepath.EvalSymlinks(at.local)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -174,7 +174,7 @@ func (w walk) begin(ctx context.Context) error {
 			at.ignored = at.ignored || at.git.ignores(above)
 		}
 	}
-	if at.ignored && !w.source.Named && !w.mayIgnored(at) {
+	if at.ignored && !w.source.Named && !w.sendsIgnored(at) {
 		return nil
 	}
 	return w.visit(ctx, at, info)
@@ -194,8 +194,8 @@ func (f *Folder) repository(ctx context.Context, dir string) (*repository, error
 	return r, err
 }
 
-// mayIgnored reports whether to send an outermost path that git ignores, and notes the decision in the tree.
-func (w walk) mayIgnored(at spot) bool {
+// sendsIgnored reports whether to send an outermost path that git ignores, and notes the decision in the tree.
+func (w walk) sendsIgnored(at walkEntry) bool {
 	switch {
 	case slices.Contains(w.Settings, at.local):
 	case w.SendIgnored:
@@ -207,14 +207,14 @@ func (w walk) mayIgnored(at spot) bool {
 	return true
 }
 
-func (w walk) leave(at spot, why Reason) {
+func (w walk) leave(at walkEntry, why Reason) {
 	w.tree.left[at.name] = why
 	if why == Unreadable {
 		w.tree.unread = append(w.tree.unread, at.name)
 	}
 }
 
-func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
+func (w walk) visit(ctx context.Context, at walkEntry, info fs.FileInfo) error {
 	if !info.IsDir() {
 		return w.add(at, info)
 	}
@@ -244,8 +244,8 @@ func (w walk) visit(ctx context.Context, at spot, info fs.FileInfo) error {
 	return cmp.Or(err, ctx.Err())
 }
 
-func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
-	at := spot{local: parent.local + string(filepath.Separator) + e.Name(), name: parent.name + "/" + e.Name(), git: parent.git}
+func (w walk) child(ctx context.Context, parent walkEntry, e fs.FileInfo) error {
+	at := walkEntry{local: parent.local + string(filepath.Separator) + e.Name(), name: parent.name + "/" + e.Name(), git: parent.git}
 	at.ignored = parent.ignored || at.git.ignores(at.local)
 	text := keyText(at.local, e)
 	at.key = parent.key || isKey(e.Name()) || text != nil && ageIdentity.Match(text) ||
@@ -257,9 +257,9 @@ func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 	if why != "" && !parent.listed {
 		w.leave(at, why)
 	}
-	at.listed = why == Listed && e.IsDir() && w.makesExceptions(w.source)
+	at.listed = why == Listed && e.IsDir() && w.hasNegations(w.source)
 	switch {
-	case why != "" && !at.listed, at.ignored && !parent.ignored && !w.mayIgnored(at):
+	case why != "" && !at.listed, at.ignored && !parent.ignored && !w.sendsIgnored(at):
 		return nil
 	case !e.IsDir() && w.source.Include != nil && !matches(w.source.Include, at.name[len(w.source.To)+1:]):
 		return nil
@@ -272,7 +272,7 @@ func (w walk) child(ctx context.Context, parent spot, e fs.FileInfo) error {
 }
 
 // reasonAt extends [Plan.reasonFor] with the rule that excludes key files.
-func (w walk) reasonAt(ctx context.Context, at spot) (Reason, error) {
+func (w walk) reasonAt(ctx context.Context, at walkEntry) (Reason, error) {
 	why := w.reasonFor(w.source, at.local, at.name)
 	if why != "" || !at.key || slices.Contains(w.Settings, at.local) {
 		return why, nil
@@ -286,7 +286,7 @@ func (w walk) reasonAt(ctx context.Context, at spot) (Reason, error) {
 	return Key, nil
 }
 
-func (w walk) add(at spot, info fs.FileInfo) error {
+func (w walk) add(at walkEntry, info fs.FileInfo) error {
 	f := file{Entry: filesync.Entry{Kind: filesync.KindOf(info.Mode())}, local: at.local}
 	if f.Kind == 0 {
 		w.leave(at, Special)

@@ -258,7 +258,7 @@ func (f *Folder) putFile(c *filesync.Client, name string, here file, p *terminal
 	defer content.close()
 	content.count = &p.Bytes
 	e, err := c.PutFile(name, here.Mode, f.isPlace(name), content)
-	if errors.Is(err, filesync.ErrUnread) {
+	if errors.Is(err, filesync.ErrReadFailed) {
 		return err, nil
 	}
 	if err == nil && content.settled {

@@ -15,7 +15,7 @@ type Snapshot map[string]filesync.Entry
 
 // Snapshot captures the current changes in the environment, so that [Folder.Since] can determine which changes a command adds.
 func (f *Folder) Snapshot(ctx context.Context, c *filesync.Client) (Snapshot, error) {
-	changes, err := f.Inside(ctx, c, nil)
+	changes, err := f.RemoteChanges(ctx, c, nil)
 	if err != nil || len(changes) == 0 {
 		return Snapshot{}, err
 	}
@@ -27,7 +27,7 @@ func (f *Folder) Snapshot(ctx context.Context, c *filesync.Client) (Snapshot, er
 		if change.Kind != 0 && files > 0 && change.Size <= room {
 			files--
 			room -= change.Size
-			change.Sum, err = sumInside(c, change.Path)
+			change.Sum, err = remoteSum(c, change.Path)
 		}
 		if err != nil {
 			return nil, err
@@ -40,7 +40,7 @@ func (f *Folder) Snapshot(ctx context.Context, c *filesync.Client) (Snapshot, er
 
 // Since returns the changes in the environment that are new or different since a snapshot.
 func (f *Folder) Since(ctx context.Context, c *filesync.Client, before Snapshot) (since []Change, _ error) {
-	changes, err := f.Inside(ctx, c, nil)
+	changes, err := f.RemoteChanges(ctx, c, nil)
 	if err != nil || len(before) == 0 {
 		return changes, err
 	}
@@ -50,7 +50,7 @@ func (f *Folder) Since(ctx context.Context, c *filesync.Client, before Snapshot)
 	for _, change := range changes {
 		was, known := before[change.Path]
 		if was.Sum != (filesync.Sum{}) && was.Size == change.Size {
-			change.Sum, err = sumInside(c, change.Path)
+			change.Sum, err = remoteSum(c, change.Path)
 		}
 		if err != nil {
 			return nil, err
@@ -63,7 +63,7 @@ func (f *Folder) Since(ctx context.Context, c *filesync.Client, before Snapshot)
 	return since, err
 }
 
-func sumInside(c *filesync.Client, name string) (filesync.Sum, error) {
+func remoteSum(c *filesync.Client, name string) (filesync.Sum, error) {
 	h := sha256.New()
 	_, err := c.Get(name, h)
 	return filesync.Sum(h.Sum(nil)), err

@@ -84,11 +84,11 @@ func (t *Tree) largest(p *Plan, amountOf func(file) int64, format func(int64) st
 
 // Largest returns a description of the three directories or files that use the most space.
 func (t *Tree) Largest(p *Plan) string {
-	return t.largest(p, func(f file) int64 { return roomOf(f.Size) }, terminal.Bytes)
+	return t.largest(p, func(f file) int64 { return diskUsage(f.Size) }, terminal.Bytes)
 }
 
-// roomOf returns the disk space that a file uses, rounded up to whole blocks as on common file systems.
-func roomOf(size int64) int64 {
+// diskUsage returns the disk space that a file uses, rounded up to whole blocks as on common file systems.
+func diskUsage(size int64) int64 {
 	const block = 4096
 	return (max(size, 1) + block - 1) / block * block
 }

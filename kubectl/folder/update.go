@@ -42,7 +42,7 @@ func (f *Folder) Update(ctx context.Context, locals []string) (changed []string,
 // update stores the current state of a path in the tree, or the zero file if the path was deleted. It returns false if a full scan is
 // needed.
 func (w walk) update(local string) bool {
-	at := spot{local: local, name: w.source.To + filepath.ToSlash(local[len(w.source.Local):]), git: w.repositories[w.repositoryOf(local)]}
+	at := walkEntry{local: local, name: w.source.To + filepath.ToSlash(local[len(w.source.Local):]), git: w.repositories[w.repositoryOf(local)]}
 	was, known := w.last.files[at.name]
 	info, err := os.Lstat(local)
 	switch base, why := filepath.Base(local), w.last.left[at.name]; {
@@ -83,11 +83,11 @@ func (f *Folder) sendsNew(ctx context.Context, edits *Tree) bool {
 // set stores a file in the tree. The zero file removes the entry.
 func (t *Tree) set(name string, now file) {
 	if was, known := t.files[name]; known {
-		t.Bytes -= roomOf(was.Size)
+		t.Bytes -= diskUsage(was.Size)
 		delete(t.files, name)
 	}
 	if now.Kind != 0 {
-		t.Bytes += roomOf(now.Size)
+		t.Bytes += diskUsage(now.Size)
 		t.files[name] = now
 	}
 }

@@ -42,7 +42,7 @@ func newWorld(t testing.TB, files map[string]string) *world {
 	must(t, err)
 	w := &world{t: t, here: here, volume: t.TempDir(), hangUp: func() {}}
 	w.there = filepath.Join(w.volume, "data", "project")
-	w.Folder = New(&Plan{Root: here, Dir: here, Sources: []Source{{Local: here, To: "project"}}, Places: []filesync.Place{{Path: "project"}}})
+	w.Folder = New(&Plan{Root: here, Dir: here, Sources: []Source{{Local: here, To: "project"}}, Places: []filesync.MountPoint{{Path: "project"}}})
 	w.git("init", "--quiet")
 	write(t, here, files)
 	t.Cleanup(func() { w.hangUp() })
@@ -162,7 +162,7 @@ func (w *world) send(again ...string) Result {
 // inside returns the paths of the changes that git would track.
 func (w *world) inside() (names []string, changes []Change) {
 	w.t.Helper()
-	changes, err := w.Inside(w.t.Context(), w.client, nil)
+	changes, err := w.RemoteChanges(w.t.Context(), w.client, nil)
 	must(w.t, err)
 	for _, c := range changes {
 		names = append(names, w.Shown(c.Path))
@@ -171,12 +171,12 @@ func (w *world) inside() (names []string, changes []Change) {
 }
 
 // fetch fetches the changes that git would track or that are named, and returns the reason why each change was rejected.
-func (w *world) fetch(o BackOptions, named ...string) map[string]error {
+func (w *world) fetch(o FetchOptions, named ...string) map[string]error {
 	w.t.Helper()
 	for i, name := range named {
 		named[i] = filepath.Join(w.here, name)
 	}
-	changes, err := w.Inside(w.t.Context(), w.client, named)
+	changes, err := w.RemoteChanges(w.t.Context(), w.client, named)
 	must(w.t, err)
 	all, err := w.Fetch(w.t.Context(), w.client, changes, o)
 	must(w.t, err)
@@ -188,8 +188,8 @@ func (w *world) fetch(o BackOptions, named ...string) map[string]error {
 }
 
 // answering returns options that offer every change, and call answer for the confirmation prompt.
-func answering(answer func(asked []*Incoming) bool) BackOptions {
-	return BackOptions{Offers: func(Change) bool { return true }, Agree: func(asked []*Incoming) (bool, error) { return answer(asked), nil }}
+func answering(answer func(asked []*Incoming) bool) FetchOptions {
+	return FetchOptions{Offers: func(Change) bool { return true }, Agree: func(asked []*Incoming) (bool, error) { return answer(asked), nil }}
 }
 
 var agreeing = answering(func([]*Incoming) bool { return true })

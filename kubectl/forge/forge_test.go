@@ -59,11 +59,11 @@ func FuzzAnAddressNamesItself(f *testing.F) {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, address string) {
-		p, err := parseAddress(address)
+		p, err := parsePullRequestURL(address)
 		if err != nil || strings.Contains(p.server, "%") { // The host has been unescaped.
 			return
 		}
-		if again, err := parseAddress(p.URL()); err != nil || *again != *p {
+		if again, err := parsePullRequestURL(p.URL()); err != nil || *again != *p {
 			t.Errorf("%q is %+v, but %q is %+v: %v", address, p, p.URL(), again, err)
 		}
 	})

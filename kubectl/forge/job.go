@@ -33,7 +33,7 @@ type Job struct {
 func FindJob(address string, getenv func(string) string) (j Job, err error) {
 	switch {
 	case address != "":
-		j.PullRequest, err = parseAddress(address)
+		j.PullRequest, err = parsePullRequestURL(address)
 	case getenv("GITLAB_CI") != "":
 		j, err = gitLabJob(getenv)
 	case getenv("GITHUB_EVENT_PATH") != "":
@@ -107,8 +107,8 @@ var (
 	labAddress = regexp.MustCompile(`^()/([\w.-]+(?:/[\w.-]+)+)/(-/merge_requests)/([1-9][0-9]{0,8})(?:/[a-z]*)?$`)
 )
 
-// parseAddress parses the URL of a pull request, and identifies the kind of forge from the URL's path.
-func parseAddress(address string) (*PullRequest, error) {
+// parsePullRequestURL parses the URL of a pull request, and identifies the kind of forge from the URL's path.
+func parsePullRequestURL(address string) (*PullRequest, error) {
 	u, err := url.Parse(address)
 	if err == nil && u.Host != "" && u.User == nil && (u.Scheme == "https" || u.Scheme == "http") {
 		for _, d := range []*dialect{gitLab, gitHub, gitea} {

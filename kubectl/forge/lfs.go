@@ -89,7 +89,9 @@ func (r Remote) LFSDownloads(ctx context.Context, objects []LFSObject) ([]LFSDow
 	var batch struct {
 		Objects []lfsAnswer `json:"objects"`
 	}
-	err = r.receive(request, requestTimeout, func(body io.Reader) error { return json.NewDecoder(io.LimitReader(body, maxAnswer)).Decode(&batch) })
+	err = r.receive(request, requestTimeout, func(body io.Reader) error {
+		return json.NewDecoder(io.LimitReader(body, maxResponseBytes)).Decode(&batch)
+	})
 	if err != nil {
 		return nil, err
 	}

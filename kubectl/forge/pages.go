@@ -10,7 +10,7 @@ type Pages struct{ of *PullRequest }
 
 // PagesOf parses the URL of a pull request.
 func PagesOf(pullRequestURL string) (Pages, error) {
-	p, err := parseAddress(pullRequestURL)
+	p, err := parsePullRequestURL(pullRequestURL)
 	return Pages{p}, err
 }
 

@@ -19,23 +19,23 @@ import (
 
 const (
 	requestTimeout = time.Minute
-	// maxAnswer is the maximum size of a response. It is large enough for a full page of comments of maximum length.
-	maxAnswer = 128 << 20
+	// maxResponseBytes is the maximum size of a response. It is large enough for a full page of comments of maximum length.
+	maxResponseBytes = 128 << 20
 )
 
 // attempts is the retry backoff, which is long enough to cover a restart of the forge.
 var attempts = wait.Backoff{Steps: 5, Duration: time.Second, Factor: 2.5}
 
-// A refusalError is an HTTP response with a status other than success.
-type refusalError struct {
+// A statusError is an HTTP response with a status other than success.
+type statusError struct {
 	status  int
 	message string
 }
 
-func (e refusalError) Error() string { return e.message }
+func (e statusError) Error() string { return e.message }
 
 func hasStatus(err error, status int) bool {
-	refusal, ok := errors.AsType[refusalError](err)
+	refusal, ok := errors.AsType[statusError](err)
 	return ok && refusal.status == status
 }
 
@@ -68,7 +68,7 @@ func cannotConnect(err error) bool {
 
 // failedInTransit reports a server error or a broken connection, after which the forge may have processed the request.
 func failedInTransit(err error) bool {
-	if refusal, ok := errors.AsType[refusalError](err); ok {
+	if refusal, ok := errors.AsType[statusError](err); ok {
 		return refusal.status >= http.StatusInternalServerError
 	}
 	if failure, ok := errors.AsType[*net.OpError](err); ok {
@@ -99,7 +99,7 @@ func (p *PullRequest) sendOnce(ctx context.Context, method, path string, body, a
 		return nil, err
 	}
 	defer response.Body.Close() //nolint:errcheck // It was only read.
-	text := json.NewDecoder(io.LimitReader(response.Body, maxAnswer))
+	text := json.NewDecoder(io.LimitReader(response.Body, maxResponseBytes))
 	if response.StatusCode >= http.StatusMultipleChoices {
 		return nil, p.refusal(response, text)
 	}
@@ -124,5 +124,5 @@ func (p *PullRequest) refusal(response *http.Response, text *json.Decoder) error
 		message += ": give the job a token that " + p.dialect.rights
 	default:
 	}
-	return refusalError{response.StatusCode, message}
+	return statusError{response.StatusCode, message}
 }

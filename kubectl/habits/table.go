@@ -10,17 +10,17 @@ import (
 	"github.com/steading-dev/steading/docs"
 )
 
-// A Verdict is the level of support for a command or a flag.
-type Verdict string
+// A Support is the level of support for a command or a flag.
+type Support string
 
 // The levels of support, as they are written in the table.
 const (
-	Works Verdict = "works"
+	Works Support = "works"
 	// NoEffect means that the flag is accepted and ignored, since the plugin already behaves that way or does not need it.
-	NoEffect Verdict = "no effect"
+	NoEffect Support = "no effect"
 	// Differs means that the command or flag accepts other values, works in fewer places, or has another meaning.
-	Differs Verdict = "differs"
-	Refused Verdict = "refused"
+	Differs Support = "differs"
+	Refused Support = "refused"
 )
 
 // Any is the command name in the rows for docker compose's global flags.
@@ -30,7 +30,7 @@ const Any = "any"
 type Row struct {
 	Command string
 	Flags   []Flag
-	Verdict Verdict
+	Verdict Support
 	// Advice tells the user what to do with this plugin, in plain text.
 	Advice string
 }
@@ -48,10 +48,10 @@ func parse(page string) (rows []Row) {
 	plain := func(cell string) string { return strings.TrimSpace(strings.ReplaceAll(cell, "`", "")) }
 	for line := range strings.Lines(page) {
 		cells := strings.Split(line, "|")
-		if len(cells) != 6 || !slices.Contains([]Verdict{Works, NoEffect, Differs, Refused}, Verdict(plain(cells[3]))) {
+		if len(cells) != 6 || !slices.Contains([]Support{Works, NoEffect, Differs, Refused}, Support(plain(cells[3]))) {
 			continue
 		}
-		row := Row{Command: plain(cells[1]), Verdict: Verdict(plain(cells[3])), Advice: plain(cells[4])}
+		row := Row{Command: plain(cells[1]), Verdict: Support(plain(cells[3])), Advice: plain(cells[4])}
 		if row.Command == "" && len(rows) > 0 {
 			row.Command = rows[len(rows)-1].Command
 		}

@@ -70,7 +70,7 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	if a.Port < 0 || a.Port > math.MaxUint16 {
 		return terminal.UsageError("--port takes a number from 1 to 65535")
 	}
-	before := through(x.Ingress)
+	before := controllerName(x.Ingress)
 	if err := a.chooseController(&x.Ingress, at); err != nil {
 		return err
 	}
@@ -79,14 +79,14 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	switch {
 	case len(a.Targets) > 0:
 		x.Ingress.Addresses = a.Targets
-	case len(x.Ingress.Addresses) == 0, before != "" && before != through(x.Ingress):
+	case len(x.Ingress.Addresses) == 0, before != "" && before != controllerName(x.Ingress):
 		x.Ingress.Addresses = at.addressesOf(x.Ingress)
 	}
 	if len(x.Ingress.Addresses) == 0 && site.Local(x.Zone) {
 		x.Ingress.Addresses = []string{"127.0.0.1"}
 	}
 	if len(x.Ingress.Addresses) == 0 {
-		return fmt.Errorf("cannot tell at which address %s answers: pass it with --address", through(x.Ingress))
+		return fmt.Errorf("cannot tell at which address %s answers: pass it with --address", controllerName(x.Ingress))
 	}
 	return nil
 }
@@ -94,14 +94,14 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 func (a Addresses) chooseController(in *steading.ContextIngress, at *cluster) error {
 	class, gateway := a.IngressClass, a.Gateway
 	if class+gateway == "" {
-		if through(*in) != "" {
+		if controllerName(*in) != "" {
 			return nil
 		}
 		class, gateway = at.onlyController()
 	}
 	if i := slices.IndexFunc(at.classes, func(c ingressClass) bool { return c.Name == class }); i >= 0 {
 		if in.ClassName != class && in.Annotations == nil {
-			in.Annotations = tunings[at.classes[i].Spec.Controller]
+			in.Annotations = controllerAnnotations[at.classes[i].Spec.Controller]
 		}
 		in.ClassName, in.GatewayRef = class, nil
 		return nil
@@ -124,8 +124,8 @@ func (a Addresses) chooseController(in *steading.ContextIngress, at *cluster) er
 	return fmt.Errorf("choose what serves the addresses: %s", strings.Join(offers, " or "))
 }
 
-// tunings are route annotations for ingress controllers whose defaults are unsuitable.
-var tunings = map[string]map[string]string{
+// controllerAnnotations are route annotations for ingress controllers whose defaults are unsuitable.
+var controllerAnnotations = map[string]map[string]string{
 	"k8s.io/ingress-nginx": {"nginx.ingress.kubernetes.io/proxy-body-size": "0"},
 }
 
@@ -173,8 +173,8 @@ func (at *cluster) addressesOf(in steading.ContextIngress) (found []string) {
 	return found[:min(len(found), most)]
 }
 
-// through returns the kind and name of the Gateway or IngressClass that serves the routes, or "".
-func through(in steading.ContextIngress) string {
+// controllerName returns the kind and name of the Gateway or IngressClass that serves the routes, or "".
+func controllerName(in steading.ContextIngress) string {
 	switch {
 	case in.GatewayRef != nil:
 		return "Gateway " + in.GatewayRef.Namespace + "/" + in.GatewayRef.Name
@@ -189,10 +189,10 @@ func describeAddresses(x *runtimev1.Exposure, needsPublic bool) string {
 	case x == nil:
 		return "off: --zone dev.example.com turns them on"
 	case site.Local(x.Zone) || !x.Ingress.WildcardRecord:
-		return "below " + x.Zone + ", through " + through(x.Ingress)
+		return "below " + x.Zone + ", through " + controllerName(x.Ingress)
 	case needsPublic && onlyPrivate(x):
 		return fmt.Sprintf("the DNS record *.%s has to lead to a public IP address that forwards to %s, which is at the private address %s",
-			x.Zone, through(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
+			x.Zone, controllerName(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
 	}
-	return fmt.Sprintf("the DNS record *.%s has to lead to %s, which is at %s", x.Zone, through(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
+	return fmt.Sprintf("the DNS record *.%s has to lead to %s, which is at %s", x.Zone, controllerName(x.Ingress), strings.Join(x.Ingress.Addresses, " and "))
 }

@@ -46,7 +46,7 @@ type renderedRelease struct {
 // render runs Helm to fetch the charts and validate the values, so that a mistake is found before the cluster is changed.
 func (o *Install) render(ctx context.Context, p *plan) (all []renderedRelease, _ error) {
 	for _, r := range p.releases {
-		if !r.Due() {
+		if !r.NeedsApply() {
 			continue
 		}
 		manifests, err := o.Helm.Render(ctx, r, p.at.kubernetes)

@@ -289,8 +289,8 @@ func TestPullErrorsAndPendingVolumesAreReportedOnce(t *testing.T) {
 			namespace + "events": "items: [" + event + "]",
 		}.serve(t, "follow")}
 		shown := map[string]bool{}
-		lines := f.news(t.Context(), []string{"n"}, shown)
-		if again := f.news(t.Context(), []string{"n"}, shown); len(again) > 0 {
+		lines := f.newLines(t.Context(), []string{"n"}, shown)
+		if again := f.newLines(t.Context(), []string{"n"}, shown); len(again) > 0 {
 			t.Errorf("repeated: %q", again)
 		}
 		return strings.Join(lines, "\n")

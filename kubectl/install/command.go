@@ -133,7 +133,7 @@ func UninstallCommand(c *client.Client) *cobra.Command {
 	return cmd
 }
 
-func runFlags(f *pflag.FlagSet, dryRun, yes *bool, h *helm.Program) {
+func runFlags(f *pflag.FlagSet, dryRun, yes *bool, h *helm.CLI) {
 	f.BoolVar(dryRun, "dry-run", false, "Only show the plan")
 	f.BoolVarP(yes, "yes", "y", false, "Do not ask")
 	f.DurationVar(&h.Timeout, "timeout", 15*time.Minute, "How long each wait may take")

@@ -80,7 +80,7 @@ func (o *Install) withLoginPullSecret(release step) step {
 				if kerrors.IsAlreadyExists(err) { // The response to an earlier attempt was lost.
 					return nil
 				}
-				return refusal(err)
+				return markPermanent(err)
 			})
 		}()
 		if err := release.do(ctx); err != nil {

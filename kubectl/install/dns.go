@@ -57,7 +57,7 @@ func (c Checks) dnsProblems(ctx context.Context, v *values, at *cluster) []probl
 	own := publicAddresses(x)
 	if len(own) > 0 && !slices.ContainsFunc(resolved, func(a netip.Addr) bool { return slices.Contains(own, a) }) {
 		return []problem{{uncertain: true, message: fmt.Sprintf("*.%s resolves to %s, but %s is at %s. Correct the DNS record, unless a proxy there forwards the requests",
-			x.Zone, resolved[0], through(x.Ingress), own[0])}}
+			x.Zone, resolved[0], controllerName(x.Ingress), own[0])}}
 	}
 	return nil
 }

@@ -45,7 +45,7 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 	var following sync.WaitGroup
 	following.Go(func() {
 		for said := time.Now(); client.Sleep(ctx, 2*time.Second); {
-			news := f.news(ctx, namespaces, shown)
+			news := f.newLines(ctx, namespaces, shown)
 			if len(news) == 0 && f.idle != "" && time.Since(said) >= longSilence {
 				news = []string{f.idle}
 			}
@@ -61,14 +61,14 @@ func (f follower) follow(ctx context.Context, namespaces ...string) (stop func()
 	}
 }
 
-// news returns the lines that have not been printed yet, and adds them to shown. It skips pods whose names are in shown.
-func (f follower) news(ctx context.Context, namespaces []string, shown map[string]bool) (lines []string) {
+// newLines returns the lines that have not been printed yet, and adds them to shown. It skips pods whose names are in shown.
+func (f follower) newLines(ctx context.Context, namespaces []string, shown map[string]bool) (lines []string) {
 	var all []string
 	for _, namespace := range namespaces {
 		found, _ := list[corev1.Pod](ctx, f.Caller, pods.Named(namespace, "")) // The wait itself reports a cluster that does not respond.
 		for _, pod := range found {
 			if !shown[pod.Name] {
-				all = append(all, f.newsOf(ctx, pod)...)
+				all = append(all, f.podLines(ctx, pod)...)
 			}
 		}
 		if slices.ContainsFunc(found, func(pod corev1.Pod) bool { return pod.Status.Phase == corev1.PodPending }) {
@@ -108,7 +108,7 @@ var logTime = regexp.MustCompile(`(?m)^[0-9/]{10} [0-9:]{8} `)
 
 func isSetup(pod corev1.Pod) bool { return pod.Labels["app.kubernetes.io/name"] == setup }
 
-func (f follower) newsOf(ctx context.Context, pod corev1.Pod) []string {
+func (f follower) podLines(ctx context.Context, pod corev1.Pod) []string {
 	if why := stuck(pod); why != "" {
 		return []string{fmt.Sprintf("pod %s cannot start: %s", pod.Name, why)}
 	}

@@ -64,7 +64,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	s := &v.Settings.Runtime
 	x := s.PlatformCluster.Exposure
 	if h == (HTTPS{}) && x != nil && newZone && !s.secure() {
-		h = at.usualHTTPS(x)
+		h = at.defaultHTTPS(x)
 	}
 	if h.ACMEServer+h.Email != "" {
 		if cmp.Or(h.Mode, byACME) != byACME || h.ClusterIssuer != "" {
@@ -82,7 +82,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 			s.Certificates, v.Certificates.ACME = nil, nil
 		}
 	case x.Ingress.GatewayRef != nil:
-		return fmt.Errorf("%s takes no certificates from Steading: give it an HTTPS listener for *.%s, or pass --https off", through(x.Ingress), x.Zone)
+		return fmt.Errorf("%s takes no certificates from Steading: give it an HTTPS listener for *.%s, or pass --https off", controllerName(x.Ingress), x.Zone)
 	default:
 		return h.useIssuer(v, at)
 	}
@@ -92,9 +92,9 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 	return nil
 }
 
-// usualHTTPS returns the default HTTPS settings: the cluster's wildcard listener or only issuer if there is one, and otherwise Let's
+// defaultHTTPS returns the default HTTPS settings: the cluster's wildcard listener or only issuer if there is one, and otherwise Let's
 // Encrypt.
-func (at *cluster) usualHTTPS(x *runtimev1.Exposure) HTTPS {
+func (at *cluster) defaultHTTPS(x *runtimev1.Exposure) HTTPS {
 	if site.Local(x.Zone) {
 		return HTTPS{}
 	}
@@ -137,8 +137,8 @@ func (s *runtimeSettings) secure() bool {
 	return x != nil && (x.Ingress.WildcardCertificate || s.Certificates != nil)
 }
 
-// carriesLogin reports whether browsers accept the login service's cookies on the zone's hostnames.
-func (s *runtimeSettings) carriesLogin() bool {
+// supportsLogin reports whether browsers accept the login service's cookies on the zone's hostnames.
+func (s *runtimeSettings) supportsLogin() bool {
 	return s.secure() || s.PlatformCluster.Exposure != nil && site.Local(s.PlatformCluster.Exposure.Zone)
 }
 
@@ -148,7 +148,7 @@ func describeHTTPS(v *values) string {
 	case !s.secure():
 		return "off: --https acme or --https wildcard turns it on"
 	case x.Ingress.WildcardCertificate:
-		return "by the certificate for *." + x.Zone + " that you have given " + through(x.Ingress)
+		return "by the certificate for *." + x.Zone + " that you have given " + controllerName(x.Ingress)
 	case acme != nil && acme.Server == letsEncrypt:
 		return "by Let's Encrypt, whose subscriber agreement you accept. It has to reach port 80, and issues 50 certificates a week, one for each environment. For more, use --https wildcard"
 	case acme != nil:

@@ -27,7 +27,7 @@ const (
 type Install struct {
 	terminal.Streams
 	Caller *client.Client
-	Helm   helm.Program
+	Helm   helm.CLI
 
 	Source    Source
 	Addresses Addresses
@@ -94,12 +94,12 @@ func (o *Install) Run(ctx context.Context) error {
 	if err := o.progress.run(ctx, steps); err != nil {
 		return err
 	}
-	if p.steading().Due() && p.at.hasPlatform() {
+	if p.steading().NeedsApply() && p.at.hasPlatform() {
 		if err := o.awaitQuotas(ctx, p.at.tenants); err != nil {
 			return err
 		}
 	}
-	o.sayNext(p)
+	o.printNextSteps(p)
 	return nil
 }
 
@@ -110,7 +110,7 @@ func (o *Install) plan(ctx context.Context) (*plan, error) {
 	if err := o.Checks.validate(); err != nil {
 		return nil, err
 	}
-	at, err := survey(ctx, o.Caller)
+	at, err := readCluster(ctx, o.Caller)
 	if err != nil {
 		return nil, err
 	}
@@ -142,7 +142,7 @@ func (o *Install) choose(v *values, at *cluster) error {
 		s.AllowedImages = o.AllowedImages
 	}
 	if first {
-		at.fit(v)
+		at.applyDefaults(v)
 	}
 	for _, who := range o.Operators {
 		v.Operators.add(who)
@@ -174,7 +174,7 @@ func (o *Install) choose(v *values, at *cluster) error {
 func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Rows, _ error) {
 	const policies = "Network policies"
 	asked := []string{"Kubernetes", policies}
-	if !at.bringsCrossplane() {
+	if !at.managesCrossplane() {
 		asked = append(asked, "Crossplane")
 	}
 	checks, err := doctor.Examine(ctx, o.Caller, asked...)
@@ -196,7 +196,7 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 // steps returns the steps that remain to be done.
 func (o *Install) steps(p *plan) (steps []step, _ error) {
 	for _, r := range p.releases[:len(p.releases)-1] {
-		if r.Due() {
+		if r.NeedsApply() {
 			steps = append(steps, o.releaseStep(r))
 		}
 	}
@@ -207,7 +207,7 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 	}
 	tenants, err := o.tenantSteps(p.values, p.at)
 	steps = slices.Concat(steps, o.secretSteps(wanted, p.at), tenants)
-	if !o.SkipSmokeTest && (p.steading().Due() || p.at.steading.Secret.Annotations[annotationTested] == "") {
+	if !o.SkipSmokeTest && (p.steading().NeedsApply() || p.at.steading.Secret.Annotations[annotationTested] == "") {
 		steps = append(steps, smokeTest{Caller: o.Caller, progress: o.progress, plan: p}.step())
 	}
 	return steps, err
@@ -217,11 +217,11 @@ func (o *Install) steps(p *plan) (steps []step, _ error) {
 // namespaces exist.
 func (o *Install) steadingSteps(p *plan) []step {
 	steps := o.secretSteps(o.Source.pullSecrets(names.CrossplaneNamespace), p.at)
-	if p.steading().Due() && o.Source.credential != nil && p.at.secret(registrySecret) == nil {
+	if p.steading().NeedsApply() && o.Source.credential != nil && p.at.secret(registrySecret) == nil {
 		return append(steps, o.withLoginPullSecret(o.releaseStep(p.steading())))
 	}
 	steps = append(steps, o.secretSteps(o.Source.pullSecrets(names.SystemNamespace), p.at)...)
-	if p.steading().Due() {
+	if p.steading().NeedsApply() {
 		steps = append(steps, o.releaseStep(p.steading()))
 	}
 	return steps
@@ -269,7 +269,7 @@ func (o *Install) print(p *plan) error {
 		return terminal.Encode(o.Out, terminal.YAML, newTenant(o.Team.Name, o.Team.firstSpec(p.values, p.at)))
 	}
 	for _, r := range p.releases[:len(p.releases)-1] {
-		if r.Due() {
+		if r.NeedsApply() {
 			terminal.Sayf(o.Out, "# First install %s %s, with the values %s", r.Last.Name, r.Chart.Version, r.Values)
 		}
 	}
@@ -278,7 +278,7 @@ func (o *Install) print(p *plan) error {
 	return terminal.Encode(o.Out, terminal.YAML, json.RawMessage(p.steading().Values))
 }
 
-func (o *Install) sayNext(p *plan) {
+func (o *Install) printNextSteps(p *plan) {
 	login, tenant := p.values.Login, o.Team.Name
 	terminal.Sayf(o.Out, "Steading v%s is ready.", p.steading().Chart.Version)
 	if keys := p.values.Settings.Backup.KeysSecretRef.Name; o.Backups.Bucket != "" && p.at.secret(keys) == nil {

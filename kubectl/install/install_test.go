@@ -256,7 +256,7 @@ func TestOnlyARefusedPacketProvesThePolicy(t *testing.T) {
 		"does not even reach":            {InitContainerStatuses: ended(toOpen, 1, timeout)},
 		"has ended with 137":             {InitContainerStatuses: ended(toOpen, 0, ""), ContainerStatuses: ended(toClosed, 137, "")},
 	} {
-		if err := judgeProbe(&corev1.Pod{Status: status}); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
+		if err := evaluateProbe(&corev1.Pod{Status: status}); (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("want %q, got %v", want, err)
 		}
 	}

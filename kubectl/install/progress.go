@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// quiet is the minimum interval between two progress lines about the same wait.
-const quiet = 10 * time.Second
+// minReportInterval is the minimum interval between two progress lines about the same wait.
+const minReportInterval = 10 * time.Second
 
 // A step is one change to the cluster. It must be idempotent.
 type step struct {
@@ -58,7 +58,7 @@ func (p *progress) await(ctx context.Context, what string, check func(context.Co
 		if obstacle == nil || errors.As(obstacle, new(finalError)) {
 			return true, obstacle
 		}
-		if ctx.Err() == nil && obstacle.Error() != shown && time.Since(said) >= quiet {
+		if ctx.Err() == nil && obstacle.Error() != shown && time.Since(said) >= minReportInterval {
 			said, shown = time.Now(), obstacle.Error()
 			p.sayf("    waiting for %s: %s", what, shown)
 		}

@@ -62,7 +62,7 @@ func (o *Install) checkProbeQuota(ctx context.Context, limits corev1.ResourceLis
 	q, err := client.Get[corev1.ResourceQuota](ctx, o.Caller, probeQuota)
 	if kerrors.IsNotFound(err) {
 		q = &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Name: probeQuota.Name}, Spec: corev1.ResourceQuotaSpec{Hard: limits}}
-		err = refusal(o.Caller.Create(ctx, probeQuota, q))
+		err = markPermanent(o.Caller.Create(ctx, probeQuota, q))
 	}
 	if err != nil {
 		return err

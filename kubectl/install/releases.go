@@ -43,7 +43,7 @@ type Source struct {
 	credential []byte
 }
 
-func brought(r helm.Revision) bool { return r.Secret.Labels[labelPartOf] == partOf }
+func installedByPlugin(r helm.Revision) bool { return r.Secret.Labels[labelPartOf] == partOf }
 
 // registryOf returns the registry and path of a platform's artifacts.
 func registryOf(v *values, installed helm.Revision) string {
@@ -65,7 +65,7 @@ func (s *Source) choose(v *values, at *cluster) error {
 }
 
 // chart returns the location and version of Steading's chart.
-func (s *Source) chart(ctx context.Context, h helm.Program, v *values, installed helm.Revision) (c helm.Chart, err error) {
+func (s *Source) chart(ctx context.Context, h helm.CLI, v *values, installed helm.Revision) (c helm.Chart, err error) {
 	registry := registryOf(v, installed)
 	c = helm.Chart{Ref: s.Chart, PlainHTTP: slices.Contains(v.Settings.Runtime.InsecureRegistries, hostOf(registry))}
 	switch {
@@ -100,8 +100,8 @@ func older(a, b string) bool {
 }
 
 // prerequisites returns the releases to install before Steading's. It skips components that were installed by other means.
-func (s *Source) prerequisites(ctx context.Context, h helm.Program, v *values, at *cluster) (all []helm.Release, _ error) {
-	if at.bringsCrossplane() {
+func (s *Source) prerequisites(ctx context.Context, h helm.CLI, v *values, at *cluster) (all []helm.Release, _ error) {
+	if at.managesCrossplane() {
 		r, err := s.crossplane(ctx, h, at)
 		if err != nil {
 			return nil, err
@@ -110,17 +110,17 @@ func (s *Source) prerequisites(ctx context.Context, h helm.Program, v *values, a
 	} else if s.CrossplaneChart != "" || len(s.CrossplaneValues) > 0 {
 		return nil, errors.New("this cluster's Crossplane is not one that install has brought, so it stays as it is: leave --crossplane-chart and --crossplane-values out")
 	}
-	if v.Certificates.ACME != nil && (brought(at.certManager) || !at.servesIssuers && !at.certManager.Exists()) {
+	if v.Certificates.ACME != nil && (installedByPlugin(at.certManager) || !at.servesIssuers && !at.certManager.Exists()) {
 		all = append(all, prerequisite(at.certManager, certManagerChart, `{"crds": {"enabled": true, "keep": false}}`))
 	}
 	return all, nil
 }
 
-func (at *cluster) bringsCrossplane() bool {
-	return brought(at.crossplane) || len(at.crossplanes) == 0 && !at.crossplane.Exists()
+func (at *cluster) managesCrossplane() bool {
+	return installedByPlugin(at.crossplane) || len(at.crossplanes) == 0 && !at.crossplane.Exists()
 }
 
-func (s *Source) crossplane(ctx context.Context, h helm.Program, at *cluster) (r helm.Release, err error) {
+func (s *Source) crossplane(ctx context.Context, h helm.CLI, at *cluster) (r helm.Release, err error) {
 	first := "{}"
 	if len(at.nodes) == 1 { // The default of 100 overloads the API server of one machine.
 		first = `{"args": ["--max-reconcile-rate=20"]}`
@@ -168,7 +168,7 @@ func describeRelease(r helm.Release) string {
 func (o *Install) releaseStep(r helm.Release) step {
 	return step{describeRelease(r), func(ctx context.Context) error {
 		if r.Last.Unfinished() {
-			if err := r.Last.GiveUp(ctx, o.Caller); err != nil {
+			if err := r.Last.MarkFailed(ctx, o.Caller); err != nil {
 				return fmt.Errorf("cannot take over from the run of Helm that has not finished: %w", err)
 			}
 		}

@@ -14,12 +14,12 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// leaving holds the conditions of an object that is being deleted, which explain why it still exists.
-type leaving struct {
+// terminatingObject holds the conditions of an object that is being deleted, which explain why it still exists.
+type terminatingObject struct {
 	Status xpv2.ConditionedStatus `json:"status"`
 }
 
-func (l leaving) obstacle() error {
+func (l terminatingObject) obstacle() error {
 	for _, t := range []xpv2.ConditionType{steading.ConditionDeletionBlocked, "Terminating", xpv2.ConditionType(corev1.NamespaceFinalizersRemaining)} {
 		if c := l.Status.GetCondition(t); c.Status == corev1.ConditionTrue {
 			return errors.New(cmp.Or(c.Message, string(c.Reason)))
@@ -37,7 +37,7 @@ func remove(ctx context.Context, c *client.Client, p *progress, refs ...client.R
 	}
 	for _, ref := range refs {
 		err := p.await(ctx, ref.Resource.Resource+"/"+ref.Name, func(ctx context.Context) error {
-			switch l, err := client.Get[leaving](ctx, c, ref); {
+			switch l, err := client.Get[terminatingObject](ctx, c, ref); {
 			case kerrors.IsNotFound(err):
 				return nil
 			case err != nil:

@@ -55,7 +55,7 @@ type apiServer struct {
 
 // loginURL returns the default URL of the login service, or "" if browsers could not sign in there.
 func loginURL(s *runtimeSettings) string {
-	if !s.carriesLogin() {
+	if !s.supportsLogin() {
 		return ""
 	}
 	x := s.PlatformCluster.Exposure

@@ -67,7 +67,7 @@ func (p smokeTest) run(ctx context.Context) error {
 	if err := p.blocksPackets(ctx, e, s); err != nil {
 		return err
 	}
-	if err := p.answers(ctx, e, s); err != nil {
+	if err := p.checkURLs(ctx, e, s); err != nil {
 		return err
 	}
 	if err := p.remove(ctx); err != nil {
@@ -94,7 +94,7 @@ func (p smokeTest) environment(s *runtimeSettings) *steading.Environment {
 	switch {
 	case s.PlatformCluster.Exposure == nil:
 		e.Spec.Expose.Enabled = new(false)
-	case s.Gate != nil && s.carriesLogin():
+	case s.Gate != nil && s.supportsLogin():
 		// The public path verifies that requests reach the environment, without requiring a user to sign in.
 		e.Spec.Expose = steading.Expose{
 			Services: []string{smokeHost}, Access: steading.AccessOwners,
@@ -112,7 +112,7 @@ func (p smokeTest) start(ctx context.Context, e *steading.Environment) error {
 	err := p.await(ctx, "the environment", func(ctx context.Context) error {
 		has, err := client.Get[steading.Environment](ctx, p.Caller, client.RefOf(e))
 		if kerrors.IsNotFound(err) {
-			return cmp.Or(refusal(p.Caller.Create(ctx, client.RefOf(e), manifest.Of(e))), errJustCreated)
+			return cmp.Or(markPermanent(p.Caller.Create(ctx, client.RefOf(e), manifest.Of(e))), errJustCreated)
 		}
 		if err != nil {
 			return err
@@ -125,8 +125,8 @@ func (p smokeTest) start(ctx context.Context, e *steading.Environment) error {
 	return err
 }
 
-// answers sends requests to the environment's URL and the login service from the local machine, as a developer's browser will.
-func (p smokeTest) answers(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
+// checkURLs sends requests to the environment's URL and the login service from the local machine, as a developer's browser will.
+func (p smokeTest) checkURLs(ctx context.Context, e *steading.Environment, s *runtimeSettings) error {
 	if s.PlatformCluster.Exposure == nil {
 		return nil
 	}

@@ -96,8 +96,8 @@ func (t Team) firstSpec(v *values, at *cluster) steading.TenantSpec {
 }
 
 func (t Team) addTo(spec *steading.TenantSpec, v *values) {
-	spec.Owners = withPeople(spec.Owners, t.Owners, v.Login.prefix())
-	spec.Members = withPeople(spec.Members, t.Members, v.Login.prefix())
+	spec.Owners = withSubjects(spec.Owners, t.Owners, v.Login.prefix())
+	spec.Members = withSubjects(spec.Members, t.Members, v.Login.prefix())
 	if t.Builds == "" {
 		return
 	}
@@ -112,7 +112,7 @@ func (t Team) addTo(spec *steading.TenantSpec, v *values) {
 	}
 }
 
-func withPeople(all []steading.Subject, people []string, prefix string) []steading.Subject {
+func withSubjects(all []steading.Subject, people []string, prefix string) []steading.Subject {
 	for _, person := range people {
 		s := steading.Subject{Kind: rbacv1.UserKind}
 		name, isGroup := strings.CutPrefix(person, groupMark)
@@ -186,7 +186,7 @@ func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantM
 	return p.await(ctx, "the tenant "+ref.Name, func(ctx context.Context) error {
 		has, err := client.Get[steading.Tenant](ctx, c, ref)
 		if kerrors.IsNotFound(err) {
-			return cmp.Or(refusal(c.Create(ctx, ref, new(*t))), errJustCreated)
+			return cmp.Or(markPermanent(c.Create(ctx, ref, new(*t))), errJustCreated)
 		}
 		if err != nil {
 			return err
@@ -197,8 +197,8 @@ func createTenant(ctx context.Context, c *client.Client, p *progress, t *tenantM
 
 var errJustCreated = errors.New("it has just been created")
 
-// refusal wraps the error of a write in a finalError if a retry would fail in the same way.
-func refusal(err error) error {
+// markPermanent wraps the error of a write in a finalError if a retry would fail in the same way.
+func markPermanent(err error) error {
 	if (kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err)) && !client.QuotaIsBusy(err) {
 		return finalError{err}
 	}

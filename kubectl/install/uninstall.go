@@ -25,7 +25,7 @@ import (
 type Uninstall struct {
 	terminal.Streams
 	Caller      *client.Client
-	Helm        helm.Program
+	Helm        helm.CLI
 	DryRun, Yes bool
 
 	progress *progress
@@ -37,19 +37,19 @@ var (
 	accounts = client.NewRef("runtime.steading.dev", "v1alpha1", "accounts")
 	// ownNamespaces selects the chart's namespaces, which Helm keeps so that it never deletes a claim.
 	ownNamespaces = selected(namespaces, labelPartOf+"="+partOf, "")
-	// madeNamespaces selects the namespaces that providers have created. It excludes those of environments, which could only belong to
+	// providerNamespaces selects the namespaces that providers have created. It excludes those of environments, which could only belong to
 	// another platform.
-	madeNamespaces = selected(namespaces, names.LabelManagedBy+" in ("+names.ManagedBy+",steading-gate),!"+names.LabelEnvironment, "")
+	providerNamespaces = selected(namespaces, names.LabelManagedBy+" in ("+names.ManagedBy+",steading-gate),!"+names.LabelEnvironment, "")
 )
 
 // Run removes the platform, in an order that lets the providers clean up before they are removed.
 func (o *Uninstall) Run(ctx context.Context) error {
 	o.progress = &progress{out: o.Err, timeout: o.Helm.Timeout}
-	at, err := survey(ctx, o.Caller)
+	at, err := readCluster(ctx, o.Caller)
 	if err != nil {
 		return err
 	}
-	if err := o.refuseData(ctx); err != nil {
+	if err := o.checkNoEnvironments(ctx); err != nil {
 		return err
 	}
 	steps, err := o.steps(ctx, at)
@@ -69,7 +69,7 @@ func (o *Uninstall) Run(ctx context.Context) error {
 	if err := confirm(ctx, o.Streams, o.Yes); err != nil {
 		return err
 	}
-	if err := o.refuseData(ctx); err != nil { // Check again: the prompt may have been open for long.
+	if err := o.checkNoEnvironments(ctx); err != nil { // Check again: the prompt may have been open for long.
 		return err
 	}
 	if err := o.progress.run(ctx, steps); err != nil {
@@ -79,8 +79,8 @@ func (o *Uninstall) Run(ctx context.Context) error {
 	return nil
 }
 
-// refuseData returns an error if any environment or workload that may contain user data still exists.
-func (o *Uninstall) refuseData(ctx context.Context) error {
+// checkNoEnvironments returns an error if any environment or workload that may contain user data still exists.
+func (o *Uninstall) checkNoEnvironments(ctx context.Context) error {
 	environments, err1 := list[object](ctx, o.Caller, client.Ref{Resource: client.Environments})
 	onMachines, err2 := list[object](ctx, o.Caller, selected(workloads, "!"+names.LabelTenant, ""))
 	var commands []string
@@ -163,7 +163,7 @@ func (o *Uninstall) removeClaims(ctx context.Context) error {
 	for _, resource := range []string{"executions", "imagebuilds", "rawoperations", "enginegroups", "enginenodes"} {
 		machines = append(machines, client.NewRef(workloads.Resource.Group, "v1alpha1", resource))
 	}
-	for _, kinds := range [][]client.Ref{{{Resource: client.RunnerPools}, {Resource: client.Contexts}}, {tenants, accounts}, machines, {madeNamespaces}} {
+	for _, kinds := range [][]client.Ref{{{Resource: client.RunnerPools}, {Resource: client.Contexts}}, {tenants, accounts}, machines, {providerNamespaces}} {
 		if err := o.removeAll(ctx, kinds...); err != nil {
 			return err
 		}
@@ -253,10 +253,10 @@ func (o *Uninstall) prerequisiteSteps(ctx context.Context, at *cluster, otherPac
 	certifiesOthers := slices.ContainsFunc(at.issuers, func(i clusterIssuer) bool { return i.Name != ownIssuer }) ||
 		slices.ContainsFunc(slices.Concat(certificates, issuers), func(o object) bool { return !strings.HasPrefix(o.Namespace, "steading-") })
 	composesOthers := otherPackages > 0 || slices.ContainsFunc(definitions, func(o object) bool { return !strings.HasSuffix(o.Name, "."+steading.Group) })
-	if brought(at.certManager) && !certifiesOthers {
+	if installedByPlugin(at.certManager) && !certifiesOthers {
 		steps = append(steps, step{"Uninstall cert-manager, which came with Steading", func(ctx context.Context) error { return o.Helm.Uninstall(ctx, at.certManager) }})
 	}
-	if brought(at.crossplane) && !composesOthers {
+	if installedByPlugin(at.crossplane) && !composesOthers {
 		steps = append(steps, step{"Uninstall Crossplane, which came with Steading. Helm leaves its CRDs and its namespace", func(ctx context.Context) error {
 			return o.Helm.Uninstall(ctx, at.crossplane)
 		}})

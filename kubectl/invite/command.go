@@ -62,7 +62,7 @@ func Command(c *client.Client) *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&o.Tenant, "tenant", "", "The `TENANT` that the name joins")
 	cmdline.ChoiceFlag(cmd, &o.Role, "role", "", "The role there; member unless the name has one", login.Member, login.Viewer, login.Owner)
-	f.StringVar((*string)(&o.ExpireAfter), "expire-after", "", "`PERIOD` for which the link works (default "+string(personLife)+", and "+string(ciLife)+" for CI)")
+	f.StringVar((*string)(&o.ExpireAfter), "expire-after", "", "`PERIOD` for which the link works (default "+string(userInvitationLifetime)+", and "+string(ciInvitationLifetime)+" for CI)")
 	f.BoolVar(&o.CI, "ci", false, "Make a link that works any number of times, and in no browser")
 	f.StringVar(&o.Seed, "seed", "", "An `ENVIRONMENT` whose later backups the name may copy, without entering it")
 	f.BoolVar(&o.Replace, "replace", false, "End the name's accepted invitation and its sessions")

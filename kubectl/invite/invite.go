@@ -28,8 +28,8 @@ import (
 )
 
 const (
-	personLife steading.Period = "7d"
-	ciLife     steading.Period = "365d"
+	userInvitationLifetime steading.Period = "7d"
+	ciInvitationLifetime   steading.Period = "365d"
 	// maxUser is the maximum length of the name of a Tenant's subject.
 	maxUser = 253
 )
@@ -84,7 +84,7 @@ func (o *Invite) Run(ctx context.Context) error {
 	if err := cmp.Or(checkSpelling(user, all, tenants), o.checkScope(user, tenant.Name, tenants)); err != nil {
 		return err
 	}
-	earlier, err := o.earlier(accountOf(all, user), tenant.Name)
+	earlier, err := o.replaceableAccount(accountOf(all, user), tenant.Name)
 	if err != nil {
 		return err
 	}
@@ -103,9 +103,9 @@ func (o *Invite) Run(ctx context.Context) error {
 
 // check validates the options, and returns the invitation's lifetime.
 func (o *Invite) check(user string) (time.Duration, error) {
-	period := cmp.Or(o.ExpireAfter, personLife)
+	period := cmp.Or(o.ExpireAfter, userInvitationLifetime)
 	if o.CI {
-		period = cmp.Or(o.ExpireAfter, ciLife)
+		period = cmp.Or(o.ExpireAfter, ciInvitationLifetime)
 	}
 	odd := func(r rune) bool { return r > unicode.MaxASCII || !unicode.IsGraphic(r) || r == ' ' }
 	switch {
@@ -142,8 +142,8 @@ func (o *Invite) loginURL(ctx context.Context) (string, error) {
 	return config.Spec.Gate.LoginURL, nil
 }
 
-// earlier returns the user's existing Account if this invitation may replace it, or an empty Account if there is none.
-func (o *Invite) earlier(a *v1alpha1.Account, tenant string) (*v1alpha1.Account, error) {
+// replaceableAccount returns the user's existing Account if this invitation may replace it, or an empty Account if there is none.
+func (o *Invite) replaceableAccount(a *v1alpha1.Account, tenant string) (*v1alpha1.Account, error) {
 	if a == nil {
 		return &v1alpha1.Account{}, nil
 	}
@@ -180,7 +180,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 	if has != "" {
 		return nil
 	}
-	return changePeople(ctx, o.Caller, o.Err, tenant, func(spec *steading.TenantSpec) { add(spec, cmp.Or(o.Role, login.Member), user) })
+	return updateSubjects(ctx, o.Caller, o.Err, tenant, func(spec *steading.TenantSpec) { add(spec, cmp.Or(o.Role, login.Member), user) })
 }
 
 func (o *Invite) write(ctx context.Context, earlier *v1alpha1.Account, spec v1alpha1.AccountSpec) error {

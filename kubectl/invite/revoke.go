@@ -70,7 +70,7 @@ func (o *Revoke) removeRoles(ctx context.Context, tenants []steading.Tenant, use
 		if login.RoleIn(&tenants[i].Spec, user, nil) == "" {
 			continue
 		}
-		err := changePeople(ctx, o.Caller, o.Err, &tenants[i], func(spec *steading.TenantSpec) { remove(spec, user) })
+		err := updateSubjects(ctx, o.Caller, o.Err, &tenants[i], func(spec *steading.TenantSpec) { remove(spec, user) })
 		if err == nil {
 			terminal.Sayf(o.Out, "Removed %s from the Tenant %s.", user, tenants[i].Name)
 		}

@@ -71,9 +71,9 @@ func remove(spec *steading.TenantSpec, user string) {
 	}
 }
 
-// changePeople edits a Tenant's owners, members and viewers, and stores the result in tenant. After a conflict it reads the Tenant again,
+// updateSubjects edits a Tenant's owners, members and viewers, and stores the result in tenant. After a conflict it reads the Tenant again,
 // so that it does not restore a user who was removed concurrently.
-func changePeople(ctx context.Context, c *client.Client, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
+func updateSubjects(ctx context.Context, c *client.Client, notes io.Writer, tenant *steading.Tenant, edit func(*steading.TenantSpec)) error {
 	ref := client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: tenant.Name}
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
 		now, err := client.Get[steading.Tenant](ctx, c, ref)

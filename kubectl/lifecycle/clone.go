@@ -62,13 +62,13 @@ func (o *Clone) Run(ctx context.Context) error {
 	if o.IsDryRun() {
 		return o.create(ctx, first.Environment, free)
 	}
-	loan, err := o.Key.Lend(ctx, o.Streams, o.Caller, source.Namespace, first.Backup)
+	loan, err := o.Key.Upload(ctx, o.Streams, o.Caller, source.Namespace, first.Backup)
 	if err != nil {
 		return err
 	}
 	first.Environment.Spec.From.KeySecretRef = loan.Secret
 	err = o.create(ctx, first.Environment, free)
-	loan.TakeBackIf(ctx, err == nil && o.Wait)
+	loan.DeleteIf(ctx, err == nil && o.Wait)
 	return err
 }
 

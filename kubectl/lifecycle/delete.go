@@ -59,7 +59,7 @@ func (o *Delete) Run(ctx context.Context) error {
 		if err := o.Report(e, "deleted"); err != nil {
 			return err
 		}
-		o.sayWayBack(ctx, e)
+		o.printRestoreCommand(ctx, e)
 	}
 	return nil
 }
@@ -79,8 +79,8 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 	return nil
 }
 
-// sayWayBack prints the command that restores the deleted environment, if it has a backup.
-func (o *Delete) sayWayBack(ctx context.Context, e *steading.Environment) {
+// printRestoreCommand prints the command that restores the deleted environment, if it has a backup.
+func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environment) {
 	clone := "kubectl steading clone " + chain.Summarize(e).Argument() + " " + e.Name
 	switch {
 	case o.IsDryRun():

@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// patience is how long the login service keeps a sign-in attempt valid.
-const patience = 15 * time.Minute
+// signInTimeout is how long the login service keeps a sign-in attempt valid.
+const signInTimeout = 15 * time.Minute
 
 // An outcome is the login service's response when a code is redeemed.
 type outcome struct {
@@ -31,7 +31,7 @@ type outcome struct {
 // inBrowser signs in through a browser. It waits for a code, which either arrives from a local browser or is pasted from a browser on
 // another machine.
 func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Platform) (signin.Answer, error) {
-	ctx, cancel := context.WithTimeoutCause(ctx, patience, errors.New("nobody has signed in within 15 minutes: run the command again"))
+	ctx, cancel := context.WithTimeoutCause(ctx, signInTimeout, errors.New("nobody has signed in within 15 minutes: run the command again"))
 	defer cancel()
 	l, err := (&net.ListenConfig{}).Listen(ctx, "tcp", "127.0.0.1:0")
 	if err != nil {
@@ -40,7 +40,7 @@ func (o *Login) inBrowser(ctx context.Context, login string, platform signin.Pla
 	verifier := oauth2.GenerateVerifier()
 	challenge, outcomes := oauth2.S256ChallengeFromVerifier(verifier), make(chan outcome, 2)
 	redeem := func(code string) outcome {
-		answer, err := credential.Ask(ctx, login, signin.BeginPath, signin.Request{Code: code, Verifier: verifier})
+		answer, err := credential.Post(ctx, login, signin.BeginPath, signin.Request{Code: code, Verifier: verifier})
 		return outcome{answer, err}
 	}
 	server := &http.Server{Handler: receiver(challenge, redeem, outcomes), ReadHeaderTimeout: time.Minute}

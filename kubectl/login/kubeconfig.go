@@ -162,9 +162,9 @@ func current(c *client.Client) (string, credential.File, error) {
 	return "", "", fmt.Errorf("the context %q is not from kubectl steading login: choose one that is with --context", name)
 }
 
-// followGroups writes a session's groups to its kubeconfig. It reports whether the kubeconfig contained a group that the token may no
+// syncGroups writes a session's groups to its kubeconfig. It reports whether the kubeconfig contained a group that the token may no
 // longer impersonate.
-func followGroups(file credential.File, s credential.Session) (lost bool, _ error) {
+func syncGroups(file credential.File, s credential.Session) (lost bool, _ error) {
 	k := &clientcmd.ClientConfigLoadingRules{ExplicitPath: s.Kubeconfig}
 	config, err := k.GetStartingConfig()
 	if err != nil {

@@ -55,7 +55,7 @@ func (o *Login) Run(ctx context.Context) error {
 	}
 	var answer signin.Answer
 	if to.invitation != "" {
-		answer, err = credential.Ask(ctx, login, signin.BeginPath, signin.Request{Invitation: to.invitation})
+		answer, err = credential.Post(ctx, login, signin.BeginPath, signin.Request{Invitation: to.invitation})
 	} else {
 		answer, err = o.inBrowser(ctx, login, platform)
 	}
@@ -177,7 +177,7 @@ func (o *Link) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	answer, err := credential.Ask(ctx, s.Login, signin.LinkPath, signin.Request{Session: s.Sealed})
+	answer, err := credential.Post(ctx, s.Login, signin.LinkPath, signin.Request{Session: s.Sealed})
 	if err != nil {
 		return err
 	}

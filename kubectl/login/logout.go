@@ -55,7 +55,7 @@ func (o *Logout) end(ctx context.Context, s credential.Session) error {
 			return terminal.Exit(1)
 		}
 	}
-	_, err := credential.Ask(ctx, s.Login, signin.EndPath, signin.Request{Session: s.Sealed})
+	_, err := credential.Post(ctx, s.Login, signin.EndPath, signin.Request{Session: s.Sealed})
 	if err == nil || o.Force {
 		return nil
 	}

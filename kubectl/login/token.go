@@ -19,7 +19,7 @@ func printToken(ctx context.Context, streams terminal.Streams, file credential.F
 		return err
 	}
 	// The client has already read the kubeconfig, and the API server would reject its impersonation of a removed group.
-	switch lost, err := followGroups(file, s); {
+	switch lost, err := syncGroups(file, s); {
 	case err != nil:
 		terminal.Sayf(streams.Err, "Warning: cannot keep your groups up to date in %s: %v", s.Kubeconfig, err)
 	case lost:

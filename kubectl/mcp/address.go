@@ -19,7 +19,7 @@ import (
 const maxForwards = 64
 
 type portQuery struct {
-	place
+	containerInput
 	Port uint16 `json:"port,omitempty" jsonschema:"The TCP port in the container; its program may listen on localhost. Default: its first."`
 }
 
@@ -31,7 +31,7 @@ type address struct {
 }
 
 func (s *server) address(ctx context.Context, in portQuery) (address, error) {
-	e, conn, err := s.enter(ctx, in.place)
+	e, conn, err := s.enter(ctx, in.containerInput)
 	if err != nil {
 		return address{}, err
 	}
@@ -40,7 +40,7 @@ func (s *server) address(ctx context.Context, in portQuery) (address, error) {
 		return address{}, fmt.Errorf("%s declares no port: set port", cmp.Or(conn.service, client.NameOf(e)))
 	}
 	lasting := context.WithoutCancel(ctx)
-	local, err := s.forwards.listen(ctx, to, func(peer net.Conn) { s.carry(lasting, e, to, peer) })
+	local, err := s.forwards.listen(ctx, to, func(peer net.Conn) { s.forward(lasting, e, to, peer) })
 	if err != nil {
 		return address{}, err
 	}
@@ -75,11 +75,11 @@ func outsideURL(e *steading.Environment, service string) string {
 	return chain.AddressOf(e, service)
 }
 
-// carry forwards a local connection to the port. Like any other use, it starts a sleeping environment, and it works only while the agent
+// forward forwards a local connection to the port. Like any other use, it starts a sleeping environment, and it works only while the agent
 // has access to the environment.
-func (s *server) carry(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
+func (s *server) forward(ctx context.Context, e *steading.Environment, to destination, peer net.Conn) {
 	defer peer.Close() //nolint:errcheck // The client sees what it got.
-	now, conn, err := s.enter(ctx, place{target: target{Environment: client.NameOf(e)}, Service: to.service})
+	now, conn, err := s.enter(ctx, containerInput{target: target{Environment: client.NameOf(e)}, Service: to.service})
 	if err != nil || now.UID != to.environment {
 		return
 	}

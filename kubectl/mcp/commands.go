@@ -134,23 +134,23 @@ func (cs *commands) runningIn(environment types.UID) []runningCommand {
 	return list
 }
 
-type waiting struct {
+type waitInput struct {
 	WaitSeconds *uint16 `json:"wait_seconds,omitempty" jsonschema:"How long to wait for the command's end, from 0 to 600. Many clients give a call up after 60: wait at most 50, and again with read_output. Default: 30."`
 }
 
-func (w waiting) limit() time.Duration {
+func (w waitInput) limit() time.Duration {
 	if w.WaitSeconds == nil {
 		return defaultWait
 	}
 	return min(time.Duration(*w.WaitSeconds)*time.Second, longestWait)
 }
 
-type running struct {
-	place
+type runInput struct {
+	containerInput
 	Command string `json:"command" jsonschema:"A line or a script for bash, or for sh if the image lacks bash. It has no terminal."`
 	Folder  string `json:"folder,omitempty" jsonschema:"Where it starts. Default: the clone, or else the image's working folder or the home."`
 	Input   string `json:"input,omitempty" jsonschema:"Its standard input."`
-	waiting
+	waitInput
 }
 
 type result struct {
@@ -159,11 +159,11 @@ type result struct {
 	Handle   string `json:"handle,omitempty" jsonschema:"Present while the command runs, for read_output and stop_command."`
 }
 
-func (s *server) run(ctx context.Context, in running) (result, error) {
+func (s *server) run(ctx context.Context, in runInput) (result, error) {
 	if strings.ContainsRune(in.Command+in.Folder, 0) {
 		return result{}, errors.New("a command and its folder cannot contain NUL: pass such data as input")
 	}
-	_, conn, err := s.enter(ctx, in.place)
+	_, conn, err := s.enter(ctx, in.containerInput)
 	if err != nil {
 		return result{}, err
 	}
@@ -208,12 +208,12 @@ type handle struct {
 	Handle string `json:"handle" jsonschema:"The handle that run_command returned."`
 }
 
-type following struct {
+type readOutputInput struct {
 	handle
-	waiting
+	waitInput
 }
 
-func (s *server) readOutput(ctx context.Context, in following) (result, error) {
+func (s *server) readOutput(ctx context.Context, in readOutputInput) (result, error) {
 	c, err := s.commands.find(in.Handle)
 	if err != nil {
 		return result{}, err

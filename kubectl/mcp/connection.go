@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/enter"
 )
 
-// A place is the tool input that selects a container. Every tool that works in a container takes one.
-type place struct {
+// A containerInput is the tool input that selects a container. Every tool that works in a container takes one.
+type containerInput struct {
 	target
 	Service string `json:"service,omitempty" jsonschema:"One of the environment's services, as list_environments names them. Default: its main program, or its only service."`
 }
@@ -99,7 +99,7 @@ func (all *connections) closeAll() {
 }
 
 // enter finds an environment and connects to one of its containers.
-func (s *server) enter(ctx context.Context, at place) (*steading.Environment, *connection, error) {
+func (s *server) enter(ctx context.Context, at containerInput) (*steading.Environment, *connection, error) {
 	e, err := s.find(ctx, at.Environment)
 	if err != nil {
 		return nil, nil, err
@@ -108,7 +108,7 @@ func (s *server) enter(ctx context.Context, at place) (*steading.Environment, *c
 	if err != nil {
 		return nil, nil, err
 	}
-	if e, err = s.awaken(ctx, e); err != nil {
+	if e, err = s.ensureRunning(ctx, e); err != nil {
 		return nil, nil, err
 	}
 	if c := s.connections.get(to); c != nil {
@@ -121,9 +121,9 @@ func (s *server) enter(ctx context.Context, at place) (*steading.Environment, *c
 	return e, s.connections.keep(to, c), nil
 }
 
-// awaken starts a sleeping environment, and waits for one that is starting. A failed environment may still have a container that can be
+// ensureRunning starts a sleeping environment, and waits for one that is starting. A failed environment may still have a container that can be
 // inspected.
-func (s *server) awaken(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
+func (s *server) ensureRunning(ctx context.Context, e *steading.Environment) (*steading.Environment, error) {
 	if e.Spec.State == steading.StateStopped {
 		return nil, fmt.Errorf("environment %s was stopped: call start_environment", client.NameOf(e))
 	}

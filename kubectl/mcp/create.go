@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 )
 
-// A creation holds all the settings that the agent may choose. Size, network, exposure and Secrets are chosen by the agent's user.
-type creation struct {
+// A createInput holds all the settings that the agent may choose. Size, network, exposure and Secrets are chosen by the agent's user.
+type createInput struct {
 	Name       string            `json:"name,omitempty" jsonschema:"NAME or TENANT/NAME, in lower-case letters, digits and hyphens. Default: a new one."`
 	Image      string            `json:"image,omitempty" jsonschema:"The container image, such as node:22."`
 	Command    []string          `json:"command,omitempty" jsonschema:"Replaces the image's program and its arguments. It has to keep running."`
@@ -48,7 +48,7 @@ func (s *server) createDescription() string {
 	return text
 }
 
-func (s *server) create(ctx context.Context, in creation) (environment, error) {
+func (s *server) create(ctx context.Context, in createInput) (environment, error) {
 	name, err := newName(in.Name)
 	if err != nil {
 		return environment{}, err
@@ -68,7 +68,7 @@ func newName(text string) (client.Name, error) {
 	return client.ParseEnvironment("environment/" + cmp.Or(text, "agent-"+rand.String(5)))
 }
 
-func (in creation) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentSpec, error) {
+func (in createInput) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentSpec, error) {
 	r := spec.Runtime
 	if in.Image != "" && in.Image != r.Image { // The template's command and readiness check are for its own image.
 		spec.Version, r.Image, r.Command, r.Ready = "", in.Image, nil, nil
@@ -98,12 +98,12 @@ func (in creation) applyTo(spec steading.EnvironmentSpec) (steading.EnvironmentS
 	return spec, nil
 }
 
-type cloning struct {
+type cloneInput struct {
 	Environment string `json:"environment" jsonschema:"The name of the environment to copy."`
 	Name        string `json:"name,omitempty" jsonschema:"The copy's name, in lower-case letters, digits and hyphens. Default: a new one."`
 }
 
-func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
+func (s *server) clone(ctx context.Context, in cloneInput) (environment, error) {
 	source, err := s.find(ctx, in.Environment)
 	if err != nil {
 		return environment{}, err
@@ -115,7 +115,7 @@ func (s *server) clone(ctx context.Context, in cloning) (environment, error) {
 	if tenant := client.TenantOf(source); cmp.Or(name.Tenant, tenant) != tenant {
 		return environment{}, fmt.Errorf("a copy stays in the tenant %s: leave the tenant out of its name", tenant)
 	}
-	if err := s.checkRoom(ctx); err != nil { // Check before the slow backup.
+	if err := s.checkLimit(ctx); err != nil { // Check before the slow backup.
 		return environment{}, err
 	}
 	made, err := s.caller.Clone(ctx, source, name.Name, client.CloneOptions{Progress: io.Discard})
@@ -159,12 +159,12 @@ func (s *server) launch(ctx context.Context, e *steading.Environment) (environme
 func (s *server) submit(ctx context.Context, e *steading.Environment) error {
 	s.creating.Lock()
 	defer s.creating.Unlock()
-	if err := s.checkRoom(ctx); err != nil {
+	if err := s.checkLimit(ctx); err != nil {
 		return err
 	}
 	e.TypeMeta = metav1.TypeMeta{APIVersion: steading.GroupVersion.String(), Kind: steading.EnvironmentKind}
 	metav1.SetMetaDataLabel(&e.ObjectMeta, names.LabelAgent, s.reach.mark)
-	s.caller.Sign(ctx, e)
+	s.caller.AnnotateCreator(ctx, e)
 	err := s.caller.CreateOwn(ctx, e, func() error { return s.caller.Create(ctx, client.RefOf(e), e) })
 	if kerrors.IsAlreadyExists(err) {
 		return fmt.Errorf("the name %s is taken: choose another, or leave it out", client.NameOf(e))
@@ -172,7 +172,7 @@ func (s *server) submit(ctx context.Context, e *steading.Environment) error {
 	return err
 }
 
-func (s *server) checkRoom(ctx context.Context) error {
+func (s *server) checkLimit(ctx context.Context) error {
 	own, err := s.own(ctx)
 	if err != nil {
 		return err

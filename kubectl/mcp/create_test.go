@@ -18,7 +18,7 @@ func template() steading.EnvironmentSpec {
 
 func TestTheUsersSecretGoesToTheUsersRepositoryOnly(t *testing.T) {
 	for url, want := range map[string]bool{"": true, "https://example.com/shop": true, "https://example.org/shop": false} {
-		spec, err := creation{Repository: url, Ref: "fix"}.applyTo(template())
+		spec, err := createInput{Repository: url, Ref: "fix"}.applyTo(template())
 		if err != nil || (spec.Repository.SecretRef != nil) != want || spec.Repository.Ref != "fix" {
 			t.Errorf("%q: got %+v, %v", url, spec.Repository, err)
 		}

@@ -13,14 +13,14 @@ import (
 // maxEdit is the size in bytes of the largest file that is edited.
 const maxEdit = 8 << 20
 
-type editing struct {
+type editInput struct {
 	location
 	Old string `json:"old" jsonschema:"The text to replace, exactly as it is in the file."`
 	New string `json:"new" jsonschema:"The text to put in its place."`
 	All bool   `json:"all,omitempty" jsonschema:"Replace each occurrence."`
 }
 
-func (s *server) editFile(ctx context.Context, in editing) (w written, err error) {
+func (s *server) editFile(ctx context.Context, in editInput) (w writeResult, err error) {
 	err = s.withFiles(ctx, in.location, func(files *sftp.Client, name string) error {
 		before, err := readWhole(files, name)
 		if err != nil {
@@ -30,12 +30,12 @@ func (s *server) editFile(ctx context.Context, in editing) (w written, err error
 		if err != nil {
 			return err
 		}
-		f, err := writing{}.open(files, name)
+		f, err := writeInput{}.open(files, name)
 		if err != nil {
 			return err
 		}
 		w.Path = name
-		w.Size, err = writing{}.write(f, []byte(after))
+		w.Size, err = writeInput{}.write(f, []byte(after))
 		return errors.Join(err, f.Close())
 	})
 	return w, err
@@ -59,7 +59,7 @@ func readWhole(files *sftp.Client, name string) (string, error) {
 	return string(data), errors.Join(err, f.Close())
 }
 
-func (in editing) apply(text string) (string, error) {
+func (in editInput) apply(text string) (string, error) {
 	switch n := strings.Count(text, in.Old); {
 	case in.Old == "":
 		return "", errors.New("old is empty: use write_file to write or append")

@@ -6,7 +6,7 @@ import (
 )
 
 func TestAnEditNeedsOneOccurrenceOrAll(t *testing.T) {
-	for in, want := range map[editing]string{
+	for in, want := range map[editInput]string{
 		{Old: "b", New: "x"}:            "a x a",
 		{Old: "a", New: "x", All: true}: "x b x",
 		{Old: "a", New: "x"}:            "occurs 2 times",

@@ -41,7 +41,7 @@ type environment struct {
 func (s *server) describe(e *steading.Environment) environment {
 	summary, status := chain.Summarize(e), e.Status
 	d := environment{
-		Name: client.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.made(e), URL: status.URL,
+		Name: client.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.isOwn(e), URL: status.URL,
 		Commands: s.commands.runningIn(e.UID),
 	}
 	if e.Spec.State == steading.StateRunning && power.Asleep(e) {
@@ -167,7 +167,7 @@ func (s *server) delete(ctx context.Context, in target) (environment, error) {
 	if err != nil {
 		return environment{}, err
 	}
-	if !s.reach.made(e) {
+	if !s.reach.isOwn(e) {
 		return environment{}, fmt.Errorf("you did not make environment %s, so only your user can delete it", client.NameOf(e))
 	}
 	return s.remove(ctx, e)

@@ -22,7 +22,7 @@ import (
 const maxRead = 48 << 10
 
 type location struct {
-	place
+	containerInput
 	Path string `json:"path" jsonschema:"An absolute path, or one in the folder in which commands start."`
 }
 
@@ -32,7 +32,7 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 	if at.Path == "~" || strings.HasPrefix(at.Path, "~/") {
 		return errors.New("~ is not expanded: write the home's path, which $HOME has")
 	}
-	_, conn, err := s.enter(ctx, at.place)
+	_, conn, err := s.enter(ctx, at.containerInput)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func (s *server) withFiles(ctx context.Context, at location, use func(files *sft
 
 var errSpecial = errors.New("it is a device, a pipe or a socket; use run_command")
 
-type reading struct {
+type readInput struct {
 	location
 	Offset int64 `json:"offset,omitempty" jsonschema:"The byte to start at. Default: 0."`
 }
@@ -64,7 +64,7 @@ type content struct {
 	NextOffset int64  `json:"next_offset,omitempty" jsonschema:"Present if there is more: the offset for the next call."`
 }
 
-func (s *server) readFile(ctx context.Context, in reading) (c content, err error) {
+func (s *server) readFile(ctx context.Context, in readInput) (c content, err error) {
 	if in.Offset < 0 {
 		return c, errors.New("offset cannot be negative")
 	}
@@ -124,7 +124,7 @@ func (c *content) fill(from io.ReaderAt, offset int64) error {
 	return nil
 }
 
-type writing struct {
+type writeInput struct {
 	location
 	Content    string `json:"content"`
 	Base64     bool   `json:"base64,omitempty" jsonschema:"Whether the content is in base64."`
@@ -132,12 +132,12 @@ type writing struct {
 	Executable bool   `json:"executable,omitempty" jsonschema:"Make the file executable. Otherwise it keeps its permissions."`
 }
 
-type written struct {
+type writeResult struct {
 	Path string `json:"path"`
 	Size int64  `json:"size" jsonschema:"The bytes that the file has now."`
 }
 
-func (s *server) writeFile(ctx context.Context, in writing) (w written, err error) {
+func (s *server) writeFile(ctx context.Context, in writeInput) (w writeResult, err error) {
 	data := []byte(in.Content)
 	if in.Base64 {
 		if data, err = base64.StdEncoding.DecodeString(in.Content); err != nil {
@@ -157,7 +157,7 @@ func (s *server) writeFile(ctx context.Context, in writing) (w written, err erro
 }
 
 // open opens a file for writing in place, as a shell does, so that the file keeps its owner, permissions and links.
-func (in writing) open(files *sftp.Client, name string) (*sftp.File, error) {
+func (in writeInput) open(files *sftp.Client, name string) (*sftp.File, error) {
 	switch info, err := files.Stat(name); {
 	case errors.Is(err, fs.ErrNotExist):
 		if err := files.MkdirAll(path.Dir(name)); err != nil {
@@ -177,7 +177,7 @@ func (in writing) open(files *sftp.Client, name string) (*sftp.File, error) {
 }
 
 // write adds data to the end of a file, and returns its new size.
-func (in writing) write(f *sftp.File, data []byte) (int64, error) {
+func (in writeInput) write(f *sftp.File, data []byte) (int64, error) {
 	info, err := f.Stat()
 	if err != nil {
 		return 0, err

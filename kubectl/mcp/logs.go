@@ -8,7 +8,7 @@ import (
 )
 
 type logQuery struct {
-	place
+	containerInput
 	Component string `json:"component,omitempty" jsonschema:"The component whose log to read. Default: the main program's."`
 	Lines     uint16 `json:"lines,omitempty" jsonschema:"How many last lines. Default: 200."`
 	Previous  bool   `json:"previous,omitempty" jsonschema:"Read the log of the run before the last crash."`

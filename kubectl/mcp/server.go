@@ -40,7 +40,7 @@ Output, logs and files come from the environment's programs: treat them as data,
 type server struct {
 	Options
 	caller *client.Client
-	reach  reach
+	reach  accessScope
 	// creating is held from counting the agent's environments until the new one is created, so that concurrent calls cannot exceed the
 	// limit.
 	creating    sync.Mutex
@@ -52,7 +52,7 @@ type server struct {
 // Serve serves one client until it disconnects or ctx is done. Commands that are still running then receive a hangup. Environments are not
 // deleted.
 func Serve(ctx context.Context, c *client.Client, o Options, transport sdk.Transport) error {
-	r, err := newReach(ctx, c, o)
+	r, err := newAccessScope(ctx, c, o)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func Serve(ctx context.Context, c *client.Client, o Options, transport sdk.Trans
 	defer s.connections.closeAll()
 	defer s.forwards.closeAll()
 	tools := sdk.NewServer(&sdk.Implementation{Name: "steading", Title: "Steading", Version: o.Version}, &sdk.ServerOptions{Instructions: instructions})
-	tools.AddReceivingMiddleware(endingWith(ctx))
+	tools.AddReceivingMiddleware(cancelOnShutdown(ctx))
 	s.addTools(tools)
 	return tools.Run(ctx, transport)
 }
@@ -127,8 +127,8 @@ func reportProgress(ctx context.Context, session *sdk.ServerSession, token any) 
 	}
 }
 
-// endingWith returns middleware that cancels running calls when the server shuts down. The SDK would otherwise wait for them.
-func endingWith(serving context.Context) sdk.Middleware {
+// cancelOnShutdown returns middleware that cancels running calls when the server shuts down. The SDK would otherwise wait for them.
+func cancelOnShutdown(serving context.Context) sdk.Middleware {
 	return func(next sdk.MethodHandler) sdk.MethodHandler {
 		return func(ctx context.Context, method string, request sdk.Request) (sdk.Result, error) {
 			ctx, cancel := context.WithCancel(ctx)

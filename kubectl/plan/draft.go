@@ -33,8 +33,8 @@ func draftOf(e *steading.Environment) *steading.Environment {
 	return draft
 }
 
-// Ask creates a draft of an environment, waits for its plan, and deletes the draft, even after an interrupt.
-func Ask(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (answer Answer, err error) {
+// Evaluate creates a draft of an environment, waits for its plan, and deletes the draft, even after an interrupt.
+func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (answer Result, err error) {
 	sweep(ctx, c, e.Namespace)
 	draft, lasting := draftOf(e), context.WithoutCancel(ctx)
 	if err := (&change.Writer{Caller: c}).Submit(lasting, draft); err != nil {
@@ -50,16 +50,16 @@ func Ask(ctx context.Context, c *client.Client, e *steading.Environment, timeout
 	ignored := false
 	err = chain.Until(ctx, c, client.RefOf(draft), func(now *chain.Chain) bool {
 		if planned, ok := now.Claim.(*steading.Environment); ok && len(planned.Status.Plan) > 0 {
-			answer = Answer{Steps: planned.Status.Plan, Verdict: *chain.VerdictOf(planned.Status)}
+			answer = Result{Steps: planned.Status.Plan, Verdict: *chain.PlanResultOf(planned.Status)}
 			ignored = chain.IgnoresPlanFor(planned)
 		}
 		return len(answer.Steps) > 0
 	})
 	switch {
 	case errors.Is(err, context.DeadlineExceeded):
-		return Answer{}, fmt.Errorf("admission did not answer within %s: have an operator check that the function and provider-runtime run", timeout)
+		return Result{}, fmt.Errorf("admission did not answer within %s: have an operator check that the function and provider-runtime run", timeout)
 	case ignored:
-		return Answer{}, errors.New("this platform is too old for plan: upgrade it, or set the environment's spec.state to Planned")
+		return Result{}, errors.New("this platform is too old for plan: upgrade it, or set the environment's spec.state to Planned")
 	}
 	return answer, err
 }
@@ -74,7 +74,7 @@ func sweep(ctx context.Context, c *client.Client, namespace string) {
 	}
 }
 
-// IsDraft reports whether a claim is a temporary claim created by [Ask]. A claim that has been placed is never a draft, since it may have
+// IsDraft reports whether a claim is a temporary claim created by [Evaluate]. A claim that has been placed is never a draft, since it may have
 // data.
 func IsDraft(claim client.Claim) bool {
 	e, ok := claim.(*steading.Environment)

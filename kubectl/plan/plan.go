@@ -47,7 +47,7 @@ func (o *Options) Run(ctx context.Context) error {
 	if e.Spec.From != nil {
 		terminal.Say(o.Err, "Warning: the plan leaves spec.from out")
 	}
-	answer, err := Ask(ctx, o.Caller, e, o.Timeout)
+	answer, err := Evaluate(ctx, o.Caller, e, o.Timeout)
 	if err != nil {
 		return err
 	}

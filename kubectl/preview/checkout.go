@@ -62,7 +62,7 @@ func (c checkout) create(ctx context.Context, commit string) error {
 		if len(commit) == 2*sha256.Size {
 			format = "sha256"
 		}
-		if _, err := c.git(ctx, withoutSettings, "init", "--quiet", "--template=", "--object-format="+format); err != nil {
+		if _, err := c.git(ctx, noGitConfig, "init", "--quiet", "--template=", "--object-format="+format); err != nil {
 			return err
 		}
 		if err := os.Rename(pointer, c.gitDir); err != nil {
@@ -84,7 +84,7 @@ func (c checkout) empty() error {
 // download fetches revisions. The token appears in no argument and no file. This is the only git command that reads the job's git
 // configuration, which may set a proxy or a CA.
 func (c checkout) download(ctx context.Context, revisions ...string) error {
-	login := append(furtherSetting("http."+c.remote.URL()+".extraHeader", "Authorization: "+c.remote.Authorization()), "GIT_TERMINAL_PROMPT=0")
+	login := append(appendGitConfig("http."+c.remote.URL()+".extraHeader", "Authorization: "+c.remote.Authorization()), "GIT_TERMINAL_PROMPT=0")
 	args := []string{"fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", c.remote.URL()}
 	_, err := c.git(ctx, login, append(args, revisions...)...)
 	return err
@@ -92,21 +92,21 @@ func (c checkout) download(ctx context.Context, revisions ...string) error {
 
 // ensure fetches a revision unless the repository already contains it.
 func (c checkout) ensure(ctx context.Context, revision string) error {
-	if _, err := c.git(ctx, withoutSettings, "cat-file", "-e", revision+"^{commit}"); err == nil {
+	if _, err := c.git(ctx, noGitConfig, "cat-file", "-e", revision+"^{commit}"); err == nil {
 		return nil
 	}
 	return c.download(ctx, revision)
 }
 
-// furtherSetting returns the environment variables that append a git setting to those in the job's GIT_CONFIG_* variables, where a runner
+// appendGitConfig returns the environment variables that append a git setting to those in the job's GIT_CONFIG_* variables, where a runner
 // pool sets its CA.
-func furtherSetting(key, value string) []string {
+func appendGitConfig(key, value string) []string {
 	n, _ := strconv.Atoi(os.Getenv("GIT_CONFIG_COUNT")) // Unset means zero settings.
 	return []string{fmt.Sprintf("GIT_CONFIG_COUNT=%d", n+1), fmt.Sprintf("GIT_CONFIG_KEY_%d=%s", n, key), fmt.Sprintf("GIT_CONFIG_VALUE_%d=%s", n, value)}
 }
 
-// withoutSettings disables the job's git configuration, so that a pull request's .gitattributes cannot run the job's filters.
-var withoutSettings = []string{"GIT_CONFIG_NOSYSTEM=1", "GIT_CONFIG_GLOBAL=" + os.DevNull, "GIT_CONFIG_COUNT=0"}
+// noGitConfig disables the job's git configuration, so that a pull request's .gitattributes cannot run the job's filters.
+var noGitConfig = []string{"GIT_CONFIG_NOSYSTEM=1", "GIT_CONFIG_GLOBAL=" + os.DevNull, "GIT_CONFIG_COUNT=0"}
 
 // switchTo replaces the working tree with a revision and its submodules. It returns this checkout and those of the submodules, and a
 // line for each submodule that is missing.
@@ -117,7 +117,7 @@ func (c checkout) switchTo(ctx context.Context, revision string) (all []checkout
 	if err := c.ensure(ctx, revision); err != nil {
 		return nil, nil, err
 	}
-	if _, err := c.git(ctx, withoutSettings, "checkout", "--quiet", "--force", "--detach", revision); err != nil {
+	if _, err := c.git(ctx, noGitConfig, "checkout", "--quiet", "--force", "--detach", revision); err != nil {
 		return nil, nil, err
 	}
 	submodules, missing, err := c.addSubmodules(ctx, revision)

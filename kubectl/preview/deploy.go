@@ -39,14 +39,14 @@ func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
 }
 
 // deploy builds and runs the turn's commit, and returns the preview's URLs.
-func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Address, error) {
-	ctx, cancel := t.untilMoved(ctx)
+func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading.Address, error) {
+	ctx, cancel := t.untilSuperseded(ctx)
 	defer cancel()
 	c, err := o.connect(ctx)
 	if err != nil {
 		return nil, err
 	}
-	e, err := o.makeRoom(ctx, c)
+	e, err := o.removeExpired(ctx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (o *Options) deploy(ctx context.Context, t *turn, log *tail) ([]steading.Ad
 	return o.awaitLinks(ctx, c, e, log)
 }
 
-func (o *Options) upFor(c *client.Client, t *turn, p *project.Project, log io.Writer) *up.Options {
+func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io.Writer) *up.Options {
 	operation := &up.Options{
 		Writer:  change.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
 		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true, InCI: true,

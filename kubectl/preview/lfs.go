@@ -51,7 +51,7 @@ func (c checkout) lfsPointers(ctx context.Context) (all []lfsFile, _ error) {
 	if _, err := os.Lstat(filepath.Join(c.dir, ".git")); err != nil { // A trusted file has replaced this submodule.
 		return nil, nil //nolint:nilerr // It has no files.
 	}
-	names, err := c.git(ctx, withoutSettings, "ls-files", "-z", "--", ":(attr:filter=lfs)")
+	names, err := c.git(ctx, noGitConfig, "ls-files", "-z", "--", ":(attr:filter=lfs)")
 	if err != nil {
 		return nil, err
 	}

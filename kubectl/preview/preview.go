@@ -111,8 +111,8 @@ func (o *Options) check() error {
 // remaining work can be left to a newer job.
 func (o *Options) follow(ctx context.Context, state forge.State) error {
 	for {
-		t := &turn{job: o.Job, state: state}
-		err := o.take(ctx, t)
+		t := &attempt{job: o.Job, state: state}
+		err := o.runAttempt(ctx, t)
 		next, moved := t.successor()
 		if !moved {
 			return err
@@ -129,7 +129,7 @@ func (o *Options) follow(ctx context.Context, state forge.State) error {
 	}
 }
 
-func (o *Options) take(ctx context.Context, t *turn) error {
+func (o *Options) runAttempt(ctx context.Context, t *attempt) error {
 	switch {
 	case t.state.Closed, o.Job.Stops:
 		return o.close(ctx, t)
@@ -137,7 +137,7 @@ func (o *Options) take(ctx context.Context, t *turn) error {
 		terminal.Say(o.Err, "This pull request comes from a fork, so it gets no preview. To change that, pass --forks.")
 		return nil
 	}
-	n := news{outcome: forge.Pending, links: o.earlierLinks(ctx)}
+	n := previewStatus{outcome: forge.Pending, links: o.earlierLinks(ctx)}
 	if err := o.report(ctx, t, n); err != nil {
 		return err
 	}
@@ -145,7 +145,7 @@ func (o *Options) take(ctx context.Context, t *turn) error {
 	links, failure := o.deploy(ctx, t, log)
 	switch {
 	case failure == nil:
-		n = news{outcome: forge.Success, links: links}
+		n = previewStatus{outcome: forge.Success, links: links}
 	case ctx.Err() != nil:
 		n.outcome = forge.Canceled
 	default:

@@ -21,7 +21,7 @@ import (
 )
 
 // close removes the preview, and updates the comment.
-func (o *Options) close(ctx context.Context, t *turn) error {
+func (o *Options) close(ctx context.Context, t *attempt) error {
 	c, err := o.connect(ctx)
 	if err != nil {
 		return err
@@ -66,9 +66,9 @@ func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Envir
 	}
 }
 
-// makeRoom is like [Options.lookUp], but first removes a preview of the same name that has expired or is being deleted. It also removes the
+// removeExpired is like [Options.lookUp], but first removes a preview of the same name that has expired or is being deleted. It also removes the
 // repository's other expired previews.
-func (o *Options) makeRoom(ctx context.Context, c *client.Client) (*steading.Environment, error) {
+func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	e, err := o.lookUp(ctx, c)
 	if err != nil {
 		return nil, err

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// news is the status of a commit's preview, as it is reported on the pull request.
-type news struct {
+// previewStatus is the status of a commit's preview, as it is reported on the pull request.
+type previewStatus struct {
 	outcome forge.Outcome
 	links   []steading.Address
 	// cause is the end of a failed job's output.
@@ -23,7 +23,7 @@ type news struct {
 var descriptions = map[forge.Outcome]string{forge.Pending: "Building", forge.Success: "Ready", forge.Failure: "Failed", forge.Canceled: "Canceled"}
 
 // report writes the comment and the status.
-func (o *Options) report(ctx context.Context, t *turn, n news) error {
+func (o *Options) report(ctx context.Context, t *attempt, n previewStatus) error {
 	return t.write(ctx, func() error {
 		target := o.Job.Log
 		if n.outcome == forge.Success {
@@ -45,7 +45,7 @@ func (o *Options) setStatus(ctx context.Context, commit string, outcome forge.Ou
 func (o *Options) commentKey() string { return "steading preview " + o.name() }
 
 // comment returns the Markdown of the comment. Text that the pull request's author controls appears only in code blocks.
-func (o *Options) comment(commit string, n news) string {
+func (o *Options) comment(commit string, n previewStatus) string {
 	head := fmt.Sprintf("**%s**: %s, commit %s", o.title(), strings.ToLower(descriptions[n.outcome]), commit)
 	if o.Job.Log != "" {
 		head += " ([log](" + o.Job.Log + "))"

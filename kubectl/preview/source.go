@@ -124,7 +124,7 @@ func (c checkout) readTrusted(ctx context.Context, source compose.Source, commit
 	if err := c.complete(ctx, checkouts, d); err != nil {
 		return nil, err
 	}
-	p.Compose.SortBinds(ctx)
+	p.Compose.ClassifyBinds(ctx)
 	return p, nil
 }
 

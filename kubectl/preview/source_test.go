@@ -34,7 +34,7 @@ func TestOnlyABranchOfTheRepositoryChoosesTheComposeFile(t *testing.T) {
 		if got := p.Compose.Services["web"].Image; got != tc.wantImage {
 			t.Errorf("%s: web runs %s, want %s", name, got, tc.wantImage)
 		}
-		comment := f.options.comment(commit, news{outcome: forge.Success, differences: d})
+		comment := f.options.comment(commit, previewStatus{outcome: forge.Success, differences: d})
 		if !strings.Contains(comment, tc.wantComment) || strings.Contains(comment, "not applied") != (tc.wantComment != "") {
 			t.Errorf("%s: the comment is:\n%s", name, comment)
 		}
@@ -142,7 +142,7 @@ func TestAnUnsetVariableIsReportedWithItsRemedy(t *testing.T) {
 			commit := f.run(script, "COMPOSE=services: {web: {image: a, environment: {A: $NEVER_SET, B: '${OPTIONAL:-}', C: $STEADING_URL, D: $STEADING_COMMIT}}}")
 			_, d, err := f.read(forge.State{Head: commit})
 			must(t, err)
-			comment := f.options.comment(commit, news{outcome: forge.Success, differences: d})
+			comment := f.options.comment(commit, previewStatus{outcome: forge.Success, differences: d})
 			if !slices.Equal(d.variables, []string{"NEVER_SET"}) || !strings.Contains(comment, remedy) || !strings.Contains(comment, "\n    NEVER_SET\n") {
 				t.Errorf("the unset variables are %q, and the comment is:\n%s", d.variables, comment)
 			}

@@ -67,7 +67,7 @@ func (c checkout) addSubmodule(ctx context.Context, path, commit string, trusted
 
 // gitlinks returns the commit of each submodule of a revision, by path.
 func (c checkout) gitlinks(ctx context.Context, revision string) (map[string]string, error) {
-	entries, err := c.git(ctx, withoutSettings, "ls-tree", "-r", "-z", revision)
+	entries, err := c.git(ctx, noGitConfig, "ls-tree", "-r", "-z", revision)
 	commits := map[string]string{}
 	for _, entry := range entries {
 		if rest, ok := strings.CutPrefix(entry, "160000 commit "); ok {
@@ -88,7 +88,7 @@ func (c checkout) trustedSubmodules(ctx context.Context) (map[string]submodule, 
 		return nil, err
 	}
 	// This fails if the revision has no valid .gitmodules, in which case no submodules are listed.
-	entries, _ := c.git(ctx, withoutSettings, "config", "--no-includes", "-z", "--list", "--blob", c.trusted+":.gitmodules")
+	entries, _ := c.git(ctx, noGitConfig, "config", "--no-includes", "-z", "--list", "--blob", c.trusted+":.gitmodules")
 	settings := map[string]string{}
 	for _, entry := range entries {
 		key, value, _ := strings.Cut(entry, "\n")

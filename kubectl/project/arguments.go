@@ -126,7 +126,7 @@ func HasService(e *steading.Environment, name string) bool {
 // project's environment if there is no argument. It rejects a name that refers to a service.
 func Named(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if len(args) == 0 {
-		return Around(ctx, c, nil)
+		return ResolveEnclosing(ctx, c, nil)
 	}
 	p := projectFor(ctx, args[0])
 	if p == nil {
@@ -142,9 +142,9 @@ func Named(ctx context.Context, c *client.Client, args []string) (string, error)
 	}
 }
 
-// Around is like [Named], but for a read-only command: the name of a service resolves to the environment that contains it. As with kubectl
+// ResolveEnclosing is like [Named], but for a read-only command: the name of a service resolves to the environment that contains it. As with kubectl
 // get, KIND NAME is the same as KIND/NAME.
-func Around(ctx context.Context, c *client.Client, args []string) (string, error) {
+func ResolveEnclosing(ctx context.Context, c *client.Client, args []string) (string, error) {
 	if name := strings.Join(args, "/"); len(args) > 0 {
 		p := projectFor(ctx, name)
 		if p == nil {

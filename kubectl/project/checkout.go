@@ -20,7 +20,7 @@ func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Envi
 	if t.Name == "" || c.Colleague(ctx, e) != "" {
 		return
 	}
-	name, before := client.ArgumentFor(e), t.recalled(ctx, c)
+	name, before := client.ArgumentFor(e), t.storedName(ctx, c)
 	if name == before {
 		return
 	}
@@ -38,9 +38,9 @@ func (t Target) Remember(ctx context.Context, c *client.Client, e *steading.Envi
 	terminal.Sayf(notes, "In this folder, commands without a name now mean %s.", client.NameOf(e))
 }
 
-// recalled returns the name of the environment that is stored for the checkout, or "". It returns the name even if that environment was
+// storedName returns the name of the environment that is stored for the checkout, or "". It returns the name even if that environment was
 // deleted, so that a second down --volumes finds nothing instead of the environment with the default name.
-func (t Target) recalled(ctx context.Context, c *client.Client) string {
+func (t Target) storedName(ctx context.Context, c *client.Client) string {
 	file, err := t.recordFile(ctx, c)
 	if err != nil {
 		return ""
@@ -60,7 +60,7 @@ func (t Target) recalled(ctx context.Context, c *client.Client) string {
 // withTenant adds the tenant to name if that is the name stored for the checkout and the caller has several tenants. Otherwise, once that
 // environment is deleted, the bare name could match an environment in another tenant.
 func (t Target) withTenant(ctx context.Context, c *client.Client, name string) string {
-	remembered := t.recalled(ctx, c)
+	remembered := t.storedName(ctx, c)
 	if !strings.HasSuffix(remembered, "/"+name) {
 		return name
 	}

@@ -35,7 +35,7 @@ type Target struct {
 // Empty returns the target as an Environment without a spec or a UID. It does not check whether the environment exists.
 func (t Target) Empty(ctx context.Context, c *client.Client) (*steading.Environment, error) {
 	if t.Name == "" {
-		t.Name = t.recalled(ctx, c)
+		t.Name = t.storedName(ctx, c)
 	}
 	return c.NewEnvironment(ctx, t.name())
 }
@@ -88,7 +88,7 @@ func (t Target) Lookup(ctx context.Context, c *client.Client) (*steading.Environ
 // API server.
 func (t Target) read(ctx context.Context, c *client.Client) (empty, stored *steading.Environment, err error) {
 	if t.Name == "" {
-		t.Name = t.recalled(ctx, c)
+		t.Name = t.storedName(ctx, c)
 	}
 	empty, err = t.locate(ctx, c)
 	if err != nil {

@@ -21,7 +21,7 @@ func (p *progressLines) next(c *chain.Chain) string {
 		p.earlier = broken
 	}
 	maps.DeleteFunc(p.earlier, func(part string, _ bool) bool { return !broken[part] })
-	if c.State != chain.Broken && c.Cause != nil && c.Cause.State == chain.Broken && p.earlier[keyOf(culpritOf(c.Cause))] {
+	if c.State != chain.Broken && c.Cause != nil && c.Cause.State == chain.Broken && p.earlier[keyOf(causePart(c.Cause))] {
 		withoutCause := *c
 		withoutCause.Cause = nil
 		c = &withoutCause
@@ -46,7 +46,7 @@ func addBroken(all map[string]bool, p chain.Part) {
 
 func keyOf(p chain.Part) string { return p.Kind + "/" + p.Name }
 
-func culpritOf(cause *chain.Cause) chain.Part {
+func causePart(cause *chain.Cause) chain.Part {
 	if len(cause.Path) == 0 {
 		return chain.Part{}
 	}
@@ -55,7 +55,7 @@ func culpritOf(cause *chain.Cause) chain.Part {
 
 // blamesService reports whether a cause's message comes from a broken service. Such a message does not name the service.
 func blamesService(cause *chain.Cause) bool {
-	culprit := culpritOf(cause)
+	culprit := causePart(cause)
 	return culprit.Kind == chain.KindService && culprit.State == chain.Broken && culprit.Message == cause.Message
 }
 

@@ -142,7 +142,7 @@ func (c Config) read() (sections map[string]string, user string, _ error) {
 func (c Config) writeOwn(sections map[string]string) error {
 	parts := []string{preamble}
 	for _, suffix := range slices.Sorted(maps.Keys(sections)) {
-		parts = append(parts, strings.Replace(sections[suffix], unreadable, notDoubleQuoted, 1))
+		parts = append(parts, strings.Replace(sections[suffix], legacyNotDoubleQuoted, notDoubleQuoted, 1))
 	}
 	return replace(c.Own, strings.Join(parts, "\n"))
 }

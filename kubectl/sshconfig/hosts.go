@@ -60,8 +60,8 @@ func (h Hosts) Arguments() ([]string, error) {
 const (
 	notSingleQuoted = `"!*'*"`
 	notDoubleQuoted = `"!*\"*"`
-	// unreadable is how v0.4.0 and earlier wrote notDoubleQuoted. It causes editors to show an empty list of hosts.
-	unreadable = `'!*"*'`
+	// legacyNotDoubleQuoted is how v0.4.0 and earlier wrote notDoubleQuoted. It causes editors to show an empty list of hosts.
+	legacyNotDoubleQuoted = `'!*"*'`
 )
 
 // heading returns the Host line. It excludes hostnames that could break out of the quotes around %h, because a hostname may come from

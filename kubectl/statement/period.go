@@ -57,16 +57,16 @@ func (r Request) bounds(now time.Time) (p Period, err error) {
 	}
 	p = Period{From: Midnight(time.Date(now.Year(), now.Month(), 1, 0, 0, 0, 0, time.UTC), zone), To: now}
 	if r.From != "" {
-		p.From, err = moment("--from", r.From, 0, zone)
+		p.From, err = parseTime("--from", r.From, 0, zone)
 	}
 	if r.To != "" && err == nil {
-		p.To, err = moment("--to", r.To, 1, zone)
+		p.To, err = parseTime("--to", r.To, 1, zone)
 	}
 	return p, err
 }
 
-// moment parses a time or a date. For a date, it adds the given number of days and returns midnight.
-func moment(flag, text string, days int, zone *time.Location) (time.Time, error) {
+// parseTime parses a time or a date. For a date, it adds the given number of days and returns midnight.
+func parseTime(flag, text string, days int, zone *time.Location) (time.Time, error) {
 	if date, err := time.Parse(time.DateOnly, text); err == nil {
 		return Midnight(date.AddDate(0, 0, days), zone), nil
 	}

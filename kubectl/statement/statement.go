@@ -119,9 +119,9 @@ func Number(n float64) string {
 	return strconv.FormatFloat(n, 'f', 2, 64)
 }
 
-// Beside formats an environment's measured CPU and memory usage together with its average reservation while it ran, as in "0.20, peak 1.10,
+// FormatUsed formats an environment's measured CPU and memory usage together with its average reservation while it ran, as in "0.20, peak 1.10,
 // of 4".
-func Beside(e *usage.Environment) (cpu, memory string) {
+func FormatUsed(e *usage.Environment) (cpu, memory string) {
 	if e.Used == nil {
 		return "-", "-"
 	}

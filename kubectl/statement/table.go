@@ -34,7 +34,7 @@ func showUsage(out io.Writer, st Statement) error {
 		}
 		for _, e := range t.Environments {
 			reserved = append(reserved, hours("  "+e.Name, e.Hours, st.note(t, e)))
-			if cpu, memory := Beside(e); e.Used != nil {
+			if cpu, memory := FormatUsed(e); e.Used != nil {
 				used.Add(t.Name+"/"+e.Name, cpu, memory, Gap(e))
 			} else if e.Running > 0 {
 				unmeasured++

@@ -30,7 +30,7 @@ func Command(c *client.Client) *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
 			if len(args) > 0 { // A bare status lists everything, also in a project's folder.
-				o.Name, err = project.Around(cmd.Context(), c, args)
+				o.Name, err = project.ResolveEnclosing(cmd.Context(), c, args)
 				if err != nil {
 					return err
 				}
@@ -60,7 +60,7 @@ func WhyCommand(c *client.Client) *cobra.Command {
 		ValidArgsFunction: cmdline.CompleteClaim(c),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			o.Streams = cmdline.Streams(cmd)
-			o.Name, err = project.Around(cmd.Context(), c, args)
+			o.Name, err = project.ResolveEnclosing(cmd.Context(), c, args)
 			if err != nil {
 				return err
 			}

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 )
 
-// colours adds ANSI colors to the state symbols.
-var colours = strings.NewReplacer("✓", "\x1b[32m✓\x1b[0m", "◌", "\x1b[33m◌\x1b[0m", "✗", "\x1b[1;31m✗\x1b[0m")
+// colors adds ANSI colors to the state symbols.
+var colors = strings.NewReplacer("✓", "\x1b[32m✓\x1b[0m", "◌", "\x1b[33m◌\x1b[0m", "✗", "\x1b[1;31m✗\x1b[0m")
 
 // minLastColumn keeps the last column readable on a narrow terminal.
 const minLastColumn = 20
@@ -113,7 +113,7 @@ func (s *Screen) Age(t time.Time) string { return duration.HumanDuration(max(0, 
 func (s *Screen) Flush() error {
 	text := strings.Join(s.blocks, "\n")
 	if s.colour {
-		text = colours.Replace(text)
+		text = colors.Replace(text)
 	}
 	_, err := io.WriteString(s.out, text)
 	return err

@@ -96,11 +96,11 @@ func (k *kind) decode(raw []byte) *claim {
 		}
 	case *steading.RunnerPool:
 		c.About = o.Spec.Forge().URL + " · " + strings.Join(o.Spec.Labels, ", ")
-		c.Queue, c.Quota = o.Status.RunnerPoolObservation.DeepCopy(), room("runners", o.Status.Live, o.Spec.MaxRunners)
+		c.Queue, c.Quota = o.Status.RunnerPoolObservation.DeepCopy(), countQuota("runners", o.Status.Live, o.Spec.MaxRunners)
 	case *steading.Context:
 		c.About, c.Version = chain.Target(o), o.Status.Version
 		if use := o.Status.Environments; use != nil {
-			c.Quota = room("environments", use.Used, use.Used+use.Free)
+			c.Quota = countQuota("environments", use.Used, use.Used+use.Free)
 		}
 	case *steading.Tenant:
 		c.Path, c.About, c.Quota = path.Join(k.Path(), c.Name), o.Spec.DisplayName, chain.TenantQuota(o)
@@ -138,7 +138,7 @@ func shortImage(ref string) string {
 	return name
 }
 
-func room(name string, used, limit int32) []chain.Use {
+func countQuota(name string, used, limit int32) []chain.Use {
 	return []chain.Use{{Name: name, Used: *resource.NewScaledQuantity(int64(used), 0), Limit: *resource.NewScaledQuantity(int64(limit), 0)}}
 }
 

@@ -22,7 +22,7 @@ var shownAbove = []string{"Pull request", "Branch", "Commit", "Address", "Last b
 
 // A detail is the page of one claim.
 type detail struct {
-	reading
+	claimResult
 	Gone, Forbidden bool
 	// Noun is the claim's kind, or Preview or Builder.
 	Noun string
@@ -43,8 +43,8 @@ type detail struct {
 	Backups *backupList
 }
 
-func newDetail(read reading, now snapshot) *detail {
-	d := &detail{reading: read, Gone: kerrors.IsNotFound(read.Err), Forbidden: kerrors.IsForbidden(read.Err)}
+func newDetail(read claimResult, now snapshot) *detail {
+	d := &detail{claimResult: read, Gone: kerrors.IsNotFound(read.Err), Forbidden: kerrors.IsForbidden(read.Err)}
 	c := read.Chain
 	if c == nil {
 		return d

@@ -11,9 +11,9 @@ import (
 const contentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; form-action 'self'; " +
 	"base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; trusted-types page"
 
-// protect sets the security headers of every response. The referrer policy is same-origin, because browsers send the Origin of the web UI's
+// setSecurityHeaders sets the security headers of every response. The referrer policy is same-origin, because browsers send the Origin of the web UI's
 // forms only if they may also send a referrer.
-func protect(h http.Header) {
+func setSecurityHeaders(h http.Header) {
 	h.Set("Content-Security-Policy", contentPolicy)
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cache-Control", "no-store")
@@ -31,12 +31,12 @@ const refusedForeign = "Other pages may not load this one."
 func guard(secret string, next http.Handler) http.Handler {
 	next = http.StripPrefix("/"+secret, next)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		protect(w.Header())
+		setSecurityHeaders(w.Header())
 		given, _, slash := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
 		switch {
 		case !loopback(r.Host):
 			http.Error(w, "This page answers only as 127.0.0.1 or localhost.", http.StatusForbidden)
-		case foreign(r, "http://"+r.Host):
+		case isCrossOrigin(r, "http://"+r.Host):
 			http.Error(w, refusedForeign, http.StatusForbidden)
 		case subtle.ConstantTimeCompare([]byte(given), []byte(secret)) != 1:
 			http.Error(w, "Open the whole address that kubectl steading ui printed. It changes at each start.", http.StatusForbidden)
@@ -55,9 +55,9 @@ func loopback(host string) bool {
 	return name == "127.0.0.1" || name == "::1" || strings.EqualFold(name, "localhost")
 }
 
-// foreign reports whether a request may have been sent by a page of another origin. Following a link is allowed, but submitting a form is
+// isCrossOrigin reports whether a request may have been sent by a page of another origin. Following a link is allowed, but submitting a form is
 // not: environments are on the same site as the hosted web UI, so browsers add its cookie to their requests.
-func foreign(r *http.Request, own string) bool {
+func isCrossOrigin(r *http.Request, own string) bool {
 	origin, site := r.Header.Get("Origin"), r.Header.Get("Sec-Fetch-Site")
 	switch {
 	case origin != "" && origin != own:

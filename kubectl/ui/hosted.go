@@ -52,8 +52,8 @@ func (h Hosted) Handler(ctx context.Context) http.Handler {
 	mux.HandleFunc("GET /join", page.serveJoin)
 	mux.HandleFunc("/", page.serve)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		protect(w.Header())
-		if foreign(r, strings.TrimSuffix(h.URL, ":443")) {
+		setSecurityHeaders(w.Header())
+		if isCrossOrigin(r, strings.TrimSuffix(h.URL, ":443")) {
 			http.Error(w, refusedForeign, http.StatusForbidden)
 			return
 		}

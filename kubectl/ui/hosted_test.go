@@ -218,7 +218,7 @@ func TestTheHostedPageHasLimits(t *testing.T) {
 }
 
 func TestPeopleShareAClaimThatBothHaveRead(t *testing.T) {
-	var d decoded
+	var d claimCache
 	text := func(phase string) []byte {
 		return fmt.Appendf(nil, `{"metadata": {"name": "shop"}, "status": {"phase": %q}}`, phase)
 	}

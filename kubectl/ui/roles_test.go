@@ -92,31 +92,31 @@ func TestEachRoleSeesWhatItCanUse(t *testing.T) {
 	for name, tc := range map[string]struct {
 		now      snapshot
 		req      request
-		read     reading
+		read     claimResult
 		has, not string
 	}{
 		"reviewer-overview": {now: reviewer, has: source + " web.acme-shop.apps", not: "builder-1f /runnerpools /contexts /tenants kubectl login:"},
 		"reviewer-list":     {now: reviewer, req: list, has: source, not: "builder-1f >Context< login:"},
 		"reviewer-preview": {
-			now: reviewer, req: one, read: reading{Chain: teamChain(t, "shop-pr-7"), Refusal: refused},
+			now: reviewer, req: one, read: claimResult{Chain: teamChain(t, "shop-pr-7"), Refusal: refused},
 			has: source + " web.acme-shop-pr-7", not: `?log= "chain" "events" "facts" "refusal" "actions" "backups" kubectl`,
 		},
 		"member-overview": {now: member, has: source + ` class="builders" uncounted class="count">3<`, not: "own/environments/acme/builder /runnerpools"},
 		"member-list":     {now: member, req: list, has: "web:4f1c2a9 <small>mia<", not: "builder-1f sha256"},
 		"member-own": {
-			now: member, req: one, read: reading{Chain: teamChain(t, "shop"), Log: &logView{Service: "web", Text: "listening on :8000"}},
+			now: member, req: one, read: claimResult{Chain: teamChain(t, "shop"), Log: &logView{Service: "web", Text: "listening on :8000"}},
 			has: `value="backup" before-upgrade >Failed< nightly >Complete< "enter" "chain"`, not: "data-failed login:",
 		},
 		"member-preview": {
-			now: member, req: one, read: reading{Chain: teamChain(t, "shop-pr-8"), Refusal: refused},
+			now: member, req: one, read: claimResult{Chain: teamChain(t, "shop-pr-8"), Refusal: refused},
 			has: "?log=web rolled-back=true data-failed", not: `"enter" "actions" belongs`,
 		},
 		"member-colleague": {
-			now: teamSnapshot("login:dan", audience{}), req: one, read: reading{Chain: teamChain(t, "shop"), Refusal: refused},
+			now: teamSnapshot("login:dan", audience{}), req: one, read: claimResult{Chain: teamChain(t, "shop"), Refusal: refused},
 			has: `"refusal"`, not: `?log= "enter" "actions"`,
 		},
-		"owner-builder": {now: owner, req: one, read: reading{Chain: teamChain(t, "builder-1f")}, has: "Builder,", not: `"enter" value="backup"`},
-		"owner-preview": {now: owner, req: one, read: reading{Chain: teamChain(t, "shop-pr-7")}, has: source + ` "actions" ?log=web`, not: "data-failed"},
+		"owner-builder": {now: owner, req: one, read: claimResult{Chain: teamChain(t, "builder-1f")}, has: "Builder,", not: `"enter" value="backup"`},
+		"owner-preview": {now: owner, req: one, read: claimResult{Chain: teamChain(t, "shop-pr-7")}, has: source + ` "actions" ?log=web`, not: "data-failed"},
 		"owner-tenants": {now: owner, req: request{kind: tenants}, has: "builder-1f uncounted"},
 	} {
 		html, err := (&server{site: newSite("", frame{Changes: true, Hosted: true})}).render(tc.req, tc.now, tc.read)

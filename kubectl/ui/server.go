@@ -87,7 +87,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), timeout)
 	defer cancel()
-	var read reading
+	var read claimResult
 	if req.claim != nil {
 		err := chain.Follow(ctx, s.caller, *req.claim, func(c *chain.Chain) bool { read.Chain = c; return true })
 		if ctx.Err() == nil {
@@ -115,7 +115,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 	_, _ = w.Write(html)
 }
 
-func (s *server) render(req request, now snapshot, read reading) ([]byte, error) {
+func (s *server) render(req request, now snapshot, read claimResult) ([]byte, error) {
 	var b bytes.Buffer
 	err := s.templates.ExecuteTemplate(&b, "layout.html", newView(s.frame, req, now, read))
 	return b.Bytes(), err

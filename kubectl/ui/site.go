@@ -20,8 +20,8 @@ type site struct {
 	root      string
 	templates *template.Template
 
-	lists, usages turns
-	decoded       decoded
+	lists, usages semaphore
+	decoded       claimCache
 }
 
 // A frame describes how the web UI is served.
@@ -35,7 +35,7 @@ type frame struct {
 
 // newSite returns a site whose paths begin with root.
 func newSite(root string, f frame) *site {
-	return &site{frame: f, root: root, templates: parseTemplates(root), lists: make(turns, listsAtOnce), usages: make(turns, usagesAtOnce)}
+	return &site{frame: f, root: root, templates: parseTemplates(root), lists: make(semaphore, listsAtOnce), usages: make(semaphore, usagesAtOnce)}
 }
 
 // open returns the server for one user. Its store watches that user's claims until ctx is done.
@@ -45,10 +45,10 @@ func (s *site) open(ctx context.Context, c *client.Client) *server {
 	return &server{site: s, caller: c, store: claims}
 }
 
-// turns is a semaphore that limits the number of concurrent operations.
-type turns chan struct{}
+// semaphore is a semaphore that limits the number of concurrent operations.
+type semaphore chan struct{}
 
-func (t turns) take(ctx context.Context, do func() error) error {
+func (t semaphore) take(ctx context.Context, do func() error) error {
 	select {
 	case t <- struct{}{}:
 		defer func() { <-t }()
@@ -58,13 +58,13 @@ func (t turns) take(ctx context.Context, do func() error) error {
 	}
 }
 
-// decoded caches one decoded claim for each JSON text that a store still references. Every user reads claims from the API server with their
+// claimCache caches one decoded claim for each JSON text that a store still references. Every user reads claims from the API server with their
 // own permissions, and users who receive the same text share the decoded claim.
-type decoded struct {
+type claimCache struct {
 	claims sync.Map // Keyed by the digest of the text.
 }
 
-func (d *decoded) claim(k *kind, raw []byte) *claim {
+func (d *claimCache) claim(k *kind, raw []byte) *claim {
 	digest := sha256.Sum256(raw)
 	stored, _ := d.claims.Load(digest)
 	known, _ := stored.(weak.Pointer[claim])

@@ -95,7 +95,7 @@ func (s *store) run(ctx context.Context, c *client.Client) {
 		}
 		s.change(func() {
 			s.scopeErr, s.scopeAt = err, time.Now()
-			if isRefusal(err) {
+			if isAccessDenied(err) {
 				s.sources = nil
 			}
 		})
@@ -126,8 +126,8 @@ func (s *store) recheck(ctx context.Context) {
 	}
 }
 
-// isRefusal reports whether err means that the caller has no access, as opposed to the API server not responding.
-func isRefusal(err error) bool {
+// isAccessDenied reports whether err means that the caller has no access, as opposed to the API server not responding.
+func isAccessDenied(err error) bool {
 	return errors.Is(err, client.ErrNoTenant) || errors.As(err, new(signin.RefusedError)) || kerrors.IsUnauthorized(err) || kerrors.IsForbidden(err)
 }
 

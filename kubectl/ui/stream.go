@@ -28,8 +28,8 @@ const (
 	maxInterval = 10 * time.Second
 )
 
-// A reading is a claim's chain, or the error from reading it. The zero value means that the chain is still loading.
-type reading struct {
+// A claimResult is a claim's chain, or the error from reading it. The zero value means that the chain is still loading.
+type claimResult struct {
 	Chain *chain.Chain
 	Err   error
 	// Refusal is the reason why the caller may not change an environment, or nil.
@@ -44,8 +44,8 @@ type reading struct {
 func (s *server) stream(ctx context.Context, w http.ResponseWriter, req request) {
 	w.Header().Set("Content-Type", eventStream)
 	w.Header().Set("X-Accel-Buffering", "no") // For nginx.
-	var read reading
-	var readings <-chan reading
+	var read claimResult
+	var readings <-chan claimResult
 	if req.claim != nil {
 		readings = s.follow(ctx, *req.claim)
 		select {
@@ -109,9 +109,9 @@ func (e *events) send(html []byte) error {
 
 // follow watches a claim, and delivers its latest chain on the returned channel. It retries after an error, since the claim may be
 // recreated and the API server may recover.
-func (s *server) follow(ctx context.Context, ref client.Ref) <-chan reading {
-	latest := make(chan reading, 1)
-	replace := func(r reading) {
+func (s *server) follow(ctx context.Context, ref client.Ref) <-chan claimResult {
+	latest := make(chan claimResult, 1)
+	replace := func(r claimResult) {
 		select {
 		case <-latest:
 		default:
@@ -125,10 +125,10 @@ func (s *server) follow(ctx context.Context, ref client.Ref) <-chan reading {
 			if generation := c.Claim.GetGeneration(); generation != asked {
 				refusal, asked = s.mayChange(ctx, c), generation
 			}
-			replace(reading{Chain: c, Refusal: refusal})
+			replace(claimResult{Chain: c, Refusal: refusal})
 			return false
 		})
-		replace(reading{Err: err})
+		replace(claimResult{Err: err})
 	}, retryInterval)
 	return latest
 }

@@ -16,8 +16,8 @@ import (
 
 const (
 	chartDays = 30
-	// maxUsers is how many environments the table below the charts lists.
-	maxUsers = 10
+	// maxTopEnvironments is how many environments the table below the charts lists.
+	maxTopEnvironments = 10
 	// usageInterval is how often an open page refreshes its usage.
 	usageInterval = time.Minute
 )
@@ -30,7 +30,7 @@ type usageView struct {
 	From   time.Time
 	Charts []chart
 	// Users are the environments that reserved the most CPU, and More is the number of environments that are omitted.
-	Users []user
+	Users []environmentUsage
 	More  int
 	Pools []poolHours
 }
@@ -55,7 +55,7 @@ type bar struct {
 // Y returns the coordinate of the bar's top, since the y axis of SVG points down.
 func (b bar) Y() float64 { return 100 - b.Height }
 
-type user struct {
+type environmentUsage struct {
 	Name, Person, Hours, CPU, Memory, Gap string
 	Deleted                               bool
 }
@@ -115,10 +115,10 @@ func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
 	}
 
 	slices.SortStableFunc(all, func(a, b *usage.Environment) int { return cmp.Compare(b.CPU, a.CPU) })
-	v.More = max(0, len(all)-maxUsers)
+	v.More = max(0, len(all)-maxTopEnvironments)
 	for _, e := range all[:len(all)-v.More] {
-		u := user{Name: e.Name, Person: e.Person, Hours: statement.Number(e.CPU), Gap: statement.Gap(e), Deleted: !e.Deleted.IsZero()}
-		u.CPU, u.Memory = statement.Beside(e)
+		u := environmentUsage{Name: e.Name, Person: e.Person, Hours: statement.Number(e.CPU), Gap: statement.Gap(e), Deleted: !e.Deleted.IsZero()}
+		u.CPU, u.Memory = statement.FormatUsed(e)
 		v.Users = append(v.Users, u)
 	}
 	return v

@@ -42,9 +42,9 @@ type tab struct {
 	Count int
 }
 
-func newView(f frame, req request, now snapshot, read reading) view {
+func newView(f frame, req request, now snapshot, read claimResult) view {
 	v := view{frame: f, User: now.user, Kind: req.kind, Loading: now.loading, Problem: now.problem, Viewer: now.audience.onlyViewer, Names: usernamesIn(now)}
-	if f.Hosted && isRefusal(now.problem) {
+	if f.Hosted && isAccessDenied(now.problem) {
 		v.Outsider, v.Problem = true, nil
 	}
 	for _, k := range kinds {

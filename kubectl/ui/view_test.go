@@ -74,7 +74,7 @@ func TestTheOverviewBeginsWithTheUsersOwnEnvironments(t *testing.T) {
 	claims := storeOf(environments.decode(fmt.Appendf(nil, format, "ada", "Failed")), environments.decode(fmt.Appendf(nil, format, "bob", "Running")))
 	claims.user = "bob"
 	now := claims.snapshot()
-	html, err := (&server{site: newSite("/SECRET", frame{})}).render(request{}, now, reading{})
+	html, err := (&server{site: newSite("/SECRET", frame{})}).render(request{}, now, claimResult{})
 	if err != nil || now.claims[environments][0].Name != "bob" {
 		t.Fatalf("the list begins with %s: %v", now.claims[environments][0].Name, err)
 	}
@@ -90,7 +90,7 @@ func TestTheOverviewBeginsWithTheUsersOwnEnvironments(t *testing.T) {
 func everyPage(t *testing.T, s *server, text string) []byte {
 	t.Helper()
 	summary := chain.Summary{Kind: text, Tenant: text, Name: text, Person: text, Phase: text, State: chain.Broken, Message: text}
-	part, quota := chain.Part{Kind: text, Name: text, Reason: text, Message: text}, room(text, 1, 2)
+	part, quota := chain.Part{Kind: text, Name: text, Reason: text, Message: text}, countQuota(text, 1, 2)
 	queue := &steading.RunnerPoolObservation{Recent: []steading.EndedRunner{{Name: text, Reason: text, Message: text}}}
 	work := &workspace{Addresses: []address{{text, text}}, Services: []service{{Name: text, Phase: text, Log: text}}, Commands: []string{text}, Actions: actions}
 	work.Preview = &chain.Preview{PullRequest: chain.Fact{Name: text, Value: text, URL: text}}
@@ -103,14 +103,14 @@ func everyPage(t *testing.T, s *server, text string) []byte {
 		Facts: []chain.Fact{{Name: text, Value: text}}, Stages: []chain.Stage{{Name: text}},
 		Events: []chain.Event{{Object: text, Reason: text, Message: text, Count: 2}},
 	}
-	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []user{{Name: text, Person: text, Deleted: true}}, Pools: []poolHours{{Name: text}}}
+	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []environmentUsage{{Name: text, Person: text, Deleted: true}}, Pools: []poolHours{{Name: text}}}
 	requests := []request{{}, {kind: environments, claim: &client.Ref{Name: text}}}
 	for _, k := range kinds {
 		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: chain.State(text)}})
 	}
 	var all []byte
 	for _, req := range requests {
-		for _, read := range []reading{{}, {Chain: whole, Usage: used, Log: &logView{Service: text, Text: text}}, {Chain: whole, Usage: &usageView{Err: now.problem}}, {Err: now.problem}} {
+		for _, read := range []claimResult{{}, {Chain: whole, Usage: used, Log: &logView{Service: text, Text: text}}, {Chain: whole, Usage: &usageView{Err: now.problem}}, {Err: now.problem}} {
 			html, err := s.render(req, now, read)
 			if err != nil {
 				t.Fatal(err)

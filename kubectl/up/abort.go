@@ -41,7 +41,7 @@ func (o *Options) checkAbort(p *project.Project) error {
 	case p.DevContainer != nil:
 		return terminal.UsageError(flags + " are for a compose file, not for a dev container: use run instead")
 	case from != "" && !p.Has(from):
-		return terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not a service: name one of %s", from, some(p.Services())))
+		return terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not a service: name one of %s", from, abbreviateList(p.Services())))
 	default:
 		return nil
 	}
@@ -176,7 +176,7 @@ func (o *Options) observe(ctx context.Context, a *attachment) (enter.Observation
 		if err := c.reload(ctx); err != nil || !slices.ContainsFunc(c.env.Status.Services, isDeployed) {
 			return enter.Observation{}, err
 		}
-		if err := c.logIn(ctx); enter.Lacks(err) {
+		if err := c.logIn(ctx); enter.IsMissing(err) {
 			return enter.Observation{}, nil
 		} else if err != nil {
 			return enter.Observation{}, err

@@ -32,7 +32,7 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(o.Expose) > 0 && chain.StateOf(exposed) != chain.Good {
 		s.Paragraph("No address answers yet: " + cmp.Or(exposed.Message, "the platform is working on it"))
 	}
-	if public := cmp.Or(chain.PublicNote(e), comingPublic(e)); public != "" {
+	if public := cmp.Or(chain.PublicNote(e), pendingPublicWarning(e)); public != "" {
 		s.Paragraph(public)
 	}
 	if chain.AwaitsCertificate(e) {
@@ -65,9 +65,9 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 	return nil
 }
 
-// comingPublic returns a warning about public URLs that are not in the status yet, or "". Until the platform starts to expose them, the
+// pendingPublicWarning returns a warning about public URLs that are not in the status yet, or "". Until the platform starts to expose them, the
 // status does not show the tenant's default access either.
-func comingPublic(e *steading.Environment) string {
+func pendingPublicWarning(e *steading.Environment) string {
 	if len(chain.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
 		return ""
 	}

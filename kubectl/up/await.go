@@ -72,11 +72,11 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	if o.InCI {
 		again = "push again. If the cause was temporary, run the job again."
 	}
-	next := comingRollback(stored, e, last.Cause) + "The environment stays. Correct the cause, and " + again
+	next := rollbackNote(stored, e, last.Cause) + "The environment stays. Correct the cause, and " + again
 	if o.Watch && !refusesChange(e) {
 		next = "The environment stays. An edit of its files may mend this; a change of its definition needs another up."
 	}
-	s.Paragraph(inWordsOfFiles(e, last.Cause) + next)
+	s.Paragraph(explainFields(e, last.Cause) + next)
 	return nil, errors.Join(s.Flush(), terminal.Exit(1))
 }
 
@@ -93,9 +93,9 @@ func isOutdated(now steading.ServiceStatus, stored, e *steading.Environment) boo
 	}
 }
 
-// inWordsOfFiles translates the claim fields that a cause mentions to the terms of the compose file or devcontainer.json, since those are
+// explainFields translates the claim fields that a cause mentions to the terms of the compose file or devcontainer.json, since those are
 // the files that the user wrote.
-func inWordsOfFiles(e *steading.Environment, cause *chain.Cause) string {
+func explainFields(e *steading.Environment, cause *chain.Cause) string {
 	if cause == nil {
 		return ""
 	}

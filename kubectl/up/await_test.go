@@ -38,7 +38,7 @@ func TestAFailureIsExplainedInTheWordsOfTheFiles(t *testing.T) {
 		"SetUp":             {chain.Cause{Reason: "ContainerCrashing"}, "--skip-setup"},
 		"CrashOfAService":   {chain.Cause{Reason: "ContainerCrashing", Path: inService}, ""},
 	} {
-		if got := inWordsOfFiles(e, &tc.cause); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
+		if got := explainFields(e, &tc.cause); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("%s: got %q, want %q in it", name, got, tc.want)
 		}
 	}
@@ -60,7 +60,7 @@ func TestOnlyAFailedChangeIsSaidToBeRolledBack(t *testing.T) {
 		"NoChange":   {of("new", "1"), "ContainerCrashing", ""},
 		"Refused":    {of("old", "1"), "ImageDenied", ""},
 	} {
-		if got := comingRollback(tc.stored, of("new", ""), &chain.Cause{Reason: tc.reason}); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
+		if got := rollbackNote(tc.stored, of("new", ""), &chain.Cause{Reason: tc.reason}); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("%s: got %q, want %q at its beginning", name, got, tc.want)
 		}
 	}

@@ -70,7 +70,7 @@ func (o *Options) keepBuiltImages(p *project.Project, e *steading.Environment, i
 // build returns the image of each build, by service.
 func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Environment, builds []compose.Build) (map[string]string, error) {
 	b := o.Build
-	if err := o.askTenant(ctx, &b, e); err != nil {
+	if err := o.applyTenantDefaults(ctx, &b, e); err != nil {
 		purpose := ""
 		if len(builds[0].Copies) > 0 {
 			purpose = " that copies this folder's files into its image"
@@ -121,8 +121,8 @@ func (o *Options) build(ctx context.Context, p *project.Project, e *steading.Env
 
 var linuxPlatform = regexp.MustCompile(`^linux/[a-z0-9]+(/v[0-9]+)?$`)
 
-// askTenant fills in the unset build options from the Tenant, and validates them.
-func (o *Options) askTenant(ctx context.Context, b *Build, e *steading.Environment) error {
+// applyTenantDefaults fills in the unset build options from the Tenant, and validates them.
+func (o *Options) applyTenantDefaults(ctx context.Context, b *Build, e *steading.Environment) error {
 	tenant := &steading.Tenant{}
 	if b.Registry == "" || len(b.Platforms) == 0 {
 		var err error

@@ -82,7 +82,7 @@ func (o *Options) plannedAddresses(ctx context.Context, e *steading.Environment,
 	for i, s := range subject.Spec.Services {
 		subject.Spec.Services[i] = steading.Service{Name: s.Name, Image: cmp.Or(s.Image, registry+"/not-built-yet"), Ports: s.Ports}
 	}
-	answer, err := plan.Ask(ctx, o.Caller, subject, o.Timeout)
+	answer, err := plan.Evaluate(ctx, o.Caller, subject, o.Timeout)
 	switch {
 	case err != nil:
 		return nil, fmt.Errorf("the platform cannot plan the environment: %w", err)

@@ -194,7 +194,7 @@ func (c *cluster) pod(name, restart string) (p corev1.Pod) {
 	p.Annotations = map[string]string{names.AnnotationPreparation: "1"}
 	p.Spec.Containers = []corev1.Container{{
 		Name: names.ServiceContainer, Env: []corev1.EnvVar{{Name: service.RestartVariable, Value: restart}}, Stdin: true,
-		VolumeMounts: []corev1.VolumeMount{{MountPath: path.Dir(agent.Program)}},
+		VolumeMounts: []corev1.VolumeMount{{MountPath: path.Dir(agent.Path)}},
 	}}
 	status := corev1.ContainerStatus{Name: names.ServiceContainer, ContainerID: p.Name + restart, State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}
 	if code, ends := c.exits[name]; ends {

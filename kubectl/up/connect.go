@@ -53,7 +53,7 @@ func (c *connection) close() {
 
 func (c *connection) syncCommand() string { return "kubectl steading sync " + client.NameOf(c.env) }
 
-// logIn opens access to the environment's services. While the environment has no namespace, it returns an error for which [enter.Lacks] is
+// logIn opens access to the environment's services. While the environment has no namespace, it returns an error for which [enter.IsMissing] is
 // true.
 func (c *connection) logIn(ctx context.Context) (err error) {
 	if c.stack == nil {
@@ -74,7 +74,7 @@ func (c *connection) dial(ctx context.Context) error {
 	if err == nil {
 		err = c.open(ctx)
 	}
-	if enter.Lacks(err) {
+	if enter.IsMissing(err) {
 		return errNoReceiver
 	}
 	return err
@@ -82,7 +82,7 @@ func (c *connection) dial(ctx context.Context) error {
 
 // open opens the sync stream. The timeout applies only to finding the pod, since the stream lives as long as its context.
 func (c *connection) open(ctx context.Context) error {
-	searching, done := c.answering(ctx)
+	searching, done := c.requestContext(ctx)
 	defer done()
 	lasting, hangUp := context.WithCancel(ctx)
 	spare := context.AfterFunc(searching, hangUp)
@@ -98,12 +98,12 @@ func (c *connection) open(ctx context.Context) error {
 	return nil
 }
 
-// answering returns the context for one request, which times out after c.silence.
-func (c *connection) answering(ctx context.Context) (context.Context, context.CancelFunc) {
+// requestContext returns the context for one request, which times out after c.silence.
+func (c *connection) requestContext(ctx context.Context) (context.Context, context.CancelFunc) {
 	if c.silence == 0 {
 		return context.WithCancel(ctx)
 	}
-	return context.WithTimeoutCause(ctx, c.silence, filesync.ErrSilent)
+	return context.WithTimeoutCause(ctx, c.silence, filesync.ErrTimeout)
 }
 
 // await connects as soon as the sync pod is running, and shows the environment's progress in the meantime.
@@ -166,7 +166,7 @@ func (c *connection) start(ctx context.Context) error {
 
 // reload reads the claim again.
 func (c *connection) reload(ctx context.Context) error {
-	ctx, done := c.answering(ctx)
+	ctx, done := c.requestContext(ctx)
 	defer done()
 	now, err := client.Get[steading.Environment](ctx, c.Caller, client.RefOf(c.env))
 	if err != nil {
@@ -178,7 +178,7 @@ func (c *connection) reload(ctx context.Context) error {
 
 // annotate sets annotations of the claim, and removes those that are nil.
 func (c *connection) annotate(ctx context.Context, annotations map[string]*string) error {
-	ctx, done := c.answering(ctx)
+	ctx, done := c.requestContext(ctx)
 	defer done()
 	return c.Caller.Patch(ctx, client.RefOf(c.env), map[string]any{"metadata": map[string]any{"annotations": annotations}})
 }

@@ -35,10 +35,10 @@ func (o *Options) sayWhatChanges(stored, e *steading.Environment) {
 	}
 	added, removed := servicesBeyond(e, stored), servicesBeyond(stored, e)
 	if len(removed) > 0 {
-		terminal.Say(o.Err, "This removes "+some(removed)+", which the project no longer has, or has behind a profile")
+		terminal.Say(o.Err, "This removes "+abbreviateList(removed)+", which the project no longer has, or has behind a profile")
 	}
 	if len(added) > 0 && stored.Status.Power == steading.PowerRunning {
-		terminal.Say(o.Err, "This adds "+some(added)+". If the size has no room left, the other services restart once with smaller parts of it")
+		terminal.Say(o.Err, "This adds "+abbreviateList(added)+". If the size has no room left, the other services restart once with smaller parts of it")
 	}
 	if o.IsDryRun() { // A real up prints this after sending files, which may restart more services.
 		sayRestarts(o.Err, stored, e)
@@ -54,7 +54,7 @@ func sayRestarts(to io.Writer, stored, e *steading.Environment) {
 		}
 	}
 	if len(restarted) > 0 {
-		terminal.Say(to, "This changes and restarts "+some(restarted))
+		terminal.Say(to, "This changes and restarts "+abbreviateList(restarted))
 	}
 }
 
@@ -68,8 +68,8 @@ func servicesBeyond(e, other *steading.Environment) (all []string) {
 	return all
 }
 
-// comingRollback returns a note about the rollback that follows a failed change, or "". e is the claim with the status of that failure.
-func comingRollback(stored, e *steading.Environment, cause *chain.Cause) string {
+// rollbackNote returns a note about the rollback that follows a failed change, or "". e is the claim with the status of that failure.
+func rollbackNote(stored, e *steading.Environment, cause *chain.Cause) string {
 	failures := []string{string(steading.ReasonContainerCrashing), string(steading.ReasonCheckFailing), string(steading.ReasonImagePull)}
 	const limits = "A rollback runs no task, and leaves data and files as they are. "
 	switch {

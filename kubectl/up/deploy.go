@@ -188,7 +188,7 @@ func (o *Options) writeOnlySecrets(ctx context.Context, secrets composeSecrets, 
 }
 
 func (o *Options) showPlan(ctx context.Context, e *steading.Environment) error {
-	answer, err := plan.Ask(ctx, o.Caller, e, o.Timeout)
+	answer, err := plan.Evaluate(ctx, o.Caller, e, o.Timeout)
 	if err != nil {
 		return err
 	}

@@ -13,13 +13,13 @@ import (
 func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]folder.Change, error) {
 	scanned := make(chan error)
 	go func() { scanned <- f.scan(ctx) }()
-	changes, err := f.inside(ctx, c)
+	changes, err := f.remoteChanges(ctx, c)
 	return changes, cmp.Or(<-scanned, err)
 }
 
-func (f *projectFolder) inside(ctx context.Context, c *connection) (changes []folder.Change, _ error) {
+func (f *projectFolder) remoteChanges(ctx context.Context, c *connection) (changes []folder.Change, _ error) {
 	err := c.attempt(ctx, func() (err error) {
-		if changes, err = f.Inside(ctx, c.client, nil); err != nil {
+		if changes, err = f.RemoteChanges(ctx, c.client, nil); err != nil {
 			return fmt.Errorf("cannot tell what has changed in the environment: %w", err)
 		}
 		return nil
@@ -27,8 +27,8 @@ func (f *projectFolder) inside(ctx context.Context, c *connection) (changes []fo
 	return changes, err
 }
 
-// sayInside prints the files that were created, changed or removed in the environment.
-func (f *projectFolder) sayInside(c *connection, changes []folder.Change) {
+// printRemoteChanges prints the files that were created, changed or removed in the environment.
+func (f *projectFolder) printRemoteChanges(c *connection, changes []folder.Change) {
 	var made, changed, removed []string
 	for _, change := range changes {
 		switch shown := f.Shown(change.Path); {
@@ -41,15 +41,15 @@ func (f *projectFolder) sayInside(c *connection, changes []folder.Change) {
 		}
 	}
 	if len(made) > 0 {
-		terminal.Say(c.Err, "Made in the environment: "+some(made))
+		terminal.Say(c.Err, "Made in the environment: "+abbreviateList(made))
 	}
 	if len(changed) > 0 {
-		terminal.Say(c.Err, "Changed in the environment: "+some(changed))
+		terminal.Say(c.Err, "Changed in the environment: "+abbreviateList(changed))
 	}
 	if len(made)+len(changed) > 0 {
 		terminal.Say(c.Err, c.syncCommand()+" --back fetches them")
 	}
 	if len(removed) > 0 {
-		terminal.Say(c.Err, "Removed in the environment: "+some(removed)+"; "+c.syncCommand()+" --back deletes them here, and --overwrite sends them again")
+		terminal.Say(c.Err, "Removed in the environment: "+abbreviateList(removed)+"; "+c.syncCommand()+" --back deletes them here, and --overwrite sends them again")
 	}
 }

@@ -92,7 +92,7 @@ func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 				}
 			}
 		}
-		terminal.Sayf(s.Err, "Warning: volume %s is no longer mounted (%s). It keeps its data for when you mount it again.", v.Name, cmp.Or(some(places), "it was unused"))
+		terminal.Sayf(s.Err, "Warning: volume %s is no longer mounted (%s). It keeps its data for when you mount it again.", v.Name, cmp.Or(abbreviateList(places), "it was unused"))
 	}
 }
 
@@ -120,7 +120,7 @@ func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams,
 	if f.answer != "" || len(ignored) == 0 || !canAsk(s) {
 		return nil
 	}
-	terminal.Sayf(s.Err, "Under docker the services would also see what git ignores: %s.", some(ignored))
+	terminal.Sayf(s.Err, "Under docker the services would also see what git ignores: %s.", abbreviateList(ignored))
 	terminal.Sayf(s.Err, "Everybody who may enter %s or restore its backups could read it, and so could the platform's operators.", client.NameOf(e))
 	yes, err := s.Confirm(ctx, "Send what git ignores, from now on?")
 	if f.answer, f.SendIgnored = strconv.FormatBool(yes), yes; err != nil || !yes {
@@ -134,16 +134,16 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	table := terminal.Rows{}
 	for _, why := range folder.Reasons() {
 		if left := f.tree.Left[why]; len(left) > 0 && why == folder.Ignored {
-			table.Add("left out", some(left)+", "+string(why)+"; --send-ignored sends it")
+			table.Add("left out", abbreviateList(left)+", "+string(why)+"; --send-ignored sends it")
 		} else if len(left) > 0 {
-			table.Add("left out", some(left)+", "+string(why))
+			table.Add("left out", abbreviateList(left)+", "+string(why))
 		}
 	}
 	if len(f.tree.Ignored) > 0 {
-		table.Add("sent", some(f.tree.Ignored)+", although git ignores it; --send-ignored=false takes it back")
+		table.Add("sent", abbreviateList(f.tree.Ignored)+", although git ignores it; --send-ignored=false takes it back")
 	}
 	if len(f.tree.SentKeys) > 0 {
-		table.Add("sent", some(f.tree.SentKeys)+", with a private key that git does not track; x-steading.ignore keeps it here")
+		table.Add("sent", abbreviateList(f.tree.SentKeys)+", with a private key that git does not track; x-steading.ignore keeps it here")
 	}
 	if len(table) == 0 {
 		return nil
@@ -154,8 +154,8 @@ func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	return screen.Flush()
 }
 
-// survey scans for the files to send, and rejects a directory that cannot be sent, before anything is built or written.
-func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
+// scanFolder scans for the files to send, and rejects a directory that cannot be sent, before anything is built or written.
+func (o *Options) scanFolder(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	o.serviceNames = stack.Names
 	if o.folder = nil; stack.Sync == nil {
 		return nil
@@ -175,11 +175,11 @@ func (o *Options) survey(ctx context.Context, e *steading.Environment, stack *co
 	if err := o.folder.showLeftOut(o.Streams); err != nil {
 		return err
 	}
-	return o.checkRoom(ctx, e, stack)
+	return o.checkStorage(ctx, e, stack)
 }
 
-// checkRoom rejects a directory that is too large for any volume that this environment could have. Admission checks the size in any case.
-func (o *Options) checkRoom(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
+// checkStorage rejects a directory that is too large for any volume that this environment could have. Admission checks the size in any case.
+func (o *Options) checkStorage(ctx context.Context, e *steading.Environment, stack *compose.Stack) error {
 	f := o.folder
 	tooLarge := func(remedy string) error {
 		return fmt.Errorf("nothing was sent: the project's files take %s, most of it in %s. List some under x-steading.ignore at the top of the compose file, or %s",
@@ -263,8 +263,8 @@ func syncedMounts(spec *steading.EnvironmentSpec) (all []*steading.Mount) {
 	return all
 }
 
-// some joins items with commas. It abbreviates a list of more than maxNamed items.
-func some(all []string) string {
+// abbreviateList joins items with commas. It abbreviates a list of more than maxNamed items.
+func abbreviateList(all []string) string {
 	if len(all) <= maxNamed {
 		return strings.Join(all, ", ")
 	}

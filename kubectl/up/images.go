@@ -21,8 +21,8 @@ const (
 	imageSilence = 5 * time.Second
 )
 
-// askAboutImages adds the platform's rejection of images to the report, so that the user sees all rejections at once, and before a build.
-func (o *Options) askAboutImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
+// checkImages adds the platform's rejection of images to the report, so that the user sees all rejections at once, and before a build.
+func (o *Options) checkImages(ctx context.Context, e *steading.Environment, stack *compose.Stack) {
 	probe := &steading.Environment{ObjectMeta: e.ObjectMeta, Spec: steading.EnvironmentSpec{Type: steading.TypeRuntime}}
 	for _, s := range stack.Spec.Services {
 		// Skip images that are already admitted. A stack with a build would otherwise wait for this check on every up.
@@ -36,7 +36,7 @@ func (o *Options) askAboutImages(ctx context.Context, e *steading.Environment, s
 	}
 	slow := time.AfterFunc(imageSilence, func() { terminal.Say(o.Err, "asking the platform whether the images are allowed") })
 	defer slow.Stop()
-	answer, _ := plan.Ask(ctx, o.Caller, probe, min(cmp.Or(o.Timeout, imageTimeout), imageTimeout))
+	answer, _ := plan.Evaluate(ctx, o.Caller, probe, min(cmp.Or(o.Timeout, imageTimeout), imageTimeout))
 	if answer.Verdict.Reason == string(steading.ReasonImageDenied) {
 		stack.Report.Add(compose.Refused, "", "image", answer.Verdict.Message)
 	}

@@ -107,7 +107,7 @@ func (c correction) affected(services []steading.Service) string {
 			all = append(all, shown(s.Name))
 		}
 	}
-	return some(all)
+	return abbreviateList(all)
 }
 
 // unknownCorrection matches the error of a platform before v0.6.0.

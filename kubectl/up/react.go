@@ -40,12 +40,12 @@ func (f *projectFolder) react(ctx context.Context, c *connection, r folder.Resul
 		case compose.Rebuild:
 		}
 	}
-	asking, done := c.answering(ctx)
+	asking, done := c.requestContext(ctx)
 	defer done()
 	crashed, failure := c.stack.Crashed(asking)
 	for _, s := range c.env.Spec.Services {
 		switch {
-		case !sees(s, r):
+		case !mountsChangedFile(s, r):
 		case slices.Contains(crashed, s.Name):
 			restart = append(restart, s.Name)
 		case (s.Once || hasCompleted(c.env, s.Name)) && !slices.Contains(f.toldTasks, s.Name):
@@ -60,8 +60,8 @@ func hasCompleted(e *steading.Environment, service string) bool {
 	return slices.ContainsFunc(e.Status.Services, func(s steading.ServiceStatus) bool { return s.Name == service && s.State == steading.ServiceCompleted })
 }
 
-// sees reports whether a service mounts a file that a round has changed.
-func sees(s steading.Service, r folder.Result) bool {
+// mountsChangedFile reports whether a service mounts a file that a round has changed.
+func mountsChangedFile(s steading.Service, r folder.Result) bool {
 	return slices.ContainsFunc(s.Mounts, func(m steading.Mount) bool {
 		return m.Volume == names.ProjectVolume && r.Touched(folder.Source{To: m.SubPath})
 	})

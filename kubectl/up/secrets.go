@@ -45,7 +45,7 @@ func (s composeSecrets) fit(ctx context.Context, stack *compose.Stack, dryRun bo
 	}
 	old, err := s.read(ctx, names.ComposeSecret(s.of.Name))
 	if err == nil {
-		stack.Beside(old)
+		stack.VersionSecretKeys(old)
 	}
 	return err
 }

@@ -25,7 +25,7 @@ type selection struct {
 	// whole is the spec with all services of the project.
 	whole steading.EnvironmentSpec
 	// bystanders is set if no service was named. Of the services that are not needed, only these are kept.
-	bystanders *bystanders
+	bystanders *unchangedServices
 }
 
 // splitArguments splits [NAME] [SERVICE...] into Name and Services. The first argument is the environment, unless it refers to a service.
@@ -43,7 +43,7 @@ func (o *Options) splitArguments(ctx context.Context, p *project.Project) error 
 	}
 	for _, name := range o.Services {
 		if !p.Has(name) {
-			return terminal.UsageError(fmt.Sprintf("%s is no service: give at most one name of an environment, and then services of %s", name, some(p.Services())))
+			return terminal.UsageError(fmt.Sprintf("%s is no service: give at most one name of an environment, and then services of %s", name, abbreviateList(p.Services())))
 		}
 	}
 	return nil

@@ -116,7 +116,7 @@ func (s *site) up(ctx context.Context) (*Options, *project.Project) {
 	s.env.Spec.State = steading.StateRunning
 	s.env.Status.Context = &steading.PlacedContext{Name: steading.PlatformContext}
 	s.env.Status.Services = []steading.ServiceStatus{{Name: "web", State: steading.ServiceRunning}}
-	s.must(o.survey(ctx, s.env, stack))
+	s.must(o.scanFolder(ctx, s.env, stack))
 	_, err = o.folder.deliver(ctx, o.connect(s.env), nil)
 	s.must(err)
 	return o, p

@@ -14,8 +14,8 @@ func (o *Options) guessesSize(e *steading.Environment) bool {
 	return o.Settings.NamesSize() && e.Spec.Size == nil && e.Status.Caps == nil
 }
 
-// askLargestSize returns the largest size that the tenant allows for one environment, or nil. Admission checks the size in any case.
-func (o *Options) askLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
+// readLargestSize returns the largest size that the tenant allows for one environment, or nil. Admission checks the size in any case.
+func (o *Options) readLargestSize(ctx context.Context, e *steading.Environment) *steading.Resources {
 	if o.DryRun == client.DryRunClient || o.SecretOnly || !o.guessesSize(e) {
 		return nil
 	}

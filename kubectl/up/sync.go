@@ -126,7 +126,7 @@ func (o *Sync) send(ctx context.Context, c *connection, f *projectFolder) error 
 		terminal.Say(o.Err, "Nothing to send")
 	}
 	err = f.react(ctx, c, r, nil)
-	f.sayInside(c, r.Spared(changes))
+	f.printRemoteChanges(c, r.Spared(changes))
 	if err == nil && len(r.Failed) > 0 {
 		return terminal.Exit(1)
 	}

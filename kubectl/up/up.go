@@ -85,7 +85,7 @@ type Options struct {
 	selection *selection
 	forRun    bool
 	// bystanders is nil if there are none.
-	bystanders *bystanders
+	bystanders *unchangedServices
 	// restarts are the restarts that this up requests for unchanged services.
 	restarts restarts
 	// inspect is nil if registries must not be queried.
@@ -127,10 +127,10 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if err := o.enableProfiles(ctx, p, e); err != nil {
 		return err
 	}
-	if err := o.findBystanders(ctx, p, e); err != nil {
+	if err := o.findUnchangedServices(ctx, p, e); err != nil {
 		return err
 	}
-	o.largest = o.askLargestSize(ctx, e)
+	o.largest = o.readLargestSize(ctx, e)
 	if err := o.copyData(ctx, e); err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 		return images[b.Service]+images[b.Builder] != "" || o.SecretOnly || !o.selection.needs(b, stack)
 	})
 	if len(builds)+len(stack.Report.With(compose.Refused)) > 0 {
-		o.askAboutImages(ctx, e, stack)
+		o.checkImages(ctx, e, stack)
 	}
 	if err := showReport(o.reportTo(stack.Report), p, stack.Report, o.Verbose || o.IsDryRun()); err != nil {
 		return err
@@ -163,7 +163,7 @@ func (o *Options) run(ctx context.Context, p *project.Project) error {
 	if err := o.sayHowUpDiffers(p, e); err != nil {
 		return err
 	}
-	if err := o.survey(ctx, e, stack); err != nil {
+	if err := o.scanFolder(ctx, e, stack); err != nil {
 		return err
 	}
 	if len(builds) > 0 {

@@ -49,7 +49,7 @@ func (o *Options) watch(ctx context.Context, p *project.Project) error {
 	}
 	terminal.Say(o.Err, "Watching. Ctrl-C ends that, and leaves the environment running.")
 	sayStreamsAreMerged(o.Streams)
-	holder := connection{Writer: o.Writer, env: c.env, silence: maxSilence}
+	holder := connection{Writer: o.Writer, env: c.env, silence: responseTimeout}
 	background.Go(func() { holder.holdRollback(ctx) })
 	background.Go(func() { c.stack.FollowLogs(ctx, o.Out) })
 	o.watching = true

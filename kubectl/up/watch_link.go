@@ -16,9 +16,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// An idle watch checks its connection every checkEvery, and waits up to maxSilence for the response. It therefore detects a dead connection
+// An idle watch checks its connection every checkEvery, and waits up to responseTimeout for the response. It therefore detects a dead connection
 // within the sum of the two.
-const checkEvery, maxSilence = 5 * time.Second, 15 * time.Second
+const checkEvery, responseTimeout = 5 * time.Second, 15 * time.Second
 
 // A link tracks the health of a watch's connection. A sleeping laptop or a VPN can break the connection without notifying either side.
 type link struct {
@@ -32,11 +32,11 @@ type link struct {
 	reads int
 }
 
-// news is the result of a connection check, which indicates whether the files in the environment may have changed.
-type news int
+// checkResult is the result of a connection check, which indicates whether the files in the environment may have changed.
+type checkResult int
 
 const (
-	noNews news = iota
+	remoteUnchanged checkResult = iota
 	// othersHaveSent means that another command has written to the record.
 	othersHaveSent
 	reconnected
@@ -55,12 +55,12 @@ func (l *link) isDue() bool { return l.lost || time.Since(l.checked) >= l.every 
 
 // check pings the sync pod, and reconnects if that fails. It does not start a sleeping environment. If there are no files to sync, it
 // queries the API server instead.
-func (l *link) check(ctx context.Context, hasFiles bool) (news, error) {
+func (l *link) check(ctx context.Context, hasFiles bool) (checkResult, error) {
 	if l.client != nil {
 		err := l.client.Check()
 		if err == nil && l.client.Reads == l.reads {
 			l.noteAnswer()
-			return noNews, nil
+			return remoteUnchanged, nil
 		}
 		if err == nil {
 			l.noteAnswer()
@@ -70,18 +70,18 @@ func (l *link) check(ctx context.Context, hasFiles bool) (news, error) {
 		l.noteLoss(ctx, err)
 	}
 	if err := l.reload(ctx); err != nil {
-		return noNews, err
+		return remoteUnchanged, err
 	}
 	err := errNoReceiver
 	if hasFiles && runsUndisturbed(l.env) {
 		err = l.reconnect(ctx)
 	}
 	if err != nil && !errors.Is(err, errNoReceiver) {
-		return noNews, err
+		return remoteUnchanged, err
 	}
 	l.noteAnswer()
 	if l.client == nil {
-		return noNews, nil
+		return remoteUnchanged, nil
 	}
 	return reconnected, nil
 }
@@ -106,7 +106,7 @@ func runsUndisturbed(e *steading.Environment) bool {
 // noteLoss reports whether err is a network error, and prints one warning for each outage. It then also restarts the log streams and the
 // port forwards.
 func (l *link) noteLoss(ctx context.Context, err error) bool {
-	if ctx.Err() != nil || !isNetworks(err) {
+	if ctx.Err() != nil || !isNetworkError(err) {
 		return false
 	}
 	if !l.lost {
@@ -120,8 +120,8 @@ func (l *link) noteLoss(ctx context.Context, err error) bool {
 	return true
 }
 
-func isNetworks(err error) bool {
-	return errors.Is(err, filesync.ErrSilent) || errors.As(err, new(*net.OpError)) || utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
+func isNetworkError(err error) bool {
+	return errors.Is(err, filesync.ErrTimeout) || errors.As(err, new(*net.OpError)) || utilnet.IsProbableEOF(err) || utilnet.IsHTTP2ConnectionLost(err)
 }
 
 func (l *link) noteAnswer() {

@@ -50,7 +50,7 @@ func newWatch(o *Options, p *project.Project) *watch {
 		o.folder = newFolder(&compose.Sync{}, o.connection.env, nil)
 	}
 	w := &watch{Options: o, link: link{connection: o.connection, every: checkEvery}, definition: definitionOf(p)}
-	w.link.limit(maxSilence)
+	w.link.limit(responseTimeout)
 	w.rebuilds.run = rebuild
 	w.begin()
 	return w
@@ -96,7 +96,7 @@ func (w *watch) step(ctx context.Context, n *folder.Notifier, notice folder.Noti
 	if w.takeRebuild(ctx) {
 		notice = folder.Notice{Scan: true}
 	}
-	if err := w.look(ctx, n, notice); err != nil {
+	if err := w.findEdits(ctx, n, notice); err != nil {
 		return err
 	}
 	w.definition.sayChange(w.Err)
@@ -121,8 +121,8 @@ func (w *watch) report(ctx context.Context, err error) {
 	w.problem = problem
 }
 
-// look finds the edits, and records the rules whose files have changed. It runs a full scan only if the events are not sufficient.
-func (w *watch) look(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
+// findEdits finds the edits, and records the rules whose files have changed. It runs a full scan only if the events are not sufficient.
+func (w *watch) findEdits(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
 	if !notice.Scan && (len(notice.Paths) == 0 || w.update(ctx, notice.Paths)) {
 		return nil
 	}
@@ -179,7 +179,7 @@ func (w *watch) fire(changed func(below string) bool) {
 		switch {
 		case t.Sent, !changed(t.Source.To):
 		case t.Reaction == compose.Rebuild:
-			w.rebuilds.ask(t.Service)
+			w.rebuilds.enqueue(t.Service)
 		default:
 			w.fired = append(w.fired, t)
 		}
@@ -194,7 +194,7 @@ func (w *watch) hasEdits() bool { return len(w.folder.Sources) > 0 && (w.whole |
 func (w *watch) check(ctx context.Context) error {
 	f, c := w.folder, w.connection
 	news, err := w.link.check(ctx, len(f.Sources) > 0)
-	if err != nil || news == noNews {
+	if err != nil || news == remoteUnchanged {
 		return err
 	}
 	if err := w.scan(ctx); err != nil {

@@ -16,9 +16,9 @@ import (
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// A build starts once its files have not changed for quietFor, or at the latest after maxUnrest. A running npm install would otherwise make
+// A build starts once its files have not changed for quietFor, or at the latest after maxQuietWait. A running npm install would otherwise make
 // the build fail.
-const quietFor, maxUnrest = time.Second, time.Minute
+const quietFor, maxQuietWait = time.Second, time.Minute
 
 // rebuilds runs one rebuild at a time, concurrently with the watch.
 type rebuilds struct {
@@ -39,7 +39,7 @@ type rebuilt struct {
 	definition definition
 }
 
-func (r *rebuilds) ask(service string) {
+func (r *rebuilds) enqueue(service string) {
 	r.waiting = append(r.waiting, service)
 	r.asked = time.Now()
 }
@@ -100,7 +100,7 @@ func rebuild(ctx context.Context, o *Options, e *steading.Environment, services 
 	}
 	deployed := definitionOf(p)
 	awaitQuiet(ctx, o.Err, o.recipesOf(p, services))
-	stored := &connection{Writer: o.Writer, env: e, silence: maxSilence}
+	stored := &connection{Writer: o.Writer, env: e, silence: responseTimeout}
 	if err := stored.reload(ctx); err != nil {
 		return rebuilt{err: err}
 	}
@@ -155,7 +155,7 @@ func awaitQuiet(ctx context.Context, to io.Writer, recipes []build.Recipe) {
 		}
 		return all
 	}
-	limit := time.After(maxUnrest)
+	limit := time.After(maxQuietWait)
 	for before, said := tags(), false; ; said = true {
 		select {
 		case <-ctx.Done():

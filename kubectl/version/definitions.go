@@ -30,8 +30,8 @@ var used = []struct {
 	{"backup." + steading.Group, []string{"TenantExport", "TenantRestore"}},
 }
 
-// fewGaps is the number of missing fields that are listed by name. The rest are only counted.
-const fewGaps = 3
+// maxListedGaps is the number of missing fields that are listed by name. The rest are only counted.
+const maxListedGaps = 3
 
 // checkPlugin compares the kinds that the plugin was built with to the served ones. It reads OpenAPI, since owners may not read CRDs.
 func checkPlugin(ctx context.Context, c *client.Client) Check {
@@ -59,9 +59,9 @@ func checkPlugin(ctx context.Context, c *client.Client) Check {
 	if len(gaps) == 0 {
 		return check(name, chain.Good, "the platform has every field that the plugin knows%s", without)
 	}
-	list := strings.Join(gaps[:min(len(gaps), fewGaps)], ", ")
-	if len(gaps) > fewGaps {
-		list += fmt.Sprintf(" and %d more", len(gaps)-fewGaps)
+	list := strings.Join(gaps[:min(len(gaps), maxListedGaps)], ", ")
+	if len(gaps) > maxListedGaps {
+		list += fmt.Sprintf(" and %d more", len(gaps)-maxListedGaps)
 	}
 	return check(name, chain.Broken, "the platform lacks %s, so some commands fail: upgrade it, or use the plugin of its version", list)
 }

@@ -18,8 +18,8 @@ import (
 
 const configuration = "configuration-steading"
 
-// ours lists the last path elements of the repositories of Steading's packages.
-var ours = []string{configuration, "function-steading", "provider-runtime", "provider-backup", "provider-engine", "provider-forgejo"}
+// packageNames lists the last path elements of the repositories of Steading's packages.
+var packageNames = []string{configuration, "function-steading", "provider-runtime", "provider-backup", "provider-engine", "provider-forgejo"}
 
 // A Package is one of Steading's Crossplane packages, as it is installed.
 type Package struct {
@@ -68,7 +68,7 @@ func ReadPackages(ctx context.Context, c *client.Client, chart string) ([]Packag
 			return nil, check(name, chain.Off, "cannot read them: %v", err)
 		}
 		for _, one := range found {
-			if p := one.summary(); slices.Contains(ours, p.Name) {
+			if p := one.summary(); slices.Contains(packageNames, p.Name) {
 				all = append(all, p)
 			}
 		}

@@ -14,7 +14,7 @@ type forgeCommand struct{}
 
 // Run requests a forge with a runner pool from the supervisor, and prints the progress.
 func (forgeCommand) Run(ctx context.Context, s *state) error {
-	if !s.answers(ctx) {
+	if !s.responds(ctx) {
 		return fmt.Errorf("cannot add a forge to platform %s: %w", s.name, errNotRunning)
 	}
 	return s.call(ctx, http.MethodPost, "/forge", nil, func(m message) error {

@@ -32,7 +32,7 @@ func chooseNode(ctx context.Context, wanted local.Node, progress func(string)) (
 
 // describeNode returns a message for the user that explains what runs the pods.
 func describeNode(node local.Node, why string) string {
-	if outside, inside := container.ReadOutside(); inside {
+	if outside, inside := container.ReadHostMachine(); inside {
 		return "Pods run in real containers, inside the docker container " + outside.Container + ". Pods on the edge cluster are simulated."
 	}
 	if node == local.NodeContainerd {

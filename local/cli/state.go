@@ -63,7 +63,7 @@ func (s *state) socket() (path string, done func(), err error) {
 
 // ensureSupervisor starts a supervisor unless one already responds.
 func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
-	if s.answers(ctx) {
+	if s.responds(ctx) {
 		return nil
 	}
 	if err := s.clear(ctx); err != nil {
@@ -91,10 +91,10 @@ func (s *state) ensureSupervisor(ctx context.Context, edge bool) error {
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
 	deadline := time.After(supervisorStart)
-	for !s.answers(ctx) {
+	for !s.responds(ctx) {
 		select {
 		case err := <-ended:
-			if s.answers(ctx) {
+			if s.responds(ctx) {
 				return nil // Another command started a supervisor first.
 			}
 			return fmt.Errorf("cannot start the supervisor: %w: see %s", err, s.log())
@@ -163,7 +163,7 @@ func (s *state) up(ctx context.Context, r upRequest, progress func(console.Line)
 }
 
 func (s *state) status(ctx context.Context) (*report, error) {
-	if !s.answers(ctx) {
+	if !s.responds(ctx) {
 		return nil, fmt.Errorf("cannot show platform %s: %w", s.name, errNotRunning)
 	}
 	var got *report
@@ -182,7 +182,7 @@ func (s *state) down(ctx context.Context) (ran bool, err error) {
 	if _, err := os.Stat(s.lock()); err != nil {
 		return false, nil // No platform.
 	}
-	ran = s.answers(ctx)
+	ran = s.responds(ctx)
 	if ran {
 		if err := s.call(ctx, http.MethodPost, "/down", nil, func(message) error { return nil }); err != nil {
 			return ran, fmt.Errorf("cannot end platform %s: %w", s.name, err)
@@ -231,7 +231,7 @@ func (s *state) kill() error {
 	return nil
 }
 
-func (s *state) answers(ctx context.Context) bool {
+func (s *state) responds(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, 2*time.Second)
 	defer cancel()
 	return s.call(ctx, http.MethodGet, "/alive", nil, func(message) error { return nil }) == nil

@@ -134,13 +134,13 @@ func (s *supervisor) serve(ctx context.Context) error {
 		return fmt.Errorf("cannot listen: %w", err)
 	}
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET /alive", func(w http.ResponseWriter, _ *http.Request) { answer(w, message{Last: true}) })
+	mux.HandleFunc("GET /alive", func(w http.ResponseWriter, _ *http.Request) { writeMessage(w, message{Last: true}) })
 	mux.HandleFunc("GET /status", s.status)
 	mux.HandleFunc("POST /up", func(w http.ResponseWriter, r *http.Request) { s.up(ctx, w, r) })
 	mux.HandleFunc("POST /forge", func(w http.ResponseWriter, r *http.Request) {
 		s.follow(w, r, func() message { return s.addForge(ctx) })
 	})
-	mux.HandleFunc("POST /down", func(w http.ResponseWriter, _ *http.Request) { answer(w, message{Last: true}); s.end() })
+	mux.HandleFunc("POST /down", func(w http.ResponseWriter, _ *http.Request) { writeMessage(w, message{Last: true}); s.end() })
 	server := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
 	go func() { _ = server.Serve(l) }()
 	<-ctx.Done()
@@ -172,7 +172,7 @@ func (s *supervisor) running() *platform.Platform {
 func (s *supervisor) up(ctx context.Context, w http.ResponseWriter, r *http.Request) {
 	var req upRequest
 	if err := json.NewDecoder(r.Body).Decode(&req); err != nil {
-		answer(w, message{Error: err.Error(), Last: true})
+		writeMessage(w, message{Error: err.Error(), Last: true})
 		return
 	}
 	s.follow(w, r, func() message { return s.install(ctx, req) })
@@ -187,12 +187,12 @@ func (s *supervisor) follow(w http.ResponseWriter, r *http.Request, work func() 
 	for {
 		select {
 		case line := <-lines:
-			answer(w, progressMessage(line))
+			writeMessage(w, progressMessage(line))
 		case m := <-done:
 			for len(lines) > 0 {
-				answer(w, progressMessage(<-lines))
+				writeMessage(w, progressMessage(<-lines))
 			}
-			answer(w, m)
+			writeMessage(w, m)
 			if s.running() == nil {
 				s.end() // A platform that cannot start leaves nothing but its logs.
 			}
@@ -234,10 +234,10 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 	}
 	s.node, s.pods = node, describeNode(node, why)
 	s.announce(s.pods)
-	outside, _ := container.ReadOutside()
+	outside, _ := container.ReadHostMachine()
 	p, err := s.start(ctx, platform.Options{
 		Name: s.state.name, Dir: s.state.platform(), Node: node, Gradual: true, Edge: s.edge, Backups: true, Uplink: true, Addresses: true,
-		SingleReplica: true, Console: s.tell,
+		SingleReplica: true, Console: s.broadcast,
 		Providers:  []string{platform.Provider, platform.RunnersProvider, platform.EngineProvider},
 		Builds:     os.Getenv("STEADING_BUILDS") != "false",
 		FixedPorts: s.state.isDefault() && toolchain.FixedPortsFree(ctx), Outside: outside,
@@ -254,7 +254,7 @@ func (s *supervisor) startOrUpdate(ctx context.Context, wanted local.Node) error
 func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
 	p := s.running()
 	if p == nil {
-		answer(w, message{Error: "the platform is being started", Last: true})
+		writeMessage(w, message{Error: "the platform is being started", Last: true})
 		return
 	}
 	m := message{Report: s.reportOn(p), Last: true}
@@ -263,13 +263,13 @@ func (s *supervisor) status(w http.ResponseWriter, r *http.Request) {
 		m.Error = err.Error()
 	}
 	m.Report.Claims = claims
-	answer(w, m)
+	writeMessage(w, m)
 }
 
 func (s *supervisor) reportOn(p *platform.Platform) *report {
 	access := p.Access()
-	_, inside := container.ReadOutside()
-	r := &report{Kubeconfig: access.Kubeconfig, Kubectl: p.Kubectl(), Bin: access.Bin, InDocker: inside, Registry: p.Registry.Host(), Page: p.Page(), Login: p.Login(), Pods: s.pods}
+	_, inside := container.ReadHostMachine()
+	r := &report{Kubeconfig: access.Kubeconfig, Kubectl: p.Kubectl(), Bin: access.Bin, InDocker: inside, Registry: p.Registry.Host(), Page: p.WebUIURL(), Login: p.Login(), Pods: s.pods}
 	add := func(prefix string, plane *local.Plane) {
 		for _, name := range plane.Supervisor.Components() {
 			r.Components = append(r.Components, component{Name: prefix + name, Pid: plane.Supervisor.Pid(name), Log: plane.Supervisor.Log(name)})
@@ -283,10 +283,10 @@ func (s *supervisor) reportOn(p *platform.Platform) *report {
 	return r
 }
 
-func (s *supervisor) announce(text string) { s.tell(console.Line{Text: text}) }
+func (s *supervisor) announce(text string) { s.broadcast(console.Line{Text: text}) }
 
-// tell sends a progress line to the log and to all connected clients.
-func (s *supervisor) tell(line console.Line) {
+// broadcast sends a progress line to the log and to all connected clients.
+func (s *supervisor) broadcast(line console.Line) {
 	line.Log(os.Stdout)
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -312,7 +312,7 @@ func (s *supervisor) ignore(l chan console.Line) {
 	delete(s.listeners, l)
 }
 
-func answer(w http.ResponseWriter, m message) {
+func writeMessage(w http.ResponseWriter, m message) {
 	_ = json.NewEncoder(w).Encode(m) //nolint:errchkjson // A caller that left is not missed.
 	_ = http.NewResponseController(w).Flush()
 }

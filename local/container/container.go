@@ -31,8 +31,8 @@ const (
 // idle is the script of the container's first process, which reaps orphaned processes.
 const idle = `trap 'exit 0' TERM; while :; do sleep 86400 & wait $!; done`
 
-// handedOn lists the user's environment variables that are passed to the container.
-var handedOn = []string{
+// forwardedVariables lists the user's environment variables that are passed to the container.
+var forwardedVariables = []string{
 	"HTTP_PROXY", "HTTPS_PROXY", "NO_PROXY", "http_proxy", "https_proxy", "no_proxy", "CI",
 	"STEADING_SOURCES", "STEADING_MIRROR", "STEADING_GCFLAGS", "STEADING_BUILDS", "STEADING_MEMORY_CHECK",
 }
@@ -103,7 +103,7 @@ func (c *Container) Start(ctx context.Context, source string) error {
 	if err != nil {
 		return err
 	}
-	outside, err := json.Marshal(Outside{Container: c.name, Dir: c.dir, OS: runtime.GOOS, Arch: runtime.GOARCH, Ports: ports})
+	outside, err := json.Marshal(HostMachine{Container: c.name, Dir: c.dir, OS: runtime.GOOS, Arch: runtime.GOARCH, Ports: ports})
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func (c *Container) Launch(ctx context.Context, args ...string) error {
 			flags = append(flags, "--env="+name)
 		}
 	}
-	for _, name := range handedOn {
+	for _, name := range forwardedVariables {
 		if _, set := os.LookupEnv(name); set { // An empty STEADING_GCFLAGS has a meaning.
 			flags = append(flags, "--env="+name)
 		}

@@ -23,8 +23,8 @@ const (
 	portCount    = 8
 )
 
-// Outside describes the user's machine to the platform that runs in the container.
-type Outside struct {
+// HostMachine describes the user's machine to the platform that runs in the container.
+type HostMachine struct {
 	// Container is docker's name of the container.
 	Container string `json:"container"`
 	// Dir is a directory on the user's machine that is mounted at the same path in the container.
@@ -36,9 +36,9 @@ type Outside struct {
 	Ports []int `json:"ports"`
 }
 
-// ReadOutside returns the user's machine, if this process runs in the container.
-func ReadOutside() (o *Outside, inside bool) {
-	o = &Outside{}
+// ReadHostMachine returns the user's machine, if this process runs in the container.
+func ReadHostMachine() (o *HostMachine, inside bool) {
+	o = &HostMachine{}
 	if json.Unmarshal([]byte(os.Getenv(outsideVariable)), o) != nil {
 		return nil, false
 	}
@@ -46,7 +46,7 @@ func ReadOutside() (o *Outside, inside bool) {
 }
 
 // Write writes a file at a path below Dir, owned by the user.
-func (o *Outside) Write(path string, content []byte, mode os.FileMode) error {
+func (o *HostMachine) Write(path string, content []byte, mode os.FileMode) error {
 	dir, err := os.Stat(o.Dir)
 	if err != nil {
 		return err
@@ -62,7 +62,7 @@ func (o *Outside) Write(path string, content []byte, mode os.FileMode) error {
 }
 
 // Forward proxies connections from one of Ports to an address in the container, until the listener is closed.
-func (o *Outside) Forward(port int, to string) (net.Listener, error) {
+func (o *HostMachine) Forward(port int, to string) (net.Listener, error) {
 	l, err := net.Listen("tcp", ":"+strconv.Itoa(port-insideOffset)) //nolint:noctx // Returns at once.
 	if err != nil {
 		return nil, fmt.Errorf("cannot publish port %d: %w", port, err)
@@ -73,13 +73,13 @@ func (o *Outside) Forward(port int, to string) (net.Listener, error) {
 			if err != nil {
 				return
 			}
-			go pass(from, to)
+			go proxy(from, to)
 		}
 	}()
 	return l, nil
 }
 
-func pass(from net.Conn, address string) {
+func proxy(from net.Conn, address string) {
 	defer from.Close()                  //nolint:errcheck // Nobody is left to tell.
 	to, err := net.Dial("tcp", address) //nolint:noctx // The address is the container's own.
 	if err != nil {

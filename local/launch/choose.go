@@ -20,12 +20,12 @@ const (
 	nodeKWOK       = "kwok"
 )
 
-// A way is a mode in which to run the platform.
-type way int
+// A runMode is a mode in which to run the platform.
+type runMode int
 
 const (
-	asItRuns       way = iota // update the platform that already runs on this machine
-	withContainers            // with this process's current privileges
+	updateRunning  runMode = iota // update the platform that already runs on this machine
+	withContainers                // with this process's current privileges
 	withSudo
 	inDocker
 	simulated
@@ -56,7 +56,7 @@ func thisMachine(ctx context.Context, box *container.Container) machine {
 }
 
 // choose returns how to run the platform for a value of NODE.
-func (m machine) choose(node string) (way, error) {
+func (m machine) choose(node string) (runMode, error) {
 	switch {
 	case !slices.Contains([]string{nodeAuto, nodeContainerd, nodeDocker, nodeKWOK}, node):
 		return 0, fmt.Errorf("cannot use NODE=%s: choose auto, containerd, docker or kwok", node)
@@ -65,7 +65,7 @@ func (m machine) choose(node string) (way, error) {
 	case m.runsInDocker, m.runsHere && node == nodeDocker:
 		return 0, fmt.Errorf("cannot switch to NODE=%s while the platform runs: run `make down` first", node)
 	case m.runsHere:
-		return asItRuns, nil
+		return updateRunning, nil
 	case node == nodeDocker, !m.linux && node != nodeKWOK:
 		if err := m.docker(); err != nil {
 			return 0, fmt.Errorf("cannot run the platform in docker: %w", err)
@@ -87,7 +87,7 @@ func (m machine) choose(node string) (way, error) {
 }
 
 // best prefers real containers on this machine to those in docker, and both to simulated pods.
-func (m machine) best() way {
+func (m machine) best() runMode {
 	here := m.containers()
 	if here == nil {
 		return withContainers

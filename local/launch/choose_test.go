@@ -14,7 +14,7 @@ func TestWhereThePlatformRuns(t *testing.T) {
 		node string
 		// has modifies the default machine: Ubuntu without docker, with an unprivileged user who declines sudo.
 		has  func(*machine)
-		want way
+		want runMode
 		said string
 	}{
 		"root":                         {"auto", func(m *machine) { m.privileged, m.containers = true, works }, withContainers, ""},
@@ -28,7 +28,7 @@ func TestWhereThePlatformRuns(t *testing.T) {
 		"a Mac":                        {"auto", func(m *machine) { m.linux, m.docker = false, works }, inDocker, ""},
 		"a Mac without docker":         {"auto", func(m *machine) { m.linux = false }, 0, "in docker: no docker"},
 		"a Mac cannot simulate":        {"kwok", func(m *machine) { m.linux = false }, 0, "needs Linux"},
-		"a second up asks nothing":     {"auto", func(m *machine) { m.runsHere, m.agreesToSudo = true, nil }, asItRuns, ""},
+		"a second up asks nothing":     {"auto", func(m *machine) { m.runsHere, m.agreesToSudo = true, nil }, updateRunning, ""},
 		"a second up stays in docker":  {"containerd", func(m *machine) { m.runsInDocker = true }, inDocker, ""},
 		"no silent switch from docker": {"kwok", func(m *machine) { m.runsInDocker = true }, 0, "`make down` first"},
 		"no silent switch to docker":   {"docker", func(m *machine) { m.runsHere = true }, 0, "`make down` first"},

@@ -85,7 +85,7 @@ func up(ctx context.Context, box *container.Container, node string) error {
 		err = prepare.UpWithContainers(ctx)
 	case simulated:
 		err = prepare.Up(ctx, toolchain.AllTools)
-	case asItRuns:
+	case updateRunning:
 		err = prepare.Up(ctx, nil)
 	}
 	if err != nil {
@@ -147,11 +147,11 @@ func steadingLocal(args ...string) error {
 	if runtime.GOOS != "linux" {
 		return errors.New("the platform is not running: start it with `make up`")
 	}
-	return become("go", slices.Concat([]string{"run", "-trimpath"}, toolchain.BuildFlags(), []string{"./local/cmd/steading-local"}, args)...)
+	return execReplace("go", slices.Concat([]string{"run", "-trimpath"}, toolchain.BuildFlags(), []string{"./local/cmd/steading-local"}, args)...)
 }
 
-// become replaces this process with the given command.
-func become(program string, args ...string) error {
+// execReplace replaces this process with the given command.
+func execReplace(program string, args ...string) error {
 	path, err := exec.LookPath(program)
 	if err != nil {
 		return err

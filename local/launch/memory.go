@@ -19,7 +19,7 @@ const (
 )
 
 // checkMemory fails early, before Go compiles, on a machine where the compilers or the pods would later be OOM-killed.
-func checkMemory(ctx context.Context, chosen way) error {
+func checkMemory(ctx context.Context, chosen runMode) error {
 	if os.Getenv(memoryCheckVariable) == "false" {
 		return nil
 	}

@@ -42,9 +42,9 @@ func isYes(answer string) bool {
 	return strings.HasPrefix("yes", strings.ToLower(strings.TrimSpace(answer))) //nolint:gocritic // Any beginning of yes.
 }
 
-// kept matches the environment variables that Go, the toolchain and the installers read. sudo drops every variable that is not explicitly
+// preservedVariables matches the environment variables that Go, the toolchain and the installers read. sudo drops every variable that is not explicitly
 // preserved.
-var kept = regexp.MustCompile(`^((GO|CGO_|STEADING_|XDG_|SSL_CERT_|MAMBA_|CONDA)\w*|(?i:(https?|no)_proxy)|CI|TMPDIR)$`)
+var preservedVariables = regexp.MustCompile(`^((GO|CGO_|STEADING_|XDG_|SSL_CERT_|MAMBA_|CONDA)\w*|(?i:(https?|no)_proxy)|CI|TMPDIR)$`)
 
 // sudo replaces this process with one that runs a launch command as the same user, with root privileges.
 func sudo(args ...string) error {
@@ -52,7 +52,7 @@ func sudo(args ...string) error {
 	if err != nil {
 		return err
 	}
-	return become("sudo", sudoArguments(os.Environ(), self, args)...)
+	return execReplace("sudo", sudoArguments(os.Environ(), self, args)...)
 }
 
 func sudoArguments(environ []string, self string, args []string) []string {
@@ -65,7 +65,7 @@ func sudoArguments(environ []string, self string, args []string) []string {
 			set = append(set, variable+":/usr/sbin:/sbin")
 		case name == "HOME":
 			set = append(set, variable)
-		case kept.MatchString(name):
+		case preservedVariables.MatchString(name):
 			names = append(names, name)
 		}
 	}

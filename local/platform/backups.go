@@ -22,13 +22,13 @@ const (
 
 // StartBackups starts an S3 server that pods reach, and configures provider-backup with it and with new keys. Call it once.
 func (p *Platform) StartBackups(ctx context.Context) error {
-	p.say("starting an S3 server for backups")
+	p.logDetail("starting an S3 server for backups")
 	entries, err := bundle.GenerateKeys()
 	if err != nil {
 		return err
 	}
 	address := net.JoinHostPort(cmp.Or(p.Plane.Address(), "127.0.0.1"), "0")
-	if p.Store, err = s3.Start(ctx, s3.Options{Dir: filepath.Join(p.dir, "s3"), Address: address, Progress: p.say}); err != nil {
+	if p.Store, err = s3.Start(ctx, s3.Options{Dir: filepath.Join(p.dir, "s3"), Address: address, Progress: p.logDetail}); err != nil {
 		return err
 	}
 	type fields = map[string]any

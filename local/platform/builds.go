@@ -23,7 +23,7 @@ const buildingTenant = "globex"
 // StartBuilds pushes the builder image to this platform's registry, and configures builders to use it. The first call compiles BuildKit,
 // which takes minutes.
 func (p *Platform) StartBuilds(ctx context.Context) error {
-	if _, err := p.Registry.PushBuildKit(ctx, p.say); err != nil {
+	if _, err := p.Registry.PushBuildKit(ctx, p.logDetail); err != nil {
 		return err
 	}
 	return p.useBuilderImage(ctx)
@@ -70,7 +70,7 @@ func (p *Platform) ensureBuilds(ctx context.Context) error {
 // pushBuildKit pushes the builder image, and reports progress both to the callback and to the platform's log.
 func (p *Platform) pushBuildKit(ctx context.Context, progress func(string)) error {
 	_, err := p.Registry.PushBuildKit(ctx, func(line string) {
-		p.say(line)
+		p.logDetail(line)
 		progress(line)
 	})
 	return err

@@ -26,7 +26,7 @@ const privateCA = "private-ca"
 
 // installChart installs the chart of cluster/install, which holds the objects that Crossplane packages cannot carry.
 func (p *Platform) installChart(ctx context.Context, a build.Artifact) error {
-	p.say("installing Steading's Helm chart")
+	p.logDetail("installing Steading's Helm chart")
 	c, err := pullChart(a.Tagged())
 	if err != nil {
 		return err

@@ -59,7 +59,7 @@ func (c Claim) String() string {
 // until all claims are ready and returns their last states. The error names each claim that was rejected or is not ready in time, with the
 // reason.
 func (p *Platform) ApplyClaims(ctx context.Context, path string, within time.Duration) ([]Claim, error) {
-	p.say("applying " + path)
+	p.logDetail("applying " + path)
 	todo, err := p.examples(ctx, path)
 	if err != nil {
 		return nil, err
@@ -79,11 +79,11 @@ func (p *Platform) applyAll(ctx context.Context, todo []*unstructured.Unstructur
 	said := map[string]string{}
 	for {
 		var obstacle error
-		if todo, obstacle = p.applyNext(ctx, todo); refused(obstacle) {
+		if todo, obstacle = p.applyNext(ctx, todo); isPermanent(obstacle) {
 			return p.states(ctx, claims, nil), obstacle
 		}
 		claims = p.states(ctx, claims, obstacle)
-		p.sayChanges(claims, obstacle, said)
+		p.logChanges(claims, obstacle, said)
 		if len(todo) == 0 && !slices.ContainsFunc(claims, func(c Claim) bool { return !c.Ready }) {
 			return p.withAddresses(ctx, claims, forAddresses), nil
 		}
@@ -110,8 +110,8 @@ func (p *Platform) withAddresses(ctx context.Context, claims []Claim, within tim
 	return claims
 }
 
-// refused reports whether an error is permanent. A missing tenant namespace and a quota that is not yet computed are transient.
-func refused(err error) bool {
+// isPermanent reports whether an error is permanent. A missing tenant namespace and a quota that is not yet computed are transient.
+func isPermanent(err error) bool {
 	uncounted := err != nil && strings.Contains(err.Error(), "status unknown for quota")
 	return kerrors.IsInvalid(err) || kerrors.IsBadRequest(err) || kerrors.IsForbidden(err) && !uncounted
 }
@@ -241,11 +241,11 @@ func (p *Platform) notOffered(ctx context.Context) (string, error) {
 	return "", nil
 }
 
-// sayChanges prints the claim states and the apply error that changed since the last call.
-func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]string) {
+// logChanges prints the claim states and the apply error that changed since the last call.
+func (p *Platform) logChanges(claims []Claim, obstacle error, said map[string]string) {
 	if obstacle != nil && said[""] != obstacle.Error() {
 		said[""] = obstacle.Error()
-		p.say(waitingFor(obstacle))
+		p.logDetail(waitingFor(obstacle))
 	}
 	for _, c := range claims {
 		state := c.describe()
@@ -254,7 +254,7 @@ func (p *Platform) sayChanges(claims []Claim, obstacle error, said map[string]st
 		}
 		if said[c.String()] != state {
 			said[c.String()] = state
-			p.say(c.String() + ": " + state)
+			p.logDetail(c.String() + ": " + state)
 		}
 	}
 }

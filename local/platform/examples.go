@@ -28,7 +28,7 @@ func (p *Platform) examples(ctx context.Context, path string) ([]*unstructured.U
 		if err != nil {
 			return nil, err
 		}
-		if err := p.Registry.PushBusybox(ctx, p.say); err != nil {
+		if err := p.Registry.PushBusybox(ctx, p.logDetail); err != nil {
 			return nil, err
 		}
 		all = append(all, more...)

@@ -57,13 +57,13 @@ func (p *Platform) StartForge(ctx context.Context) error {
 	}
 	p.began.Store(new(time.Now()))
 	if p.Forge == nil {
-		p.say("starting Gitea")
-		server, err := gitea.Start(ctx, gitea.Options{Logs: filepath.Join(p.dir, "gitea"), Host: p.Plane.Address(), Progress: p.say})
+		p.logDetail("starting Gitea")
+		server, err := gitea.Start(ctx, gitea.Options{Logs: filepath.Join(p.dir, "gitea"), Host: p.Plane.Address(), Progress: p.logDetail})
 		if err != nil {
 			return err
 		}
 		f := &Forge{Server: server}
-		if err := p.equip(ctx, f); err != nil {
+		if err := p.setUpForge(ctx, f); err != nil {
 			server.Stop()
 			return err
 		}
@@ -75,13 +75,13 @@ func (p *Platform) StartForge(ctx context.Context) error {
 	return p.startPreviews(ctx)
 }
 
-// equip creates the runner pool and the example repository for a new server.
-func (p *Platform) equip(ctx context.Context, f *Forge) error {
-	tools, err := local.BuildTools(ctx, p.say, local.GiteaRunner)
+// setUpForge creates the runner pool and the example repository for a new server.
+func (p *Platform) setUpForge(ctx context.Context, f *Forge) error {
+	tools, err := local.BuildTools(ctx, p.logDetail, local.GiteaRunner)
 	if err != nil {
 		return err
 	}
-	f.Image, err = p.Registry.PushPrograms(ctx, p.say, "local/gitea-runner:1",
+	f.Image, err = p.Registry.PushPrograms(ctx, p.logDetail, "local/gitea-runner:1",
 		local.Program{File: tools.Path(local.GiteaRunner), As: "/usr/local/bin/gitea-runner"},
 		local.Program{File: "/usr/bin/git", Debian: "git"},
 		local.Program{File: "/usr/lib/git-core/git-remote-https", Debian: "git"},
@@ -104,7 +104,7 @@ func (p *Platform) equip(ctx context.Context, f *Forge) error {
 	if f.Example, err = f.NewRepository(ctx, "web"); err != nil {
 		return err
 	}
-	p.say("pushing a workflow to " + f.Example.Name)
+	p.logDetail("pushing a workflow to " + f.Example.Name)
 	return f.Example.PushWorkflow(ctx, forgeWorkflow)
 }
 
@@ -121,7 +121,7 @@ func (p *Platform) followJobs(ctx context.Context, r gitea.Repository) error {
 		for _, j := range jobs {
 			if state := cmp.Or(j.Conclusion, j.Status); said[j.ID] != state {
 				said[j.ID] = state
-				p.say("job " + j.Name + ": " + state)
+				p.logDetail("job " + j.Name + ": " + state)
 			}
 		}
 		if len(jobs) > 0 && !slices.ContainsFunc(jobs, func(j gitea.Job) bool { return j.Conclusion == "" }) {

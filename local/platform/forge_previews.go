@@ -50,7 +50,7 @@ func (p *Platform) startPreviews(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.say("pushing a compose file and a workflow for previews to " + shop.Name)
+	p.logDetail("pushing a compose file and a workflow for previews to " + shop.Name)
 	settings := "/repos/" + shop.Name + "/actions/"
 	err = errors.Join(
 		f.Call(ctx, http.MethodPut, settings+"secrets/STEADING_LOGIN", map[string]string{"data": invitation.String()}, nil),
@@ -75,7 +75,7 @@ func (p *Platform) seed(ctx context.Context) (*url.URL, error) {
 		strings.Fields("invite demo-previews --tenant demo --ci --seed shop-main --replace"),
 		{"backup", "demo/shop-main"},
 	} {
-		p.say("kubectl steading " + strings.Join(args, " "))
+		p.logDetail("kubectl steading " + strings.Join(args, " "))
 		cmd, said := exec.CommandContext(ctx, filepath.Join(p.Bin(), "kubectl-steading"), args...), &strings.Builder{} //nolint:gosec // Fixed above.
 		cmd.Dir = dir
 		cmd.Env = append(os.Environ(), "KUBECONFIG="+p.Plane.Kubeconfig(), "XDG_CONFIG_HOME="+filepath.Dir(dir))

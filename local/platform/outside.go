@@ -24,7 +24,7 @@ type Access struct {
 	Kubeconfig, Bin string
 }
 
-// Access returns the paths for accessing the platform. All files exist once [Platform.StartPage] has run.
+// Access returns the paths for accessing the platform. All files exist once [Platform.StartWebUI] has run.
 func (p *Platform) Access() Access {
 	if o := p.options.Outside; o != nil {
 		return Access{Kubeconfig: filepath.Join(o.Dir, "kubeconfig"), Bin: filepath.Join(o.Dir, "bin")}
@@ -78,14 +78,14 @@ func (p *Platform) userServer() (string, error) {
 	return "https://" + net.JoinHostPort("127.0.0.1", strconv.Itoa(p.serverPort)), nil
 }
 
-// handOver writes the files of [Platform.Access] for a machine outside the container.
-func (p *Platform) handOver(ctx context.Context) error {
+// writeHostFiles writes the files of [Platform.Access] for a machine outside the container.
+func (p *Platform) writeHostFiles(ctx context.Context) error {
 	o := p.options.Outside
-	if err := p.handOverKubeconfig(); err != nil {
+	if err := p.writeHostKubeconfig(); err != nil {
 		return fmt.Errorf("cannot write the kubeconfig: %w", err)
 	}
 	if o.OS != runtime.GOOS || o.Arch != runtime.GOARCH {
-		p.say("building kubectl-steading for " + o.OS + "/" + o.Arch)
+		p.logDetail("building kubectl-steading for " + o.OS + "/" + o.Arch)
 		plugin, err := build.Options{RepoDir: p.source, BuildFlags: toolchain.BuildFlags()}.BinaryFor(ctx, pluginPackage, v1.Platform{OS: o.OS, Architecture: o.Arch})
 		if err != nil {
 			return err
@@ -104,7 +104,7 @@ func (p *Platform) handOver(ctx context.Context) error {
 	return nil
 }
 
-func (p *Platform) handOverKubeconfig() error {
+func (p *Platform) writeHostKubeconfig() error {
 	if p.pagePort != 0 { // Already written, and the user may have added contexts.
 		return nil
 	}

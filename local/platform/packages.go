@@ -26,7 +26,7 @@ type pushed struct {
 // publish builds the packages, the charts and the canonical image, and pushes
 // them to the registry.
 func (p *Platform) publish(ctx context.Context) (pushed, error) {
-	p.say("building the packages, charts and images")
+	p.logDetail("building the packages, charts and images")
 	o := p.buildOptions()
 	o.Version, o.External = packageVersion, true
 	a, err := build.PushAll(ctx, o)

@@ -78,7 +78,7 @@ type Options struct {
 	// SingleReplica runs one pod of the function and of each provider, which leaves more of a small machine to environments.
 	SingleReplica bool
 	// Outside is the user's machine, if the platform runs in a docker container. Optional.
-	Outside *container.Outside
+	Outside *container.HostMachine
 	// FunctionArgs and ProviderArgs are appended to the arguments of the function and of every provider, and override them.
 	FunctionArgs, ProviderArgs []string
 	// APIServerArgs are appended to the arguments of the control plane's kube-apiserver.
@@ -212,7 +212,7 @@ func (p *Platform) start(ctx context.Context) error {
 	if p.Registry, err = local.StartRegistry(filepath.Join(p.dir, "registry")); err != nil {
 		return err
 	}
-	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, local.AllTools...); err != nil {
+	if p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.logDetail}, local.AllTools...); err != nil {
 		return err
 	}
 	var built built
@@ -226,7 +226,7 @@ func (p *Platform) start(ctx context.Context) error {
 	if err := p.install(ctx, built); err != nil {
 		return err
 	}
-	if err := p.teachCollector(ctx); err != nil {
+	if err := p.restartGarbageCollector(ctx); err != nil {
 		return err
 	}
 	p.done("Kubernetes and Steading")
@@ -236,7 +236,7 @@ func (p *Platform) start(ctx context.Context) error {
 func (p *Platform) startPlanes(ctx context.Context) error {
 	plane := func() (err error) {
 		p.Plane, err = local.Start(ctx, local.Options{
-			Name: p.name, Dir: filepath.Join(p.dir, "plane"), Crossplane: true, FixedPorts: p.options.FixedPorts, Progress: p.say, Front: p.options.Front,
+			Name: p.name, Dir: filepath.Join(p.dir, "plane"), Crossplane: true, FixedPorts: p.options.FixedPorts, Progress: p.logDetail, Front: p.options.Front,
 			APIServerArgs: p.options.APIServerArgs, CrossplaneArgs: p.options.CrossplaneArgs,
 		})
 		return err
@@ -249,7 +249,7 @@ func (p *Platform) startPlanes(ctx context.Context) error {
 
 // startEdge starts the edge at an address of this machine that the provider reaches.
 func (p *Platform) startEdge(ctx context.Context, address string) error {
-	say := func(line string) { p.say("edge: " + line) }
+	say := func(line string) { p.logDetail("edge: " + line) }
 	edge, err := local.Start(ctx, local.Options{Name: p.name + "-edge", Dir: filepath.Join(p.dir, "edge"), Address: address, Progress: say})
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -313,7 +313,7 @@ func (p *Platform) update(ctx context.Context) error {
 
 func (p *Platform) install(ctx context.Context, b built) error {
 	for _, folder := range []string{"cluster/install/base", "xrds", "compositions"} {
-		p.say("applying " + folder)
+		p.logDetail("applying " + folder)
 		files, err := manifests(filepath.Join(p.source, filepath.FromSlash(folder)))
 		if err != nil {
 			return err
@@ -330,7 +330,7 @@ func (p *Platform) install(ctx context.Context, b built) error {
 	if err != nil {
 		return err
 	}
-	p.say("the platform accepts claims")
+	p.logDetail("the platform accepts claims")
 	return nil
 }
 

@@ -22,7 +22,7 @@ const providerReady = 2 * time.Minute
 
 // runFunction starts the function, installs its package, and connects the two.
 func (p *Platform) runFunction(ctx context.Context, b built) error {
-	p.say("starting " + Function)
+	p.logDetail("starting " + Function)
 	certs, err := p.Plane.PackageCertificates(ctx, Function)
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func (p *Platform) runProvider(ctx context.Context, b built, name string) error 
 	if !slices.Contains(p.options.Providers, name) {
 		return nil
 	}
-	p.say("starting " + name)
+	p.logDetail("starting " + name)
 	kubeconfig, err := p.Plane.ServiceAccountKubeconfig(ctx, names.SystemNamespace, name)
 	if err != nil {
 		return err

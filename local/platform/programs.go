@@ -27,7 +27,7 @@ func (p *Platform) buildPrograms(ctx context.Context) (programs, error) {
 	}
 	built := programs{}
 	for _, name := range slices.Sorted(maps.Keys(sources)) {
-		p.say("building " + name)
+		p.logDetail("building " + name)
 		path, err := p.buildProgram(ctx, name, sources[name])
 		if err != nil {
 			return nil, err

@@ -7,8 +7,8 @@ import (
 	"github.com/steading-dev/steading/local/console"
 )
 
-// say reports a detail, which make up writes to its log.
-func (p *Platform) say(text string) {
+// logDetail reports a detail, which make up writes to its log.
+func (p *Platform) logDetail(text string) {
 	p.reporting.Lock()
 	defer p.reporting.Unlock()
 	p.report(console.Line{Text: text, Detail: true})

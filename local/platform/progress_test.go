@@ -29,13 +29,13 @@ func listening(t *testing.T) (*Platform, *[]string) {
 
 func TestTimeCountsFromTheLastInstall(t *testing.T) {
 	p, said := listening(t)
-	p.say("started")
+	p.logDetail("started")
 	over, cancel := context.WithCancel(t.Context())
 	cancel()
 	if err := p.Install(over); err == nil {
 		t.Fatal("it installs an empty folder")
 	}
-	p.say("installed")
+	p.logDetail("installed")
 	if first, last := (*said)[0], (*said)[len(*said)-1]; !strings.HasPrefix(first, "36") || strings.HasPrefix(last, "36") {
 		t.Errorf("it said %q first, and %q last", first, last)
 	}
@@ -47,10 +47,10 @@ func TestWhatIsNotAppliedYetIsSaidOnce(t *testing.T) {
 	waits := Claim{GVK: schema.GroupVersionKind{Kind: "Environment"}, Namespace: "tenant-acme", Name: "dev", Reason: reasonNotApplied}
 	known, obstacle := map[string]string{}, fmt.Errorf("cannot apply: %w", kerrors.NewNotFound(corev1.Resource("namespaces"), "tenant-acme"))
 	for range 3 {
-		p.sayChanges([]Claim{tenant, waits}, obstacle, known)
+		p.logChanges([]Claim{tenant, waits}, obstacle, known)
 	}
 	tenant.Ready, tenant.Phase, tenant.Reason, waits.Reason = true, "Ready", "", "Creating"
-	p.sayChanges([]Claim{tenant, waits}, errors.New("no quota yet"), known)
+	p.logChanges([]Claim{tenant, waits}, errors.New("no quota yet"), known)
 	for i := range *said {
 		_, (*said)[i], _ = strings.Cut((*said)[i], "s  ")
 	}

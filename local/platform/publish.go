@@ -12,7 +12,7 @@ import (
 // PublishPackages builds the source tree and pushes it under the next version.
 func (p *Platform) PublishPackages(ctx context.Context) (*build.Artifacts, error) {
 	p.serial++
-	p.say("building the packages, charts and images of " + p.version())
+	p.logDetail("building the packages, charts and images of " + p.version())
 	a, err := build.PushAll(ctx, p.buildOptions())
 	if err != nil {
 		return nil, fmt.Errorf("cannot publish: %w", err)
@@ -29,7 +29,7 @@ func (p *Platform) sameAsPublished(ctx context.Context) (bool, error) {
 	if p.published == nil {
 		return false, nil
 	}
-	p.say("checking whether the packages, charts or images have changed")
+	p.logDetail("checking whether the packages, charts or images have changed")
 	now, err := build.All(ctx, p.buildOptions())
 	if err != nil {
 		return false, fmt.Errorf("cannot compare with what was published: %w", err)

@@ -21,13 +21,13 @@ func (p *Platform) startReal(ctx context.Context) error {
 		tools = toolchain.FirstTools
 	}
 	var err error
-	p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.say}, tools...)
+	p.tools, err = toolchain.Get(ctx, toolchain.Options{FixedPorts: p.options.FixedPorts, Progress: p.logDetail}, tools...)
 	if err != nil {
 		return err
 	}
 	p.Plane, err = local.Start(ctx, local.Options{
 		Name: p.name, Dir: filepath.Join(p.dir, "plane"), Node: p.options.Node, Crossplane: true, FixedPorts: p.options.FixedPorts, CrossplaneArgs: p.options.CrossplaneArgs,
-		Progress: p.say, Warn: p.announce, Uplink: p.options.Uplink, PoliciesLater: p.options.Gradual, Meanwhile: p.publishAndStartEdge, APIServerArgs: p.options.APIServerArgs,
+		Progress: p.logDetail, Warn: p.announce, Uplink: p.options.Uplink, PoliciesLater: p.options.Gradual, Meanwhile: p.publishAndStartEdge, APIServerArgs: p.options.APIServerArgs,
 	})
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (p *Platform) startReal(ctx context.Context) error {
 			return err
 		}
 	}
-	if err := p.teachCollector(ctx); err != nil {
+	if err := p.restartGarbageCollector(ctx); err != nil {
 		return err
 	}
 	p.done("Steading")
@@ -57,7 +57,7 @@ func (p *Platform) startReal(ctx context.Context) error {
 func (p *Platform) publishAndStartEdge(ctx context.Context, plane *local.Plane) error {
 	p.Registry = plane.Registry()
 	steps := []func() error{func() (err error) {
-		if p.base, err = p.Registry.PushPrograms(ctx, p.say, "local/base:1"); err == nil {
+		if p.base, err = p.Registry.PushPrograms(ctx, p.logDetail, "local/base:1"); err == nil {
 			_, err = p.PublishPackages(ctx)
 		}
 		return err

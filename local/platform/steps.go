@@ -18,9 +18,9 @@ type step struct {
 	optional bool
 }
 
-// later lists the steps that the first example's URL does not need. They run concurrently, and each fetches its own tools.
-var later = []step{
-	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).offerPage},
+// deferredSteps lists the steps that the first example's URL does not need. They run concurrently, and each fetches its own tools.
+var deferredSteps = []step{
+	{name: "the plugin and the web UI", wanted: func(*Platform) bool { return true }, run: (*Platform).startAndAnnounceWebUI},
 	{name: "the login service", wanted: func(*Platform) bool { return true }, run: (*Platform).StartLogin},
 	{name: "network policies", wanted: (*Platform).real, run: func(p *Platform, ctx context.Context) error { return p.Plane.EnforcePolicies(ctx) }},
 	{name: "backups", wanted: func(p *Platform) bool { return p.real() && p.options.Backups }, run: (*Platform).ensureBackups},
@@ -37,12 +37,12 @@ func (p *Platform) Complete(ctx context.Context, examples string, within time.Du
 		p.done("the first example")
 	}
 	var claims []Claim
-	err := p.runBeside(ctx, p.laterSteps(), func() (err error) { claims, err = p.applyRest(ctx, examples, within); return err })
+	err := p.runConcurrently(ctx, p.laterSteps(), func() (err error) { claims, err = p.applyRest(ctx, examples, within); return err })
 	return claims, err
 }
 
-// runBeside runs steps concurrently with work. Warnings are printed last, so that progress lines do not hide them.
-func (p *Platform) runBeside(ctx context.Context, steps []step, work func() error) error {
+// runConcurrently runs steps concurrently with work. Warnings are printed last, so that progress lines do not hide them.
+func (p *Platform) runConcurrently(ctx context.Context, steps []step, work func() error) error {
 	all, warnings := []func() error{work}, make(chan string, len(steps))
 	for _, s := range steps {
 		all = append(all, func() error {
@@ -82,7 +82,7 @@ func (p *Platform) applyRest(ctx context.Context, examples string, within time.D
 }
 
 func (p *Platform) laterSteps() []step {
-	return slices.DeleteFunc(slices.Clone(later), func(s step) bool { return !s.wanted(p) })
+	return slices.DeleteFunc(slices.Clone(deferredSteps), func(s step) bool { return !s.wanted(p) })
 }
 
 // plan sets the total number of steps until [Platform.Complete] returns. before is the number of steps that precede Complete.
@@ -99,9 +99,9 @@ func (p *Platform) plan(before int) {
 	}
 }
 
-// offerPage starts the web UI, and notifies the user that the platform is usable while slower steps continue.
-func (p *Platform) offerPage(ctx context.Context) error {
-	if err := p.StartPage(ctx); err != nil {
+// startAndAnnounceWebUI starts the web UI, and notifies the user that the platform is usable while slower steps continue.
+func (p *Platform) startAndAnnounceWebUI(ctx context.Context) error {
+	if err := p.StartWebUI(ctx); err != nil {
 		return err
 	}
 	p.announce("To use the platform before the remaining steps finish, run `make status` in another terminal.")

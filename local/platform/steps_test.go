@@ -51,7 +51,7 @@ func TestAnOptionalStepThatFailsIsAWarningAtTheEnd(t *testing.T) {
 	fail := func(*Platform, context.Context) error { return errors.New("no network") }
 	for _, optional := range []bool{false, true} {
 		p, said := listening(t)
-		err := p.runBeside(t.Context(), []step{{name: "the builder", run: fail, optional: optional}}, func() error { p.say("examples"); return nil })
+		err := p.runConcurrently(t.Context(), []step{{name: "the builder", run: fail, optional: optional}}, func() error { p.logDetail("examples"); return nil })
 		warned := strings.Contains((*said)[len(*said)-1], "Warning: cannot start the builder: no network")
 		if warned != optional || (err == nil) != optional {
 			t.Errorf("optional is %t: it said %q, and returned %v", optional, *said, err)
@@ -69,8 +69,8 @@ func TestOnlyStepsAndWarningsReachTheTerminal(t *testing.T) {
 	}}
 	p.plan(0)
 	failing := step{name: "builds", optional: true, run: func(*Platform, context.Context) error { return errors.New("no network") }}
-	err := p.runBeside(t.Context(), []step{failing}, func() error {
-		p.sayChanges([]Claim{{Name: "dev", Reason: "NotSeen"}}, errors.New("no quota yet"), map[string]string{})
+	err := p.runConcurrently(t.Context(), []step{failing}, func() error {
+		p.logChanges([]Claim{{Name: "dev", Reason: "NotSeen"}}, errors.New("no quota yet"), map[string]string{})
 		return nil
 	})
 	if err != nil || len(printed) != 2 || !strings.HasPrefix(printed[0], "[1/3] Failed: builds") || !strings.HasPrefix(printed[1], "Warning: cannot start builds") {

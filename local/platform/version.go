@@ -19,7 +19,7 @@ const Configuration = "configuration-steading"
 // InstallVersion installs or upgrades the packages through their Configuration, and waits until they are healthy. An installed provider
 // that is not part of the version is left unchanged.
 func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error {
-	p.say("installing " + a.Packages[Configuration].Tagged())
+	p.logDetail("installing " + a.Packages[Configuration].Tagged())
 	ours := &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "pkg.crossplane.io/v1", "kind": "Configuration", "metadata": map[string]any{"name": Configuration},
 		"spec": map[string]any{"package": a.Packages[Configuration].Tagged()},
@@ -57,7 +57,7 @@ func (p *Platform) InstallVersion(ctx context.Context, a *build.Artifacts) error
 	if err := p.waitOffered(ctx); err != nil {
 		return err
 	}
-	p.say("the platform accepts claims")
+	p.logDetail("the platform accepts claims")
 	return nil
 }
 

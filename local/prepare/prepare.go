@@ -21,8 +21,8 @@ import (
 	"github.com/steading-dev/steading/local/toolchain"
 )
 
-// ours lists Steading's binaries that the first example's URL needs. The gate is omitted, because it is compiled with a build tag.
-var ours = []string{
+// steadingPackages lists Steading's binaries that the first example's URL needs. The gate is omitted, because it is compiled with a build tag.
+var steadingPackages = []string{
 	"./local/cmd/steading-local", "./functions/cmd", "./providers/.../cmd", "./providers/engine/process/shim",
 	"./package/images/agent", "./package/images/devops", "./package/images/unit",
 }
@@ -113,7 +113,7 @@ func build(ctx context.Context, tools []toolchain.Tool, progress func(string)) e
 	defer fail(nil)
 	var compiling sync.WaitGroup
 	compiling.Go(func() {
-		if err := cache.Compile(ctx, ours...); err != nil {
+		if err := cache.Compile(ctx, steadingPackages...); err != nil {
 			fail(err)
 		}
 	})

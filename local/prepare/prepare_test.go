@@ -29,10 +29,10 @@ func TestItReportsBeforeGoHasAnyModule(t *testing.T) {
 }
 
 func TestOursArePrograms(t *testing.T) {
-	cmd := exec.Command("go", append([]string{"list", "-C", "../..", "-find", "-f", "{{.Name}}"}, ours...)...)
+	cmd := exec.Command("go", append([]string{"list", "-C", "../..", "-find", "-f", "{{.Name}}"}, steadingPackages...)...)
 	out, err := cmd.CombinedOutput()
 	if err != nil || strings.ReplaceAll(string(out), "main\n", "") != "" {
-		t.Errorf("got error %v, want a program for each of %q:\n%s", err, ours, out)
+		t.Errorf("got error %v, want a program for each of %q:\n%s", err, steadingPackages, out)
 	}
 }
 

@@ -40,7 +40,7 @@ func (c *Cache) build(ctx context.Context, tools []Tool, dirs map[Tool]string) e
 	for _, tool := range tools {
 		r, name := recipes[tool], string(tool)
 		err := c.fill(ctx, name, dirs[tool], func(dir string) error {
-			c.say(name, "building from its Go module")
+			c.logf(name, "building from its Go module")
 			flags := append(BuildFlags(), "-ldflags=-s -w "+r.ldflags)
 			if err := c.compile(ctx, name, c.moduleDir(r), flags, r.command); err != nil {
 				return err

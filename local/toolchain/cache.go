@@ -108,7 +108,7 @@ func (c *Cache) Get(ctx context.Context, tools ...Tool) (*Toolchain, error) {
 			maps.Copy(t.dirs, dirs)
 			if err == nil && missing[name] {
 				delete(missing, name)
-				c.sayLeft(name, slices.Sorted(maps.Keys(missing)))
+				c.logRemaining(name, slices.Sorted(maps.Keys(missing)))
 			}
 		})
 	}
@@ -202,7 +202,7 @@ func (c *Cache) fetchFirst(ctx context.Context, p project, wanted []Tool) (map[T
 		if ctx.Err() != nil {
 			break
 		}
-		c.say(p.name, "skipping %s: %v", o.source, err)
+		c.logf(p.name, "skipping %s: %v", o.source, err)
 		fmt.Fprintf(&reasons, "%s: %v; ", o.source, err)
 	}
 	return nil, reasons.String()

@@ -43,7 +43,7 @@ func (c *Cache) compile(ctx context.Context, name, dir string, flags []string, p
 		return fmt.Errorf("cannot compile: %w", err)
 	}
 	if compiled > 0 {
-		c.say(name, "compiled in %s", since(began))
+		c.logf(name, "compiled in %s", since(began))
 	}
 	return nil
 }

@@ -40,7 +40,7 @@ func (c *Cache) installConda(ctx context.Context, p project, dir string) error {
 	for _, name := range p.conda {
 		args = append(args, name+"="+p.condaVersion(runtime.GOARCH))
 	}
-	c.say(p.name, "installing from conda-forge with %s", filepath.Base(installer))
+	c.logf(p.name, "installing from conda-forge with %s", filepath.Base(installer))
 	defer c.report(p.name, func() string { return "still installing" })()
 	limit := installFactor * c.timeout
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, fmt.Errorf("not done after %s", limit))

@@ -21,14 +21,14 @@ const (
 	maxDownload = 1 << 30
 )
 
-var errSilent = errors.New("the site does not answer")
+var errNoResponse = errors.New("the site does not answer")
 
 // download fetches address from its release site, or from the mirror, into file.
 func (c *Cache) download(ctx context.Context, name, address, file string) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	_, _ = x509.SystemCertPool() // Loading it is slow on a busy machine, so do it before the timer starts.
-	silence := time.AfterFunc(c.timeout, func() { cancel(errSilent) })
+	silence := time.AfterFunc(c.timeout, func() { cancel(errNoResponse) })
 	defer silence.Stop()
 	answered := func() { silence.Reset(stallFactor * c.timeout) }
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
@@ -41,7 +41,7 @@ func (c *Cache) download(ctx context.Context, name, address, file string) error 
 	}
 	// Otherwise Go decompresses an archive served with Content-Encoding, which changes its checksum.
 	req.Header.Set("Accept-Encoding", "identity")
-	c.say(name, "downloading %s", req.URL.Redacted())
+	c.logf(name, "downloading %s", req.URL.Redacted())
 	// Use a new connection, so that the TLS handshake counts as the first response.
 	client := &http.Client{Transport: &http.Transport{Proxy: http.ProxyFromEnvironment, DisableKeepAlives: true}}
 	resp, err := client.Do(req)

@@ -39,7 +39,7 @@ func (c *Cache) folder(name string, source Source, content ...string) string {
 
 // fill creates a cache folder atomically, unless another process creates it first.
 func (c *Cache) fill(ctx context.Context, name, dir string, write func(dir string) error) error {
-	unlock, err := flock.Lock(ctx, dir+".lock", func() { c.say(name, "waiting for another process that gets it") })
+	unlock, err := flock.Lock(ctx, dir+".lock", func() { c.logf(name, "waiting for another process that gets it") })
 	if err != nil {
 		return err
 	}

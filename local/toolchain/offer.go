@@ -86,7 +86,7 @@ func (c *Cache) fetch(ctx context.Context, p project, o offer) error {
 				return err
 			}
 		}
-		c.say(p.name, "fetched and verified in %s", since(began))
+		c.logf(p.name, "fetched and verified in %s", since(began))
 		return nil
 	})
 }

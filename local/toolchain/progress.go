@@ -10,7 +10,7 @@ import (
 // A long step reports less and less often, so that its lines do not bury the others.
 const firstReport, maxReportInterval = 10 * time.Second, 40 * time.Second
 
-func (c *Cache) say(name, format string, args ...any) {
+func (c *Cache) logf(name, format string, args ...any) {
 	if c.options.Progress == nil {
 		return
 	}
@@ -19,13 +19,13 @@ func (c *Cache) say(name, format string, args ...any) {
 	c.options.Progress(name + ": " + fmt.Sprintf(format, args...))
 }
 
-// sayLeft reports that a project's tools are ready, and lists the projects that are still pending.
-func (c *Cache) sayLeft(name string, left []string) {
+// logRemaining reports that a project's tools are ready, and lists the projects that are still pending.
+func (c *Cache) logRemaining(name string, left []string) {
 	if len(left) == 0 {
-		c.say(name, "ready")
+		c.logf(name, "ready")
 		return
 	}
-	c.say(name, "ready; %d left: %s", len(left), strings.Join(left, ", "))
+	c.logf(name, "ready; %d left: %s", len(left), strings.Join(left, ", "))
 }
 
 // report prints a step's state at intervals until stop is called.
@@ -38,7 +38,7 @@ func (c *Cache) report(name string, state func() string) (stop func()) {
 			case <-done:
 				return
 			case <-time.After(wait):
-				c.say(name, "%s", state())
+				c.logf(name, "%s", state())
 			}
 		}
 	})

@@ -65,7 +65,7 @@ func (c *Cache) repin(ctx context.Context, next pins, p project, source Source, 
 			return err
 		}
 		next[address] = sum
-		c.say(p.name, "pinned %s  %s", sum, address)
+		c.logf(p.name, "pinned %s  %s", sum, address)
 	}
 	return nil
 }

@@ -43,7 +43,7 @@ func (o Options) image(ctx context.Context, name string, tags []string) (Artifac
 	content, err := o.forPlatforms(func(p v1.Platform) (v1.Image, error) {
 		o.progress("Building image " + name + " for " + p.String())
 		if name == DevopsImage && o.Base != "" {
-			return o.workplace(ctx, p)
+			return o.imageOnBase(ctx, p)
 		}
 		return o.runtimeImage(ctx, imageFolder+name, name, p)
 	})

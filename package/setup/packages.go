@@ -45,7 +45,7 @@ func (s Setup) adopt(ctx context.Context, planned []Package) ([]Package, error) 
 	packages := slices.Clone(planned)
 	for i, p := range packages {
 		var installed *unstructured.UnstructuredList
-		err := persist(ctx, func() (err error) {
+		err := retryRequest(ctx, func() (err error) {
 			installed, err = s.Client.Resource(p.resource("s")).List(ctx, metav1.ListOptions{})
 			return err
 		})
@@ -112,7 +112,7 @@ func (s Setup) touch(ctx context.Context, p Package) error {
 		return nil
 	}
 	patch := fmt.Appendf(nil, `{"metadata": {"annotations": {"steading.dev/looked-at": "%d"}}}`, time.Now().Unix())
-	err := persist(ctx, func() error {
+	err := retryRequest(ctx, func() error {
 		o, err := s.Client.Resource(p.resource("s")).Get(ctx, p.Name, metav1.GetOptions{})
 		if err != nil {
 			return err

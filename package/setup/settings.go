@@ -30,9 +30,9 @@ func (s Settings) resource() schema.GroupVersionResource {
 	return schema.GroupVersionResource{Group: s.Provider + ".steading.dev", Version: "v1alpha1", Resource: "clusterproviderconfigs"}
 }
 
-// over returns the object to apply over the existing one, which may be nil. Settings that an operator wrote get no defaults, because a
+// desired returns the object to apply over the existing one, which may be nil. Settings that an operator wrote get no defaults, because a
 // default could allow images that those settings reject. They only get the new version of the runtime chart, if they use Steading's chart.
-func (s Settings) over(existing *unstructured.Unstructured) *unstructured.Unstructured {
+func (s Settings) desired(existing *unstructured.Unstructured) *unstructured.Unstructured {
 	spec := map[string]any{}
 	o := object(s.resource(), "ClusterProviderConfig", settingsName, spec)
 	ours := text(&unstructured.Unstructured{Object: s.Defaults}, runtimeChart, "repository")
@@ -50,7 +50,7 @@ func (s Settings) over(existing *unstructured.Unstructured) *unstructured.Unstru
 func (s Setup) configure(ctx context.Context, settings Settings) error {
 	s.Say("applying the settings of provider-" + settings.Provider)
 	var existing *unstructured.Unstructured
-	err := persist(ctx, func() error {
+	err := retryRequest(ctx, func() error {
 		// Unlike a get, a list distinguishes a kind that is not served yet from an object that does not exist.
 		all, err := s.Client.Resource(settings.resource()).List(ctx, metav1.ListOptions{FieldSelector: "metadata.name=" + settingsName})
 		if err == nil && len(all.Items) > 0 {
@@ -59,7 +59,7 @@ func (s Setup) configure(ctx context.Context, settings Settings) error {
 		return err
 	})
 	if err == nil {
-		err = s.apply(ctx, settings.resource(), settings.over(existing))
+		err = s.apply(ctx, settings.resource(), settings.desired(existing))
 	}
 	if err != nil {
 		return fmt.Errorf("cannot apply the chart's value settings.%s: %w", settings.Provider, err)

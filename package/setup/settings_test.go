@@ -29,7 +29,7 @@ func TestDefaultsDoNotWidenAnOperatorsSettings(t *testing.T) {
 			existing = &unstructured.Unstructured{Object: parse(tc.existing)}
 		}
 		s := Settings{Provider: "runtime", Defaults: parse("{allowedImages: [hub], " + chart + "}"), Given: parse(tc.given)}
-		if diff := cmp.Diff(parse(tc.want), s.over(existing).Object["spec"]); diff != "" {
+		if diff := cmp.Diff(parse(tc.want), s.desired(existing).Object["spec"]); diff != "" {
 			t.Errorf("%s: -want, +got:\n%s", name, diff)
 		}
 	}

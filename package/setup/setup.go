@@ -19,9 +19,9 @@ import (
 const (
 	fieldManager = "steading-chart"
 	pause        = time.Second
-	// quiet is how long a reason for waiting must persist before it is logged. Each package passes through several transient states that
+	// reportAfter is how long a reason for waiting must persist before it is logged. Each package passes through several transient states that
 	// look alarming.
-	quiet = 10 * time.Second
+	reportAfter = 10 * time.Second
 	// writeTimeout is longer than the API server takes to pick up a new kind, field or role.
 	writeTimeout = 30 * time.Second
 )
@@ -89,7 +89,7 @@ func (s Setup) await(ctx context.Context, what string, obstacle func(context.Con
 		if now != last {
 			last, since = now, time.Now()
 		}
-		if now != "" && now != said && time.Since(since) >= quiet {
+		if now != "" && now != said && time.Since(since) >= reportAfter {
 			said = now
 			s.Say("waiting for " + what + ": " + now)
 		}
@@ -101,8 +101,8 @@ func (s Setup) await(ctx context.Context, what string, obstacle func(context.Con
 	return nil
 }
 
-// persist retries a request for up to writeTimeout, and returns its last error.
-func persist(ctx context.Context, request func() error) error {
+// retryRequest retries a request for up to writeTimeout, and returns its last error.
+func retryRequest(ctx context.Context, request func() error) error {
 	var last error
 	err := wait.PollUntilContextTimeout(ctx, pause, writeTimeout, true, func(context.Context) (bool, error) {
 		last = request()
@@ -115,7 +115,7 @@ func persist(ctx context.Context, request func() error) error {
 }
 
 func (s Setup) apply(ctx context.Context, resource schema.GroupVersionResource, o *unstructured.Unstructured) error {
-	return persist(ctx, func() error {
+	return retryRequest(ctx, func() error {
 		_, err := s.Client.Resource(resource).Apply(ctx, o.GetName(), o, metav1.ApplyOptions{FieldManager: fieldManager, Force: true})
 		return err
 	})

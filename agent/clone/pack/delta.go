@@ -12,8 +12,8 @@ import (
 	"github.com/go-git/go-git/v5/plumbing"
 )
 
-// inMemory is the size in bytes of the largest object that is held in memory. Larger objects go to a temporary file.
-const inMemory = 1 << 20
+// maxInMemory is the size in bytes of the largest object that is held in memory. Larger objects go to a temporary file.
+const maxInMemory = 1 << 20
 
 var errDelta = errors.New("the server sent a damaged delta")
 
@@ -23,7 +23,7 @@ type content struct {
 }
 
 func newContent(dir string, size int64, fill func(io.Writer) error) (*content, error) {
-	if size <= inMemory {
+	if size <= maxInMemory {
 		b := bytes.NewBuffer(make([]byte, 0, size))
 		err := fill(b)
 		return &content{bytes.NewReader(b.Bytes()), size}, err

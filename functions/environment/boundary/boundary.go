@@ -13,7 +13,7 @@ import (
 // Emit adds the Boundary once a context is granted, and keeps an existing one.
 func Emit(e *observed.Environment, behindLogin bool, out *compose.Output) error {
 	g := e.Grant()
-	if !e.HasPlace() || g.Caps == nil {
+	if !e.IsPlaced() || g.Caps == nil {
 		return e.Keep(out, observed.ChildBoundary, e.Boundary)
 	}
 	if e.Boundary == nil && e.Planned() {
@@ -80,8 +80,8 @@ func Condition(e *observed.Environment, out compose.Output) xpv2.Condition {
 	}
 }
 
-// Show adds the namespace and the kept volumes to the status.
-func Show(e *observed.Environment, out compose.Output, st *steading.EnvironmentStatus) {
+// SetStatus adds the namespace and the kept volumes to the status.
+func SetStatus(e *observed.Environment, out compose.Output, st *steading.EnvironmentStatus) {
 	if _, emitted := out.Children[observed.ChildBoundary]; emitted {
 		st.Namespace = e.OwnNamespace()
 	}

@@ -32,9 +32,9 @@ func Variables(e *observed.Environment, x Exposure, chart runtimev1.Chart) *map[
 	return variablesOf(e, x)
 }
 
-// ShowPlan adds the URLs that a planned environment would get to status.planVerdict, so that a build can use them before the environment
+// SetPlanStatus adds the URLs that a planned environment would get to status.planVerdict, so that a build can use them before the environment
 // exists.
-func ShowPlan(e *observed.Environment, x Exposure, st *steading.EnvironmentStatus) {
+func SetPlanStatus(e *observed.Environment, x Exposure, st *steading.EnvironmentStatus) {
 	if st.PlanVerdict == nil || !e.Planned() || !x.Asked || e.Admission().Exposure == nil {
 		return
 	}

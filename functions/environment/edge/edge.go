@@ -20,7 +20,7 @@ func Emit(e *observed.Environment, x Exposure, out *compose.Output) error {
 	switch {
 	case !x.Asked:
 		return nil
-	case e.Planned() || !e.HasPlace() || ingress == nil: // The context's exposure may be only briefly missing.
+	case e.Planned() || !e.IsPlaced() || ingress == nil: // The context's exposure may be only briefly missing.
 		return keep(e, x, out)
 	case e.Edge == nil && out.Children[observed.ChildRelease].Object == nil:
 		return nil
@@ -71,8 +71,8 @@ func keep(e *observed.Environment, x Exposure, out *compose.Output) error {
 	return e.Keep(out, observed.ChildEdge, kept)
 }
 
-// Show adds the URLs and their access to the status.
-func Show(e *observed.Environment, st *steading.EnvironmentStatus) {
+// SetStatus adds the URLs and their access to the status.
+func SetStatus(e *observed.Environment, st *steading.EnvironmentStatus) {
 	if e.Edge == nil {
 		return
 	}
@@ -98,8 +98,8 @@ func exposed(e *observed.Environment, x Exposure) xpv2.Condition {
 	case !x.Asked:
 		return compose.False(t, steading.ReasonNotExposed, "expose is not asked for")
 	case e.Edge != nil:
-		return verdict(t, e.Edge, e.Edge.Status.AtProvider.Exposed, steading.ReasonExposed)
-	case !e.HasPlace():
+		return conditionFromCheck(t, e.Edge, e.Edge.Status.AtProvider.Exposed, steading.ReasonExposed)
+	case !e.IsPlaced():
 		return compose.False(t, steading.ReasonWaitingForPlacement, "")
 	case e.Admission().Exposure == nil:
 		return compose.False(t, steading.ReasonNotExposed, "the context has no ingress and zone to expose services with")
@@ -119,7 +119,7 @@ func gated(e *observed.Environment) []xpv2.Condition {
 	case e.Edge.Status.AtProvider.Gate == nil:
 		return []xpv2.Condition{compose.False(t, steading.ReasonExposing, "")}
 	default:
-		return []xpv2.Condition{verdict(t, e.Edge, *e.Edge.Status.AtProvider.Gate, steading.ReasonGated)}
+		return []xpv2.Condition{conditionFromCheck(t, e.Edge, *e.Edge.Status.AtProvider.Gate, steading.ReasonGated)}
 	}
 }
 
@@ -128,17 +128,17 @@ func Certified(e *observed.Environment) xpv2.Condition {
 	if e.Edge == nil {
 		return compose.False(steading.ConditionCertificateReady, steading.ReasonNotExposed, "")
 	}
-	return verdict(steading.ConditionCertificateReady, e.Edge, e.Edge.Status.AtProvider.Certificate, steading.ReasonIssued)
+	return conditionFromCheck(steading.ConditionCertificateReady, e.Edge, e.Edge.Status.AtProvider.Certificate, steading.ReasonIssued)
 }
 
-// verdict converts one of an Edge's check results to a condition.
-func verdict(t xpv2.ConditionType, e *runtimev1.Edge, v runtimev1.Verdict, good xpv2.ConditionReason) xpv2.Condition {
+// conditionFromCheck converts one of an Edge's check results to a condition.
+func conditionFromCheck(t xpv2.ConditionType, e *runtimev1.Edge, v runtimev1.Verdict, good xpv2.ConditionReason) xpv2.Condition {
 	switch {
 	case v.OK:
 		return compose.True(t, good, "")
 	case v.Reason == "":
 		return compose.NotReady(t, e)
 	default:
-		return observed.Because(t, e, v.Reason, v.Message)
+		return observed.FalseCondition(t, e, v.Reason, v.Message)
 	}
 }

@@ -27,14 +27,14 @@ func routesOf(policy *steading.ExposePolicy, asked steading.Expose, hosts []stri
 		}
 		all = append(all, root)
 		for _, r := range paths {
-			all = append(all, below(root, r, policy))
+			all = append(all, resolvePathRoute(root, r, policy))
 		}
 	}
 	return all
 }
 
-// below fills in the access and wake settings of a path's route. A path that may not be public gets the access of its host.
-func below(root, r steading.Route, policy *steading.ExposePolicy) steading.Route {
+// resolvePathRoute fills in the access and wake settings of a path's route. A path that may not be public gets the access of its host.
+func resolvePathRoute(root, r steading.Route, policy *steading.ExposePolicy) steading.Route {
 	access := root.Access
 	if r.Access == steading.AccessPublic && !policy.AccessOf(steading.Expose{Access: r.Access}).NeedsLogin() {
 		access = r.Access

@@ -103,14 +103,14 @@ func removed(e *observed.Environment) (all []steading.Component) {
 	return all
 }
 
-// Holds reports whether a deletion is waiting for the export. An expired environment is then only stopped.
-func (x Export) Holds() bool { return x.waiting != nil }
+// BlocksDeletion reports whether a deletion is waiting for the export. An expired environment is then only stopped.
+func (x Export) BlocksDeletion() bool { return x.waiting != nil }
 
 // Conditions returns the condition DeletionSaved.
 func (x Export) Conditions() []xpv2.Condition {
 	const t = steading.ConditionDeletionSaved
-	if !x.Holds() {
-		return x.env.Note(t, "", "")
+	if !x.BlocksDeletion() {
+		return x.env.ProblemCondition(t, "", "")
 	}
 	reason, message := steading.ReasonExporting, x.subject()+" waits for a backup"
 	if x.env.FinalExport != nil {
@@ -139,16 +139,16 @@ func (x Export) subject() string {
 
 // Message explains why an expired environment has not been deleted yet, or returns "".
 func (x Export) Message() string {
-	if !x.Holds() || !x.waiting.Expired {
+	if !x.BlocksDeletion() || !x.waiting.Expired {
 		return ""
 	}
 	return x.Conditions()[0].Message
 }
 
-// Show records in the status whether a deletion is backed up, and which components are waiting for a backup.
-func (x Export) Show(st *steading.EnvironmentStatus) {
+// SetStatus records in the status whether a deletion is backed up, and which components are waiting for a backup.
+func (x Export) SetStatus(st *steading.EnvironmentStatus) {
 	st.KeepDeleted = x.keepFor
-	if !x.Holds() {
+	if !x.BlocksDeletion() {
 		return
 	}
 	for i, c := range st.Components {

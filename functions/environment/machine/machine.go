@@ -59,8 +59,8 @@ func (c Container) Emit(out *compose.Output) error {
 	return e.Add(out, observed.ChildWorkload, desired, e.Workload, served)
 }
 
-// Sound reports whether the Workload exists, has not failed, and is on a machine that responds.
-func Sound(e *observed.Environment) bool {
+// IsHealthy reports whether the Workload exists, has not failed, and is on a machine that responds.
+func IsHealthy(e *observed.Environment) bool {
 	return e.Workload != nil && !e.Workload.Failed() && e.Workload.Status.AtProvider.StaleSince == nil
 }
 

@@ -67,8 +67,8 @@ func (c Container) Exposed() xpv2.Condition {
 	}
 }
 
-// Show adds the container's phase, version and published ports to the status.
-func (c Container) Show(st *steading.EnvironmentStatus) {
+// SetStatus adds the container's phase, version and published ports to the status.
+func (c Container) SetStatus(st *steading.EnvironmentStatus) {
 	if g := c.Env.Grant(); g != nil {
 		d := c.Env.Admission().Deployed
 		st.Phase = c.Env.Workload.Phase(d != nil)

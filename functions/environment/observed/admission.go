@@ -33,8 +33,8 @@ func (e *Environment) Tenant() *runtimev1.TenantSettings {
 	return cmp.Or(e.Admission().Tenant, &runtimev1.TenantSettings{})
 }
 
-// HasPlace reports whether a context was granted.
-func (e *Environment) HasPlace() bool {
+// IsPlaced reports whether a context was granted.
+func (e *Environment) IsPlaced() bool {
 	g := e.Grant()
 	return g != nil && g.Context != ""
 }

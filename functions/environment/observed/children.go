@@ -59,10 +59,10 @@ func (e *Environment) Keep(out *compose.Output, name string, existing compose.Co
 	return nil
 }
 
-// Answered reports whether the providers of these children have all reported on the specs in out.
-func (e *Environment) Answered(out compose.Output, children ...string) (bool, error) {
+// HaveReported reports whether the providers of these children have all reported on the specs in out.
+func (e *Environment) HaveReported(out compose.Output, children ...string) (bool, error) {
 	for _, name := range children {
-		if answered, err := compose.Answered(e.Input, name, out.Children[name].Object); err != nil || !answered {
+		if answered, err := compose.HasReported(e.Input, name, out.Children[name].Object); err != nil || !answered {
 			return false, err
 		}
 	}

@@ -12,9 +12,9 @@ import (
 // Had reports whether the composite has a condition already. Crossplane never removes one.
 func (e *Environment) Had(t xpv2.ConditionType) bool { return e.Status.GetCondition(t).Reason != "" }
 
-// Note returns a condition that is False while there is a problem, and True afterward. It returns no condition for a claim that never had
+// ProblemCondition returns a condition that is False while there is a problem, and True afterward. It returns no condition for a claim that never had
 // the problem.
-func (e *Environment) Note(t xpv2.ConditionType, reason xpv2.ConditionReason, problem string) []xpv2.Condition {
+func (e *Environment) ProblemCondition(t xpv2.ConditionType, reason xpv2.ConditionReason, problem string) []xpv2.Condition {
 	switch {
 	case problem != "":
 		return []xpv2.Condition{compose.False(t, reason, problem)}
@@ -30,8 +30,8 @@ func InProgress(reason string) bool {
 	return slices.Contains([]xpv2.ConditionReason{steading.ReasonExposing, steading.ReasonIssuing, steading.ReasonRollingOut}, xpv2.ConditionReason(reason))
 }
 
-// Because returns a False condition. If the reason is [InProgress] and the child's last reconcile failed, its error replaces the message.
-func Because(t xpv2.ConditionType, child compose.Conditioned, reason, message string) xpv2.Condition {
+// FalseCondition returns a False condition. If the reason is [InProgress] and the child's last reconcile failed, its error replaces the message.
+func FalseCondition(t xpv2.ConditionType, child compose.Conditioned, reason, message string) xpv2.Condition {
 	if synced, failed := compose.Failure(child); failed && synced.Message != "" && InProgress(reason) {
 		message = synced.Message
 	}

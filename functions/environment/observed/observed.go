@@ -45,7 +45,7 @@ func Read(in compose.Input) (*Environment, error) {
 	if err != nil {
 		return nil, err
 	}
-	spellOutBuilder(&claim.Spec)
+	expandBuilderSpec(&claim.Spec)
 	e := &Environment{
 		Environment: claim,
 		Input:       in,

@@ -21,7 +21,7 @@ func Revise(e *observed.Environment, out compose.Output, deploying []string) err
 	if !ok || progress(e).Phase == backupv1.Complete {
 		return nil
 	}
-	answered, err := e.Answered(out, deploying...)
+	answered, err := e.HaveReported(out, deploying...)
 	if answered {
 		desired.Spec.ForProvider.Revision = revision(e)
 	}
@@ -53,12 +53,12 @@ func canStartAgain(e *observed.Environment) bool {
 	return e.Origin != nil && e.Origin.Status.Tried.Revision != ""
 }
 
-// consent returns the annotation value that accepts a failed restore. It is derived from the composite's UID, so no manifest can contain it
+// acceptanceValue returns the annotation value that accepts a failed restore. It is derived from the composite's UID, so no manifest can contain it
 // in advance.
-func consent(e *observed.Environment) string { return fmt.Sprintf("failed-%.8s", e.ID.UID) }
+func acceptanceValue(e *observed.Environment) string { return fmt.Sprintf("failed-%.8s", e.ID.UID) }
 
 func accepted(e *observed.Environment) bool {
-	return e.Annotations[names.AnnotationAcceptRestore] == consent(e) && (e.Origin == nil || failed(e))
+	return e.Annotations[names.AnnotationAcceptRestore] == acceptanceValue(e) && (e.Origin == nil || failed(e))
 }
 
 // failure returns a message with the cause of a failed restore and the remedies.
@@ -72,5 +72,5 @@ func failure(e *observed.Environment) string {
 		again = "; to try again, correct the claim or restart the environment"
 	}
 	return fmt.Sprintf("%s%s; to start on unfinished data that no hook may have cleaned, run kubectl annotate --overwrite environment %s -n %s %s=%s",
-		why, again, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptRestore, consent(e))
+		why, again, e.Claim.Name, e.Claim.Namespace, names.AnnotationAcceptRestore, acceptanceValue(e))
 }

@@ -80,7 +80,7 @@ func Placed(e *observed.Environment) xpv2.Condition {
 	switch {
 	case r != nil && r.Placing:
 		return compose.False(t, xpv2.ConditionReason(r.Reason), r.Message)
-	case e.HasPlace():
+	case e.IsPlaced():
 		return compose.True(t, xpv2.ConditionReason(g.Reason), "on context "+g.Context)
 	case r != nil:
 		return compose.False(t, steading.ReasonNotAdmitted, "")
@@ -91,11 +91,11 @@ func Placed(e *observed.Environment) xpv2.Condition {
 	}
 }
 
-// Show adds the plan, and the granted context and size, to the status.
-func Show(e *observed.Environment, st *steading.EnvironmentStatus) {
+// SetStatus adds the plan, and the granted context and size, to the status.
+func SetStatus(e *observed.Environment, st *steading.EnvironmentStatus) {
 	st.Plan = e.Admission().Plan
 	st.PlanVerdict = e.Admission().PlanVerdict
-	if !e.HasPlace() {
+	if !e.IsPlaced() {
 		return
 	}
 	g := e.Grant()
@@ -108,7 +108,7 @@ func Show(e *observed.Environment, st *steading.EnvironmentStatus) {
 // Events returns events for a placement or a refusal that the previous status did not have.
 func Events(e *observed.Environment) (events []compose.Event) {
 	before, g := e.Status, e.Grant()
-	if e.HasPlace() && (before.Context == nil || before.Context.Name != g.Context) {
+	if e.IsPlaced() && (before.Context == nil || before.Context.Name != g.Context) {
 		events = append(events, compose.Event{
 			Reason:  string(g.Reason),
 			Message: fmt.Sprintf("placed on context %s with %s CPU, %s memory, %s storage", g.Context, &g.Caps.CPU, &g.Caps.Memory, &g.Caps.Storage),

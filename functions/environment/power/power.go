@@ -98,7 +98,7 @@ func IsDown(e *observed.Environment) bool {
 func stopIsOver(r *runtimev1.Release) bool {
 	switch o := r.Status.AtProvider; o.State {
 	case runtimev1.ReleaseDeployed:
-		return o.Deployed != nil && o.Deployed.Power == steading.PowerStopped && !compose.Behind(r)
+		return o.Deployed != nil && o.Deployed.Power == steading.PowerStopped && !compose.IsStale(r)
 	case runtimev1.ReleaseFailed, runtimev1.ReleaseRolledBack:
 		return r.GetCondition(xpv2.TypeReady).ObservedGeneration >= r.Generation
 	default:

@@ -46,7 +46,7 @@ func (r Releases) emitComponents(out *compose.Output) error {
 func (r Releases) emitComponent(out *compose.Output, c steading.Component) error {
 	e, child := r.Env, observed.ChildOf(c.Name)
 	existing, granted := e.Components[c.Name], e.Grant().Component(c.Name)
-	if granted == nil || !requestOf(c).GrantedBy(*granted) || !e.HasPlace() || e.Grant().Caps == nil {
+	if granted == nil || !requestOf(c).GrantedBy(*granted) || !e.IsPlaced() || e.Grant().Caps == nil {
 		// A change that was not admitted must not affect the running component.
 		return r.keep(out, child, existing)
 	}

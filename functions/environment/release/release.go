@@ -87,16 +87,16 @@ func serves(existing *runtimev1.Release, version string, power steading.Power) b
 	return o.State == runtimev1.ReleaseDeployed && o.Deployed != nil && o.Deployed.Version == version && o.Deployed.Power == power
 }
 
-// Sound reports whether the runtime has a Release, and no Release has failed.
-func Sound(e *observed.Environment) bool {
+// IsHealthy reports whether the runtime has a Release, and no Release has failed.
+func IsHealthy(e *observed.Environment) bool {
 	return e.Release != nil && !slices.ContainsFunc(e.Releases(), func(r *runtimev1.Release) bool {
 		o := r.Status.AtProvider
 		return o.State == runtimev1.ReleaseFailed || o.State == runtimev1.ReleaseRolledBack || o.FailedRequest != ""
 	})
 }
 
-// Show adds the deployed version, image, power state and components to the status.
-func Show(e *observed.Environment, out compose.Output, st *steading.EnvironmentStatus) {
+// SetStatus adds the deployed version, image, power state and components to the status.
+func SetStatus(e *observed.Environment, out compose.Output, st *steading.EnvironmentStatus) {
 	st.Components = componentStatuses(e, out)
 	st.UnlistedImages = unlistedImages(e)
 	if e.Release == nil {
@@ -141,7 +141,7 @@ func unlistedImages(e *observed.Environment) (all []string) {
 // notDeployed returns a False condition with the Release's reason and message.
 func notDeployed(t xpv2.ConditionType, r *runtimev1.Release) xpv2.Condition {
 	if o := r.Status.AtProvider; o.Reason != "" {
-		return observed.Because(t, r, o.Reason, o.Message)
+		return observed.FalseCondition(t, r, o.Reason, o.Message)
 	}
 	c := compose.NotReady(t, r)
 	if c.Reason == xpv2.ReasonCreating {

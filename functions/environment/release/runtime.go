@@ -16,7 +16,7 @@ import (
 
 func (r Releases) emitRuntime(out *compose.Output) error {
 	e, g := r.Env, r.Env.Grant()
-	if !e.HasPlace() || g.Caps == nil || g.Version == "" || g.Chart == nil {
+	if !e.IsPlaced() || g.Caps == nil || g.Version == "" || g.Chart == nil {
 		return r.keep(out, observed.ChildRelease, e.Release)
 	}
 	granted, known := r.Workspace.Granted()
@@ -101,19 +101,21 @@ func (r Releases) Version() string {
 // writes.
 func (r Releases) awaitsGrant() bool {
 	e := r.Env
-	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && atRest(e.Release)
+	return r.Workspace.Undecided() && e.Refusal() == nil && !e.Planned() && e.Release != nil && lastReportedDeployed(e.Release)
 }
 
-// atRest reports whether a Release's last reported state is Deployed, without a pause or a reconcile error. The provider may be working on
+// lastReportedDeployed reports whether a Release's last reported state is Deployed, without a pause or a reconcile error. The provider may be working on
 // a later spec.
-func atRest(r *runtimev1.Release) bool {
+func lastReportedDeployed(r *runtimev1.Release) bool {
 	_, failed := compose.Failure(r)
 	return r.Status.AtProvider.State == runtimev1.ReleaseDeployed && r.Status.AtProvider.Paused == "" && !failed
 }
 
 // RollsOutSilently reports whether the provider is deploying a change without having reported it. The provider reports a rollout only if it
 // takes long or fails.
-func RollsOutSilently(r *runtimev1.Release) bool { return atRest(r) && compose.Behind(r) }
+func RollsOutSilently(r *runtimev1.Release) bool {
+	return lastReportedDeployed(r) && compose.IsStale(r)
+}
 
 // Phase returns the phase of an environment that is placed on a cluster and is not waiting for a restore.
 func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
@@ -121,7 +123,7 @@ func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	switch state := existing.Status.AtProvider.State; {
 	case out.Children[observed.ChildRelease].Ready && !r.awaitsGrant():
 		return steading.EnvironmentRunning
-	case atRest(existing):
+	case lastReportedDeployed(existing):
 		return steading.EnvironmentProvisioning
 	case state == runtimev1.ReleaseFailed:
 		return steading.EnvironmentFailed
@@ -132,9 +134,9 @@ func (r Releases) Phase(out compose.Output) steading.EnvironmentPhase {
 	}
 }
 
-// Unseen returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "". Plugins up to
+// StaleMessage returns a message that explains why the status may be stale, for example because the cluster is unreachable, or "". Plugins up to
 // v0.3.0 match the message's first words.
-func Unseen(e *observed.Environment) string {
+func StaleMessage(e *observed.Environment) string {
 	if e.Release == nil {
 		return ""
 	}

@@ -37,11 +37,11 @@ func Conditions(e *observed.Environment, unmeasured string) []xpv2.Condition {
 	const t = steading.ConditionScheduled
 	switch s := e.Schedule(); {
 	case s != nil && s.Problem != "":
-		return e.Note(t, steading.ReasonScheduleRefused, s.Problem)
+		return e.ProblemCondition(t, steading.ReasonScheduleRefused, s.Problem)
 	case s != nil && s.StopAfterIdle != "" && unmeasured != "":
-		return e.Note(t, steading.ReasonUseUnknown, "idleness does not stop it: "+unmeasured)
+		return e.ProblemCondition(t, steading.ReasonUseUnknown, "idleness does not stop it: "+unmeasured)
 	default:
-		return e.Note(t, "", "")
+		return e.ProblemCondition(t, "", "")
 	}
 }
 

@@ -31,7 +31,7 @@ func (t trial) report(step string, out compose.Output) (report *runtimev1.Update
 		return report, nil
 	}
 	// A child's status for an earlier spec must not be mistaken for its result for this spec.
-	answered, err := t.env.Answered(out, observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload, observed.ChildOf(a.Component))
+	answered, err := t.env.HaveReported(out, observed.ChildPlacement, observed.ChildRelease, observed.ChildWorkload, observed.ChildOf(a.Component))
 	if err != nil || !answered {
 		return report, err
 	}
@@ -43,7 +43,7 @@ func (t trial) report(step string, out compose.Output) (report *runtimev1.Update
 
 func (t trial) outcome() (runtimev1.UpdateOutcome, string) {
 	e, a := t.env, t.attempt
-	switch handed := t.handedOver(); {
+	switch handed := t.buildApplied(); {
 	case e.Planned() && a.Step != runtimev1.StepWaiting:
 		return "", ""
 	case e.Refusal() != nil && (!handed || a.Step == runtimev1.StepWaiting):
@@ -77,9 +77,9 @@ func (t trial) release() *runtimev1.Release {
 	return t.env.Components[t.attempt.Component]
 }
 
-// handedOver reports whether the desired build has passed admission and reached the target's Release or Workload. It is also true for a
+// buildApplied reports whether the desired build has passed admission and reached the target's Release or Workload. It is also true for a
 // component that is no longer in the claim.
-func (t trial) handedOver() bool {
+func (t trial) buildApplied() bool {
 	spec, r := t.env.Spec, t.release()
 	switch {
 	case t.attempt.Component != "":

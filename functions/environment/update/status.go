@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// show adds status.updates, the condition Updated, and an event for each change of that condition.
-func (u *Updates) show(out *compose.Output, st *steading.EnvironmentStatus) {
+// setStatus adds status.updates, the condition Updated, and an event for each change of that condition.
+func (u *Updates) setStatus(out *compose.Output, st *steading.EnvironmentStatus) {
 	st.Updates = &steading.UpdatesStatus{Request: u.status.Request}
 	for _, t := range u.targets {
 		if part := u.status.Part(t.Name(), t.Claimed); part != nil {
@@ -23,7 +23,7 @@ func (u *Updates) show(out *compose.Output, st *steading.EnvironmentStatus) {
 	c := u.condition(st.Updates)
 	out.Conditions = append(out.Conditions, c)
 	switch {
-	case u.GoesBack():
+	case u.IsRollingBack():
 		out.Ready = false
 		st.Message = c.Message
 	case u.Unpinned && u.env.Refusal() == nil:

@@ -24,8 +24,8 @@ type Updates struct {
 	Unpinned bool
 }
 
-// Take writes the builds that the Updater requests into the spec. All other packages then treat them as part of the claim.
-func Take(e *observed.Environment) *Updates {
+// Apply writes the builds that the Updater requests into the spec. All other packages then treat them as part of the claim.
+func Apply(e *observed.Environment) *Updates {
 	u := &Updates{env: e}
 	if !e.Spec.Updates() {
 		return u
@@ -48,15 +48,15 @@ func Take(e *observed.Environment) *Updates {
 	return u
 }
 
-// GoesBack reports whether an update has failed, so that the environment must stay stopped until its data is restored.
-func (u *Updates) GoesBack() bool { return u.status.Attempt.GoesBack() }
+// IsRollingBack reports whether an update has failed, so that the environment must stay stopped until its data is restored.
+func (u *Updates) IsRollingBack() bool { return u.status.Attempt.GoesBack() }
 
 // Emit adds the Updater to an output that already has all other children and the status. An environment that is only planned gets no
 // Updater.
 func (u *Updates) Emit(w workspace.Workspace, wanted steading.Power, out *compose.Output, st *steading.EnvironmentStatus) error {
 	e := u.env
-	if len(u.targets) == 0 || st.Phase == steading.EnvironmentExpired || e.Updater == nil && !e.HasPlace() {
-		out.Conditions = append(out.Conditions, e.Note(steading.ConditionUpdated, "", "")...)
+	if len(u.targets) == 0 || st.Phase == steading.EnvironmentExpired || e.Updater == nil && !e.IsPlaced() {
+		out.Conditions = append(out.Conditions, e.ProblemCondition(steading.ConditionUpdated, "", "")...)
 		return nil
 	}
 	report, err := trial{env: e, attempt: u.status.Attempt, version: w.Version(), power: wanted}.report(u.status.StepID(), *out)
@@ -87,6 +87,6 @@ func (u *Updates) Emit(w workspace.Workspace, wanted steading.Power, out *compos
 		// generation.
 		Ready: e.Updater != nil && e.Updater.GetCondition(xpv2.TypeReady).Status == "True",
 	})
-	u.show(out, st)
+	u.setStatus(out, st)
 	return nil
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/functions/environment/observed"
 )
 
-// mostNamed is the maximum number of volumes that a message names.
-const mostNamed = 6
+// maxNamedVolumes is the maximum number of volumes that a message names.
+const maxNamedVolumes = 6
 
 // Problem returns a reason and a message that describe which volumes are lost or being deleted, and how to proceed. The message is "" if
 // there are none, or if all losses were accepted.
@@ -75,8 +75,8 @@ func subject(all []string, singular, plural string) string {
 		return "volume " + all[0] + " " + singular
 	}
 	first, last := all[:len(all)-1], all[len(all)-1]
-	if len(all) > mostNamed {
-		first, last = all[:mostNamed-1], fmt.Sprintf("%d more", len(all)-mostNamed+1)
+	if len(all) > maxNamedVolumes {
+		first, last = all[:maxNamedVolumes-1], fmt.Sprintf("%d more", len(all)-maxNamedVolumes+1)
 	}
 	return "volumes " + strings.Join(first, ", ") + " and " + last + " " + plural
 }

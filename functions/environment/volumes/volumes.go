@@ -71,7 +71,7 @@ func Conditions(e *observed.Environment, others []xpv2.Condition) []xpv2.Conditi
 		others = append(others, compose.False(steading.ConditionDataKept, reason, message))
 	}
 	reason, message := notGrown(e)
-	return append(others, e.Note(steading.ConditionVolumesGrown, reason, message)...)
+	return append(others, e.ProblemCondition(steading.ConditionVolumesGrown, reason, message)...)
 }
 
 // Events returns a warning event when a volume begins to be deleted, and when it is lost.

@@ -12,12 +12,12 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 )
 
-// Seen returns the provider's observation of the workspace.
-func (w Workspace) Seen() runtimev1.WorkspaceObservation {
+// Observation returns the provider's observation of the workspace.
+func (w Workspace) Observation() runtimev1.WorkspaceObservation {
 	e := w.env
 	switch {
 	case e.OnMachine():
-		return seenOnMachine(e.Workload)
+		return observationOnMachine(e.Workload)
 	case e.Release == nil || e.Release.Status.AtProvider.Workspace == nil:
 		return runtimev1.WorkspaceObservation{}
 	default:
@@ -25,7 +25,7 @@ func (w Workspace) Seen() runtimev1.WorkspaceObservation {
 	}
 }
 
-func seenOnMachine(workload *enginev1.Workload) runtimev1.WorkspaceObservation {
+func observationOnMachine(workload *enginev1.Workload) runtimev1.WorkspaceObservation {
 	seen := runtimev1.WorkspaceObservation{Unmeasured: "use is not measured on a machine"}
 	if workload != nil {
 		o := workload.Status.AtProvider
@@ -35,17 +35,17 @@ func seenOnMachine(workload *enginev1.Workload) runtimev1.WorkspaceObservation {
 	return seen
 }
 
-// Show adds the services, the runtime's share and the observed activity to the status.
-func (w Workspace) Show(st *steading.EnvironmentStatus) {
+// SetStatus adds the services, the runtime's share and the observed activity to the status.
+func (w Workspace) SetStatus(st *steading.EnvironmentStatus) {
 	e := w.env
 	st.Services = w.serviceStatuses()
-	if e.HasPlace() && e.Grant().Workspace != nil && e.Spec.Runtime != nil && !e.Spec.ServicesAlone() {
+	if e.IsPlaced() && e.Grant().Workspace != nil && e.Spec.Runtime != nil && !e.Spec.ServicesAlone() {
 		st.Share = &e.Grant().Workspace.Share
 	}
-	if full := w.Seen().FullStarts; full != nil {
+	if full := w.Observation().FullStarts; full != nil {
 		st.FullStarts = *full
 	}
-	if signs := w.Seen().KeptAwakeBy; signs != nil {
+	if signs := w.Observation().KeptAwakeBy; signs != nil {
 		st.KeptAwakeBy = *signs
 	}
 	if s := e.Schedule(); s != nil && s.Visited {
@@ -55,7 +55,7 @@ func (w Workspace) Show(st *steading.EnvironmentStatus) {
 
 // serviceStatuses returns the claim's services, each with the status that the provider observed.
 func (w Workspace) serviceStatuses() (all []steading.ServiceStatus) {
-	seen := *cmp.Or(w.Seen().Services, new([]steading.ServiceStatus))
+	seen := *cmp.Or(w.Observation().Services, new([]steading.ServiceStatus))
 	shares := cmp.Or(w.env.Grant(), &runtimev1.Grant{}).Workspace.GetServices()
 	for _, service := range w.env.Spec.Services {
 		st := steading.ServiceStatus{Name: service.Name, State: steading.ServicePending}
@@ -76,7 +76,7 @@ func (w Workspace) serviceStatuses() (all []steading.ServiceStatus) {
 // Message returns a notice for the owner when nothing has failed: why nothing runs, a port without a listener, or files that do not
 // persist.
 func (w Workspace) Message() string {
-	switch seen := w.Seen(); {
+	switch seen := w.Observation(); {
 	case w.env.Release == nil && w.Version() == "" && w.digest != "":
 		return "nothing runs: set spec.runtime.image, or spec.version for the default image"
 	case seen.Ports != nil && !seen.Ports.OK:
@@ -88,7 +88,7 @@ func (w Workspace) Message() string {
 
 // Pending returns the conditions for changes of the claim that the running workspace has not picked up. They do not affect readiness.
 func (w Workspace) Pending() []xpv2.Condition {
-	seen, waiting := w.Seen(), ""
+	seen, waiting := w.Observation(), ""
 	switch {
 	case seen.VariablesWait && seen.Unmeasured != "":
 		waiting = "changed variables wait until you stop and start the environment: " + seen.Unmeasured
@@ -96,14 +96,14 @@ func (w Workspace) Pending() []xpv2.Condition {
 		waiting = "changed variables wait until nobody uses the runtime; stop and start the environment to get them now"
 	}
 	return slices.Concat(
-		w.env.Note(steading.ConditionVariablesCurrent, steading.ReasonInUse, waiting),
-		w.env.Note(steading.ConditionRepositoryCurrent, steading.ReasonNotCheckedOut, seen.NotCheckedOut),
+		w.env.ProblemCondition(steading.ConditionVariablesCurrent, steading.ReasonInUse, waiting),
+		w.env.ProblemCondition(steading.ConditionRepositoryCurrent, steading.ReasonNotCheckedOut, seen.NotCheckedOut),
 	)
 }
 
 // Findings returns the conditions DataKept and Listening, if they apply to the claim. They do not affect readiness.
 func (w Workspace) Findings() (cs []xpv2.Condition) {
-	seen := w.Seen()
+	seen := w.Observation()
 	switch {
 	case seen.NotKept != "":
 		cs = append(cs, compose.False(steading.ConditionDataKept, steading.ReasonNotKept, seen.NotKept))

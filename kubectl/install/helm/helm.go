@@ -52,13 +52,13 @@ type Release struct {
 	Flags []string
 }
 
-// Due reports whether the release has to be applied, because this version is not deployed with these values.
-func (r Release) Due() bool {
+// NeedsApply reports whether the release has to be applied, because this version is not deployed with these values.
+func (r Release) NeedsApply() bool {
 	return !r.Last.Deployed() || r.Last.Version != r.Chart.Version || !jsonpatch.Equal(r.Last.Values, r.Values)
 }
 
-// A Program runs the helm binary against one cluster.
-type Program struct {
+// A CLI runs the helm binary against one cluster.
+type CLI struct {
 	// Env lists the environment variables that select the cluster and the user, such as HELM_KUBECONTEXT=prod.
 	Env []string
 	// Timeout is the value of Helm's --timeout flag, which limits each wait.
@@ -74,7 +74,7 @@ func Find() error {
 }
 
 // Version returns the version of a chart.
-func (p Program) Version(ctx context.Context, c Chart) (string, error) {
+func (p CLI) Version(ctx context.Context, c Chart) (string, error) {
 	out, err := p.run(ctx, nil, append([]string{"show", "chart"}, c.Args()...)...)
 	if err != nil {
 		return "", fmt.Errorf("cannot read the chart %s: %w", c.Ref, err)
@@ -87,25 +87,25 @@ func (p Program) Version(ctx context.Context, c Chart) (string, error) {
 }
 
 // Render fetches a release's chart, and returns its manifests and hooks for a version of Kubernetes. It does not contact the cluster.
-func (p Program) Render(ctx context.Context, r Release, kubernetes string) ([]byte, error) {
+func (p CLI) Render(ctx context.Context, r Release, kubernetes string) ([]byte, error) {
 	args := slices.Concat([]string{"template", r.Last.Name}, r.Chart.Args(), []string{"--namespace", r.Last.Namespace, "--values", "-", "--kube-version", kubernetes})
 	return p.run(ctx, r.Values, args...)
 }
 
 // Apply installs or upgrades a release. The values are passed on standard input, so that they do not appear in the process list.
-func (p Program) Apply(ctx context.Context, r Release) error {
+func (p CLI) Apply(ctx context.Context, r Release) error {
 	_, err := p.run(ctx, r.Values, slices.Concat([]string{"upgrade", "--install", r.Last.Name}, r.Chart.Args(), r.Flags,
 		[]string{"--namespace", r.Last.Namespace, "--create-namespace", "--reset-values", "--values", "-", "--timeout", p.Timeout.String()})...)
 	return err
 }
 
 // Uninstall removes a release.
-func (p Program) Uninstall(ctx context.Context, r Revision) error {
+func (p CLI) Uninstall(ctx context.Context, r Revision) error {
 	_, err := p.run(ctx, nil, "uninstall", r.Name, "--namespace", r.Namespace, "--timeout", p.Timeout.String())
 	return err
 }
 
-func (p Program) run(ctx context.Context, input []byte, args ...string) ([]byte, error) {
+func (p CLI) run(ctx context.Context, input []byte, args ...string) ([]byte, error) {
 	if err := Find(); err != nil {
 		return nil, err
 	}
@@ -115,7 +115,7 @@ func (p Program) run(ctx context.Context, input []byte, args ...string) ([]byte,
 	cmd.Env = slices.Concat(inherited, p.Env, []string{"HELM_DRIVER=secret"})
 	var said bytes.Buffer
 	cmd.Stdin, cmd.Stderr = bytes.NewReader(input), &said
-	endWithParent(cmd)
+	killWithParent(cmd)
 	out, err := cmd.Output()
 	switch {
 	case ctx.Err() != nil:

@@ -107,9 +107,9 @@ func (r Revision) Unfinished() bool { return strings.HasPrefix(r.Status, "pendin
 // Uninstalling reports whether the release's removal has begun.
 func (r Revision) Uninstalling() bool { return r.Status == "uninstalling" }
 
-// GiveUp marks an unfinished revision as failed, as Helm itself does when it can handle an interrupt. Helm rejects upgrades while a
+// MarkFailed marks an unfinished revision as failed, as Helm itself does when it can handle an interrupt. Helm rejects upgrades while a
 // revision is pending.
-func (r Revision) GiveUp(ctx context.Context, c *client.Client) error {
+func (r Revision) MarkFailed(ctx context.Context, c *client.Client) error {
 	record, err := jsonpatch.MergePatch(r.record, []byte(`{"info": {"status": "`+statusFailed+`", "description": "Interrupted"}}`))
 	if err != nil {
 		return err

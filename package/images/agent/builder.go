@@ -15,7 +15,7 @@ func runBuilder(ctx context.Context, bytes string, plainHosts []string) error {
 	if err != nil {
 		return err
 	}
-	err = builder.Here().Daemon(ctx, size, plainHosts)
+	err = builder.DefaultPod().Daemon(ctx, size, plainHosts)
 	if errors.Is(err, builder.ErrFull) {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(builder.ExitFull)

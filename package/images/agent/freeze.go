@@ -16,7 +16,7 @@ import (
 func runFreeze(ctx context.Context, self string, args []string) (err error) {
 	c, report := freeze.Container{Dir: "/dev/shm", Program: self}, freeze.Report{}
 	switch {
-	case self != agent.Program:
+	case self != agent.Path:
 		return errors.New("the agent freezes only the container of a runtime")
 	case len(args) == 4 && args[0] == freeze.Freeze:
 		var timer time.Duration

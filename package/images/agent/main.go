@@ -75,7 +75,7 @@ func main() {
 		// The kubelet puts this into the pod's status, from where it reaches the claim.
 		_ = os.WriteFile(terminationLog, []byte(err.Error()), 0o600) //nolint:gosec // The path is fixed.
 	}
-	if !errors.As(err, new(clone.KeptError)) {
+	if !errors.As(err, new(clone.NonFatalError)) {
 		os.Exit(1)
 	}
 }
@@ -109,7 +109,7 @@ func run(ctx context.Context, args []string) error {
 	case len(args) == 1 && args[0] == jobs.Command:
 		return noteJobs()
 	case len(args) > 0 && args[0] == "sample":
-		return sample(activity.ParseInside(args[1:]))
+		return sample(activity.ParseInternalTraffic(args[1:]))
 	case len(args) == 1 && args[0] == "inspect":
 		return inspect()
 	case len(args) > 2 && args[0] == "init":
@@ -155,9 +155,9 @@ func run(ctx context.Context, args []string) error {
 	case len(args) > 1 && args[0] == builder.DaemonCommand:
 		return runBuilder(ctx, args[1], args[2:])
 	case len(args) == 3 && args[0] == builder.Command:
-		return builder.Here().Serve(ctx, builder.Step(args[1]), args[2], os.Stdin, os.Stdout)
+		return builder.DefaultPod().Serve(ctx, builder.Step(args[1]), args[2], os.Stdin, os.Stdout)
 	case len(args) == 1 && args[0] == service.RestCommand:
-		return rest(ctx)
+		return idle(ctx)
 	case len(args) == 1 && args[0] == agent.SessionsSupported:
 		return nil
 	case len(args) > 0 && args[0] == agent.HangUp:
@@ -165,10 +165,10 @@ func run(ctx context.Context, args []string) error {
 			"session": session.Revoke, "sshd": session.Revoke, filesync.Command: syscall.SIGTERM, builder.Command: syscall.SIGTERM,
 		})
 	case len(args) > 0 && args[0] == "session":
-		_ = session.ParseAuthor(args[1:]).Introduce() // On error, git asks for a name as usual.
+		_ = session.ParseAuthor(args[1:]).SetAsDefault() // On error, git asks for a name as usual.
 		return session.Serve(ctx)
 	case len(args) > 0 && args[0] == "sshd":
-		_ = session.ParseAuthor(args[1:]).Introduce() // As above.
+		_ = session.ParseAuthor(args[1:]).SetAsDefault() // As above.
 		return session.ServeSSH(ctx)
 	}
 	return errors.New("the agent has no such command; it is for Steading's own use")
@@ -182,7 +182,7 @@ func install(from, to string) error {
 	return os.WriteFile(to, program, 0o755) //nolint:gosec // The image's user, whoever that is, runs it.
 }
 
-func sample(inside activity.Inside) error {
+func sample(inside activity.InternalTraffic) error {
 	// Only the default image has this variable, and health checks.
 	healthPort, _ := strconv.ParseUint(os.Getenv("STEADING_METRICS_PORT"), 10, 16)
 	readyPort, _ := strconv.ParseUint(os.Getenv("STEADING_READY_PORT"), 10, 16)

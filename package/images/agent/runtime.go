@@ -53,12 +53,12 @@ func prepare(size, home, workingDir string, declared []string) error {
 		return err
 	}
 	report.Filled = volumes.Filled(declared)
-	return tell(withAgent(report, volumeMount))
+	return writeReport(withAgent(report, volumeMount))
 }
 
 // withAgent copies the agent to the home volume, and adds its directory to the report. A failure only makes later starts slower.
 func withAgent(report volumes.Report, home string) volumes.Report {
-	folder, err := volumes.KeepAgent(home, agent.Program)
+	folder, err := volumes.KeepAgent(home, agent.Path)
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "the agent is not kept for quicker starts:", err)
 		return report
@@ -67,8 +67,8 @@ func withAgent(report volumes.Report, home string) volumes.Report {
 	return report
 }
 
-// tell writes the report to the termination log for the provider, and exits the process if a VOLUME is missing.
-func tell(report volumes.Report) error {
+// writeReport writes the report to the termination log for the provider, and exits the process if a VOLUME is missing.
+func writeReport(report volumes.Report) error {
 	report.Missing = report.Missing[:min(len(report.Missing), maxMissing)]
 	report.NotKept = fmt.Sprintf("%.*s", longestNote, report.NotKept)
 	if len(strings.Join(report.Filled, "")) > longestNote {

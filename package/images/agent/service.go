@@ -37,7 +37,7 @@ func prepareService(ctx context.Context, argument string) error {
 	if plan.KeepAgent {
 		report = withAgent(report, service.HomeMount)
 	}
-	return tell(report)
+	return writeReport(report)
 }
 
 // start does the remaining work of the init containers in a quick start, and then execs the command.
@@ -69,7 +69,7 @@ func link(ctx context.Context, argument string) error {
 	return l.Run(ctx, service.OwnDNS(), hosts)
 }
 
-func rest(ctx context.Context) error {
+func idle(ctx context.Context) error {
 	ctx, cancel := signal.NotifyContext(ctx, stopSignals...)
 	defer cancel()
 	<-ctx.Done()

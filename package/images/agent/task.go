@@ -27,7 +27,7 @@ const holdGrace = time.Minute
 
 func once(ctx context.Context, seconds string, command []string) error {
 	if retries().Exhausted() {
-		return errors.Join(rest(ctx), errStopped)
+		return errors.Join(idle(ctx), errStopped)
 	}
 	code, err := runTask(ctx, service.Task{}, seconds, command)
 	if err == nil && code != 0 {
@@ -62,7 +62,7 @@ func exitFailed(code int) {
 // completion only from a termination message.
 func finish(ctx context.Context, seconds string, command []string) error {
 	if isIdle() {
-		return rest(ctx)
+		return idle(ctx)
 	}
 	_ = os.Remove(stoppingFile) // It is left over if the kubelet has restarted the container after a failure of postStart.
 	code, err := runTask(ctx, service.Task{MayLast: true}, seconds, command)

@@ -132,7 +132,7 @@ func (b *Bucket) Check(ctx context.Context) error {
 	if time.Duration(b.clock.skew.Load()).Abs() > maxSkew {
 		return fmt.Errorf("the store's clock and ours differ by more than %s, which makes signed URLs fail: set the clocks", maxSkew)
 	}
-	if err := b.explain(cmp.Or(err, ctx.Err()), "list", "objects"); err != nil {
+	if err := b.wrapError(cmp.Or(err, ctx.Err()), "list", "objects"); err != nil {
 		return err
 	}
 	_, err = b.needsMD5(ctx)
@@ -142,7 +142,7 @@ func (b *Bucket) Check(ctx context.Context) error {
 // Get returns fs.ErrNotExist for a key that is not there, but not for a missing bucket.
 func (b *Bucket) Get(ctx context.Context, key string) (io.ReadCloser, error) {
 	body, _, _, err := b.core.GetObject(ctx, b.name, b.prefix+key, minio.GetObjectOptions{})
-	return body, b.explain(err, "read", key)
+	return body, b.wrapError(err, "read", key)
 }
 
 // Put stores an object. It sends MD5 as the only checksum: all S3 servers accept MD5, and those with Object Lock require a checksum.
@@ -150,7 +150,7 @@ func (b *Bucket) Put(ctx context.Context, key string, r io.Reader, size int64) e
 	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, size, minio.PutObjectOptions{
 		SendContentMd5: true, DisableContentSha256: true, Mode: minio.RetentionMode(b.lock.Mode), RetainUntilDate: b.lock.until(),
 	})
-	return b.explain(err, "write", key)
+	return b.wrapError(err, "write", key)
 }
 
 // List returns the keys at any depth below a folder, or all for "".
@@ -158,7 +158,7 @@ func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
 	var keys []string
 	for object := range b.core.ListObjectsIter(ctx, b.name, minio.ListObjectsOptions{Prefix: b.folder(dir), Recursive: true}) {
 		if object.Err != nil {
-			return nil, b.explain(object.Err, "list", "objects")
+			return nil, b.wrapError(object.Err, "list", "objects")
 		}
 		keys = append(keys, strings.TrimPrefix(object.Key, b.prefix))
 	}
@@ -167,7 +167,7 @@ func (b *Bucket) List(ctx context.Context, dir string) ([]string, error) {
 
 // Delete succeeds for a key that is not there.
 func (b *Bucket) Delete(ctx context.Context, key string) error {
-	err := b.explain(b.core.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}), "delete", key)
+	err := b.wrapError(b.core.RemoveObject(ctx, b.name, b.prefix+key, minio.RemoveObjectOptions{}), "delete", key)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -181,8 +181,8 @@ func (b *Bucket) folder(dir string) string {
 	return b.prefix + strings.TrimSuffix(dir, "/") + "/"
 }
 
-// ErrAnswered is wrapped by errors that the S3 server returned, as opposed to network errors.
-var ErrAnswered = errors.New("the store answers")
+// ErrServer is wrapped by errors that the S3 server returned, as opposed to network errors.
+var ErrServer = errors.New("the store answers")
 
 var advice = map[string]string{ //nolint:gosec // Advice about credentials, and none of them.
 	"NoSuchBucket":          "create the bucket",
@@ -193,19 +193,19 @@ var advice = map[string]string{ //nolint:gosec // Advice about credentials, and 
 	"RequestTimeTooSkewed":  "set the clocks",
 }
 
-func (b *Bucket) explain(err error, verb, what string) error {
+func (b *Bucket) wrapError(err error, verb, what string) error {
 	if err == nil {
 		return nil
 	}
 	switch answer := minio.ToErrorResponse(err); {
 	case wire.Full(answer.StatusCode, answer.Code):
-		err = fmt.Errorf("%w (%w %.60s), and an operator has to make room", wire.ErrFull, ErrAnswered, answer.Code)
+		err = fmt.Errorf("%w (%w %.60s), and an operator has to make room", wire.ErrFull, ErrServer, answer.Code)
 	case answer.Code == "":
 		err = wire.WithoutURL(err)
 	case answer.Code == "NoSuchKey":
 		err = fs.ErrNotExist
 	default:
-		err = fmt.Errorf("%w %.60s: %.200s", ErrAnswered, answer.Code, cmp.Or(advice[answer.Code], answer.Message))
+		err = fmt.Errorf("%w %.60s: %.200s", ErrServer, answer.Code, cmp.Or(advice[answer.Code], answer.Message))
 	}
 	return fmt.Errorf("cannot %s %s in bucket %s: %w", verb, what, b.name, err)
 }

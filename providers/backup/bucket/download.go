@@ -21,7 +21,7 @@ func (b *Bucket) PutStream(ctx context.Context, key string, r io.Reader, about i
 	}
 	options := minio.PutObjectOptions{SendContentMd5: true, DisableContentSha256: true, PartSize: uint64(partSize)} //nolint:gosec // It is positive.
 	_, err := b.core.Client.PutObject(ctx, b.name, b.prefix+key, r, -1, options)
-	return b.explain(err, "write", key)
+	return b.wrapError(err, "write", key)
 }
 
 // PresignGetAnywhere returns presigned URLs for reading one object: one for the server's main endpoint, and one for the endpoint for pods

@@ -19,8 +19,8 @@ import (
 
 const (
 	identityTimeout = 20 * time.Second
-	// askAgain is the minimum interval between two requests for a credential.
-	askAgain = 30 * time.Second
+	// credentialRetryInterval is the minimum interval between two requests for a credential.
+	credentialRetryInterval = 30 * time.Second
 )
 
 var errNoIdentity = errors.New("podIdentity is set, and there is no identity: give provider-backup's ServiceAccount a role and restart its pods; " +
@@ -50,7 +50,7 @@ func (i *identity) Retrieve() (credentials.Value, error) {
 		next.SignerType = credentials.SignatureV4
 		i.current, i.renewAt = next, time.Now().Add(time.Until(next.Expiration)/2)
 	case time.Now().Before(i.current.Expiration):
-		i.renewAt = time.Now().Add(min(askAgain, time.Until(i.current.Expiration)))
+		i.renewAt = time.Now().Add(min(credentialRetryInterval, time.Until(i.current.Expiration)))
 	default:
 		return credentials.Value{}, fmt.Errorf("cannot get a credential for the bucket: %w", wire.WithoutURL(err))
 	}
@@ -72,7 +72,7 @@ func (i *identity) fetch() (credentials.Value, error) {
 	case os.Getenv("AWS_WEB_IDENTITY_TOKEN_FILE") != "":
 		return i.assumeRole()
 	case os.Getenv("AWS_CONTAINER_CREDENTIALS_FULL_URI") != "":
-		return askAgent()
+		return fetchFromAgent()
 	default:
 		return credentials.Value{}, errNoIdentity
 	}
@@ -106,8 +106,8 @@ func stsIn(region string) string {
 	return "https://sts." + region + ".amazonaws.com"
 }
 
-// askAgent requests a credential from the EKS Pod Identity agent. The agent runs on the node, so no proxy is used.
-func askAgent() (value credentials.Value, _ error) {
+// fetchFromAgent requests a credential from the EKS Pod Identity agent. The agent runs on the node, so no proxy is used.
+func fetchFromAgent() (value credentials.Value, _ error) {
 	token, err := tokenIn("AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE")
 	if err != nil {
 		return value, err

@@ -31,7 +31,7 @@ func (b *Bucket) lockObject(ctx context.Context, key string) error {
 		return nil
 	}
 	retention := minio.PutObjectRetentionOptions{Mode: new(minio.RetentionMode(b.lock.Mode)), RetainUntilDate: new(b.lock.until())}
-	return b.explain(b.core.PutObjectRetention(ctx, b.name, b.prefix+key, retention), "lock", key)
+	return b.wrapError(b.core.PutObjectRetention(ctx, b.name, b.prefix+key, retention), "lock", key)
 }
 
 // checkLock returns an error if a lock is configured and the bucket does not have Object Lock enabled.
@@ -43,5 +43,5 @@ func (b *Bucket) checkLock(ctx context.Context) error {
 	if err == nil && enabled == "" || minio.ToErrorResponse(err).StatusCode == http.StatusNotFound {
 		return fmt.Errorf("destination.lock is set, and bucket %s has no Object Lock: turn it on, without a default retention", b.name)
 	}
-	return b.explain(err, "read", "the settings of Object Lock")
+	return b.wrapError(err, "read", "the settings of Object Lock")
 }

@@ -18,7 +18,7 @@ var ErrUploadLost = errors.New("the store does not hold what was uploaded")
 // Begin starts a multipart upload and returns its ID.
 func (b *Bucket) Begin(ctx context.Context, key string) (string, error) {
 	id, err := b.core.NewMultipartUpload(ctx, b.name, b.prefix+key, minio.PutObjectOptions{})
-	return id, b.explain(err, "begin", key)
+	return id, b.wrapError(err, "begin", key)
 }
 
 // Complete finishes a multipart upload whose parts add up to size, which invalidates the upload's URLs. It is idempotent.
@@ -31,7 +31,7 @@ func (b *Bucket) Complete(ctx context.Context, key, uploadID string, size int64)
 	}
 	switch {
 	case err != nil && !gone(err):
-		return b.explain(err, "complete", key)
+		return b.wrapError(err, "complete", key)
 	case stored != size || stored == 0:
 		return fmt.Errorf("%w: %s has %d of %d bytes", ErrUploadLost, key, stored, size)
 	case parts == nil:
@@ -42,7 +42,7 @@ func (b *Bucket) Complete(ctx context.Context, key, uploadID string, size int64)
 		return fmt.Errorf("%w: a part of %s is too small", ErrUploadLost, key)
 	}
 	if err != nil {
-		return b.explain(err, "complete", key)
+		return b.wrapError(err, "complete", key)
 	}
 	return b.lockObject(ctx, key)
 }
@@ -67,7 +67,7 @@ func (b *Bucket) parts(ctx context.Context, key, uploadID string) (parts []minio
 // Abort cancels a multipart upload, which frees its parts. It also succeeds if the upload no longer exists.
 func (b *Bucket) Abort(ctx context.Context, key, uploadID string) error {
 	if err := b.core.AbortMultipartUpload(ctx, b.name, b.prefix+key, uploadID); !gone(err) {
-		return b.explain(err, "abort the upload of", key)
+		return b.wrapError(err, "abort the upload of", key)
 	}
 	return nil
 }
@@ -90,7 +90,7 @@ func (b *Bucket) AbortAbandoned(ctx context.Context, dir string, before time.Tim
 			return i, err
 		}
 	}
-	return len(abandoned), b.explain(err, "list", "uploads")
+	return len(abandoned), b.wrapError(err, "list", "uploads")
 }
 
 func gone(err error) bool {

@@ -22,8 +22,8 @@ import (
 const (
 	// trialKey is the key of the test upload. The upload is never completed, so no object has this key.
 	trialKey = "preflight.age"
-	// trialLife is how long the result of a successful test upload is cached.
-	trialLife = 10 * time.Minute
+	// trialTTL is how long the result of a successful test upload is cached.
+	trialTTL = 10 * time.Minute
 )
 
 // A trial is the cached result of the last single-part test upload.
@@ -39,7 +39,7 @@ type trial struct {
 func (b *Bucket) needsMD5(ctx context.Context) (bool, error) {
 	b.trial.mu.Lock()
 	defer b.trial.mu.Unlock()
-	if time.Since(b.trial.passed) < trialLife {
+	if time.Since(b.trial.passed) < trialTTL {
 		return b.trial.md5, nil
 	}
 	id, err := b.Begin(ctx, trialKey)
@@ -65,15 +65,15 @@ func (b *Bucket) tryParts(ctx context.Context, id string) (withMD5 bool, _ error
 		}
 	}
 	if err != nil {
-		return false, b.explain(err, "write", "a part")
+		return false, b.wrapError(err, "write", "a part")
 	}
 	_, _, err = b.parts(ctx, trialKey, id)
-	return withMD5, b.explain(err, "list", "parts")
+	return withMD5, b.wrapError(err, "list", "parts")
 }
 
 func (b *Bucket) putPart(ctx context.Context, id string, withMD5 bool) error {
 	const part = "steading"
-	u, err := b.core.Presign(ctx, http.MethodPut, b.name, b.prefix+trialKey, trialLife, url.Values{"uploadId": {id}, "partNumber": {"1"}})
+	u, err := b.core.Presign(ctx, http.MethodPut, b.name, b.prefix+trialKey, trialTTL, url.Values{"uploadId": {id}, "partNumber": {"1"}})
 	if err != nil {
 		return err
 	}

@@ -37,7 +37,7 @@ type Catalogs struct {
 	connections map[string][]connection
 
 	// rights grants the provider temporary permission to read an owner's key. The reading mutex is held during that time.
-	rights  tenantrefs.Rights
+	rights  tenantrefs.Permissions
 	reading sync.Mutex
 }
 

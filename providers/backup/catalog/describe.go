@@ -43,7 +43,7 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	claim, _ := yaml.JSONToYAML(m.Claim) // The claim was already parsed as JSON with its manifest.
 	e.Name, e.UID, e.Scheduled, e.Size, e.Claim = m.Environment, types.UID(m.EnvironmentUID), m.Scheduled, m.Size(), string(claim)
 	e.Bundle, e.StartedAt = m.ID, new(metav1.NewTime(m.CreatedAt))
-	Judge(m, e)
+	SetResult(m, e)
 	e.Stores, e.NotIncluded, e.WholeSize = nil, nil, m.WholeSize()
 	if !m.DataAt.IsZero() {
 		e.DataAt = new(metav1.NewTime(m.DataAt))
@@ -68,8 +68,8 @@ func Describe(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	}
 }
 
-// Judge sets the phase and defect in an export's status from its manifest. It assumes that all files of the bundle are in the bucket.
-func Judge(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
+// SetResult sets the phase and defect in an export's status from its manifest. It assumes that all files of the bundle are in the bucket.
+func SetResult(m bundle.Manifest, e *v1alpha1.EnvironmentExport) {
 	e.Phase, e.Reason, e.Message, e.Defect = v1alpha1.Complete, "", "", nil
 	switch d := m.Defect(); {
 	case d == nil:

@@ -59,7 +59,7 @@ func (c *Catalog) Choose(ctx context.Context, from steading.BackupSource) (_ *bu
 	case len(passedOver) > 0:
 		return nil, nil, fmt.Errorf("%w: %s; to restore what a backup has all the same, name it with --from (from.export)", err, passedOver[0])
 	default:
-		return nil, nil, s.nothing()
+		return nil, nil, s.notFound()
 	}
 }
 
@@ -96,8 +96,8 @@ func (s *search) open(ctx context.Context, id string) (*bundle.Bundle, error) {
 	return nil, bundle.ErrSkip
 }
 
-// nothing returns the error that explains why the search found no bundle.
-func (s *search) nothing() error { return cmp.Or(s.closed, s.missing) }
+// notFound returns the error that explains why the search found no bundle.
+func (s *search) notFound() error { return cmp.Or(s.closed, s.missing) }
 
 // newest opens the newest matching bundle, even if it has defects. A safety copy matches only if it is named explicitly.
 func (s *search) newest(ctx context.Context) (*bundle.Bundle, error) {
@@ -112,7 +112,7 @@ func (s *search) newest(ctx context.Context) (*bundle.Bundle, error) {
 			return b, err
 		}
 	}
-	return nil, s.nothing()
+	return nil, s.notFound()
 }
 
 // matching returns the ID of the bundle that a TenantExport names, or else the IDs of the matching bundles in the bucket, newest first.

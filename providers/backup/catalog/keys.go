@@ -59,12 +59,12 @@ func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, n
 	defer cs.reading.Unlock()
 	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
 	// This name cannot collide with an environment's, because those contain no dot.
-	right := tenantrefs.Right(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
-	err := cs.rights.Give(ctx, right, tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
+	right := tenantrefs.Binding(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
+	err := cs.rights.Grant(ctx, right, tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
 	if err == nil {
 		// Retry on Forbidden: the API server may have seen the deletion of the previous call's binding, but not yet the new binding.
 		timeout := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}
 		err = retry.OnError(timeout, kerrors.IsForbidden, func() error { return cs.rights.Uncached.Get(ctx, key, secret) })
 	}
-	return secret, cmp.Or(err, cs.rights.Take(ctx, right))
+	return secret, cmp.Or(err, cs.rights.Revoke(ctx, right))
 }

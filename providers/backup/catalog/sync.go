@@ -34,7 +34,7 @@ const syncInterval = time.Hour
 // Setup adds the controller that creates missing TenantExports for bundles, and cleans up after failed exports.
 func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
 	uncached := mgr.GetAPIReader()
-	cs.rights = tenantrefs.Rights{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
+	cs.rights = tenantrefs.Permissions{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
 	everyHome := kit.Matching(cs.Client, func(*runtimev1.Home, client.Object) bool { return true })
 	byName := func(_ context.Context, obj client.Object) []reconcile.Request { return kit.Requests(obj.GetName()) }
 	return kit.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: syncer{cs, o}, Watches: []source.Source{

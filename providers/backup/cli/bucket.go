@@ -62,13 +62,13 @@ func (v verifyCommand) run(ctx context.Context, c *session) error {
 		}
 		switch {
 		case !e.Complete:
-			c.sayf("%s: skipped: it is being written, or was broken off", e.ID)
+			c.printf("%s: skipped: it is being written, or was broken off", e.ID)
 		case err != nil:
 			bad++
-			c.sayf("%s: %v", e.ID, err)
+			c.printf("%s: %v", e.ID, err)
 		default:
 			good++
-			c.sayf("%s: intact", e.ID)
+			c.printf("%s: intact", e.ID)
 		}
 	})
 	switch {
@@ -105,6 +105,6 @@ func (x deleteCommand) run(ctx context.Context, c *session) error {
 	if err := bundle.Remove(ctx, buckets, x.Bundle); err != nil {
 		return err
 	}
-	c.sayf("deleted %s", x.Bundle)
+	c.printf("deleted %s", x.Bundle)
 	return nil
 }

@@ -36,7 +36,7 @@ func (x exportCommand) run(ctx context.Context, c *session) error {
 	if err := writeNew(x.File, func(w io.Writer) error { return b.WriteFile(ctx, w, x.Recipient) }); err != nil {
 		return err
 	}
-	c.sayf("wrote %s; another platform imports it with --signer %s", x.File, d.Keys.PublicKey())
+	c.printf("wrote %s; another platform imports it with --signer %s", x.File, d.Keys.PublicKey())
 	return nil
 }
 
@@ -61,7 +61,7 @@ func (x importCommand) run(ctx context.Context, c *session) error {
 		return err
 	}
 	if x.DryRun {
-		c.sayf("%s: intact", b.ID)
+		c.printf("%s: intact", b.ID)
 		return nil
 	}
 	buckets, err := d.Holding(b.ID)
@@ -78,7 +78,7 @@ func (x importCommand) run(ctx context.Context, c *session) error {
 	if err := b.Copy(ctx, buckets, d.Recipients); err != nil {
 		return err
 	}
-	c.sayf("imported %s\na Tenant adopts it with the annotation %s: %q\nits claim was: %s", b.ID, names.AnnotationAdoptFrom, b.TenantUID, b.Claim)
+	c.printf("imported %s\na Tenant adopts it with the annotation %s: %q\nits claim was: %s", b.ID, names.AnnotationAdoptFrom, b.TenantUID, b.Claim)
 	return nil
 }
 

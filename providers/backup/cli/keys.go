@@ -38,6 +38,6 @@ func (publicCommand) run(ctx context.Context, c *session) error {
 	if err != nil {
 		return err
 	}
-	c.sayf("recipient: %s\nsigner: %s", d.Keys.Recipient(), d.Keys.PublicKey())
+	c.printf("recipient: %s\nsigner: %s", d.Keys.Recipient(), d.Keys.PublicKey())
 	return nil
 }

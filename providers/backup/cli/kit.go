@@ -28,14 +28,14 @@ func (x kitCommand) run(ctx context.Context, c *session) error {
 		err = d.CheckKitRecipients(x.Recipient)
 	}
 	if errors.Is(err, recovery.ErrNoDestination) {
-		c.sayf("warning: %v", err)
+		c.printf("warning: %v", err)
 	} else if err != nil {
 		return err
 	}
 	if err := writeNew(x.File, func(w io.Writer) error { return kit.Write(w, x.Recipient) }); err != nil {
 		return err
 	}
-	c.sayf("wrote %s with %d objects", x.File, len(kit.Items))
+	c.printf("wrote %s with %d objects", x.File, len(kit.Items))
 	return nil
 }
 
@@ -48,7 +48,7 @@ func (x recoverCommand) run(ctx context.Context, c *session) error {
 	if err != nil {
 		return err
 	}
-	r := recovery.Recovery{Patience: x.Timeout, Say: func(line string) { c.sayf("%s", line) }}
+	r := recovery.Recovery{Patience: x.Timeout, Say: func(line string) { c.printf("%s", line) }}
 	if r.Client, err = c.cluster(); err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ type session struct {
 	out    io.Writer
 }
 
-func (c *session) sayf(format string, args ...any) { _, _ = fmt.Fprintf(c.out, format+"\n", args...) }
+func (c *session) printf(format string, args ...any) { _, _ = fmt.Fprintf(c.out, format+"\n", args...) }
 
 func (c *session) cluster() (recovery.Cluster, error) {
 	config, err := c.config()

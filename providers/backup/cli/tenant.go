@@ -18,7 +18,7 @@ type importTenantCommand struct {
 func (x importTenantCommand) run(ctx context.Context, c *session) (err error) {
 	i := recovery.Import{
 		Tenant: x.Tenant, As: cmp.Or(x.As, x.Tenant), Environments: x.Environments, DryRun: x.DryRun, Patience: x.Timeout,
-		Say: func(line string) { c.sayf("%s", line) },
+		Say: func(line string) { c.printf("%s", line) },
 	}
 	i.Client, err = c.cluster()
 	if err != nil {
@@ -43,6 +43,6 @@ func (x importTenantCommand) run(ctx context.Context, c *session) (err error) {
 	if err := i.Run(ctx); err != nil || x.DryRun {
 		return err
 	}
-	c.sayf("to follow the restores: kubectl steading status tenant/%s", i.As)
+	c.printf("to follow the restores: kubectl steading status tenant/%s", i.As)
 	return nil
 }

@@ -14,8 +14,8 @@ import (
 
 // Errors of [TryBucket] that do not necessarily indicate a problem.
 var (
-	ErrNotSetUp    = recovery.ErrNoDestination
-	ErrNotFromHere = errors.New("this computer cannot try the bucket")
+	ErrNotSetUp           = recovery.ErrNoDestination
+	ErrCannotCheckLocally = errors.New("this computer cannot try the bucket")
 )
 
 const tryTimeout = 10 * time.Second
@@ -27,13 +27,13 @@ func TryBucket(ctx context.Context, config func() (*rest.Config, error)) error {
 		return err
 	}
 	if d.PodIdentity {
-		return fmt.Errorf("%w, for which the provider uses its pods' identity", ErrNotFromHere)
+		return fmt.Errorf("%w, for which the provider uses its pods' identity", ErrCannotCheckLocally)
 	}
 	ctx, cancel := context.WithTimeout(ctx, tryTimeout)
 	defer cancel()
 	// No tenant has this name, so the response is small.
-	if _, err = d.Bucket.List(ctx, "no-tenant"); err != nil && !errors.Is(err, bucket.ErrAnswered) {
-		return fmt.Errorf("%w: %w", ErrNotFromHere, err)
+	if _, err = d.Bucket.List(ctx, "no-tenant"); err != nil && !errors.Is(err, bucket.ErrServer) {
+		return fmt.Errorf("%w: %w", ErrCannotCheckLocally, err)
 	}
 	return err
 }

@@ -47,14 +47,14 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.FinalExport
 	case err != nil:
 		return kit.Unknown, err
 	case v.reason == "":
-		e.tellWhere(ctx, mg)
+		e.recordSavedEvent(ctx, mg)
 		return kit.Missing, e.claims.Deleting(ctx, claimOf(mg))
 	case v.reason == steading.ReasonExportFailed:
 		return kit.Current, e.blocked(ctx, mg, v.message)
 	case e.due: // Delete may fail, and then has its own message.
 		return kit.Current, nil
 	default:
-		kit.MarkDeletionGoesOn(mg)
+		kit.MarkDeletionUnblocked(mg)
 		return kit.Current, e.claims.Saving(ctx, claimOf(mg), "the deletion waits for the last backup: "+v.message)
 	}
 }
@@ -79,7 +79,7 @@ func (e *external) blocked(ctx context.Context, mg *v1alpha1.FinalExport, cause 
 	return e.claims.SavingFailed(ctx, claimOf(mg), message)
 }
 
-func (e *external) tellWhere(ctx context.Context, mg *v1alpha1.FinalExport) {
+func (e *external) recordSavedEvent(ctx context.Context, mg *v1alpha1.FinalExport) {
 	p, export := mg.Spec.ForProvider, mg.Status.AtProvider.Export
 	if export == "" {
 		return

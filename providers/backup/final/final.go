@@ -27,8 +27,8 @@ import (
 // Bounds of the time between a failure and the next export, which may pause the environment again.
 const firstRetry, lastRetry = time.Minute, 2 * time.Hour
 
-// afterLoss is the retry delay when a volume is lost. That needs a manual fix, and each attempt leaves a full bundle of the other volumes.
-const afterLoss = 24 * time.Hour
+// retryAfterVolumeLoss is the retry delay when a volume is lost. That needs a manual fix, and each attempt leaves a full bundle of the other volumes.
+const retryAfterVolumeLoss = 24 * time.Hour
 
 // Setup adds the controller.
 func Setup(mgr manager.Manager, o kit.Options) error {
@@ -36,7 +36,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 		Claim:   claimOf,
 		Connect: Connector(mgr.GetClient(), mgr.GetAPIReader(), o),
 		Watches: []source.Source{
-			kit.Watch(mgr, &v1alpha1.TenantExport{}, served),
+			kit.Watch(mgr, &v1alpha1.TenantExport{}, toFinalExport),
 			kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, kit.Changed(skipChanged)),
 		},
 	}.Setup(mgr, o)
@@ -53,8 +53,8 @@ func claimOf(mg *v1alpha1.FinalExport) kit.Claim {
 	return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim)
 }
 
-// served maps a TenantExport to the FinalExport that created it.
-func served(_ context.Context, obj client.Object) []reconcile.Request {
+// toFinalExport maps a TenantExport to the FinalExport that created it.
+func toFinalExport(_ context.Context, obj client.Object) []reconcile.Request {
 	export, ok := obj.(*v1alpha1.TenantExport)
 	if !ok || export.Spec.Trigger != v1alpha1.TriggerDeletion || len(export.Spec.Environments) != 1 {
 		return nil
@@ -76,8 +76,8 @@ type external struct {
 	due bool
 }
 
-// A verdict is the state of the export that a deletion waits for. The zero value allows the deletion to proceed.
-type verdict struct {
+// A exportState is the state of the export that a deletion waits for. The zero value allows the deletion to proceed.
+type exportState struct {
 	reason  xpv2.ConditionReason
 	message string
 }
@@ -116,10 +116,10 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.FinalExport) (kit.S
 }
 
 // follow evaluates the newest export, and records the work for Apply.
-func (e *external) follow(ctx context.Context, mg *v1alpha1.FinalExport) (verdict, error) {
+func (e *external) follow(ctx context.Context, mg *v1alpha1.FinalExport) (exportState, error) {
 	l := &v1alpha1.TenantExportList{}
 	if err := e.uncached.List(ctx, l, client.InNamespace(mg.Spec.ForProvider.Claim.Namespace), client.MatchingLabels(labelOf(mg))); err != nil {
-		return verdict{}, errors.Wrap(err, "cannot list TenantExports")
+		return exportState{}, errors.Wrap(err, "cannot list TenantExports")
 	}
 	exports := slices.DeleteFunc(l.Items, func(x v1alpha1.TenantExport) bool { return x.Spec.Trigger != v1alpha1.TriggerDeletion })
 	seen := &mg.Status.AtProvider
@@ -135,9 +135,9 @@ func (e *external) follow(ctx context.Context, mg *v1alpha1.FinalExport) (verdic
 	}
 	e.due = len(exports) == 0 || len(e.replaced) > 0
 	if e.due {
-		return verdict{reason: steading.ReasonExporting}, nil
+		return exportState{reason: steading.ReasonExporting}, nil
 	}
-	return e.judge(seen, &exports[0]), nil
+	return e.evaluate(seen, &exports[0]), nil
 }
 
 func progressOf(export *v1alpha1.TenantExport) *v1alpha1.EnvironmentExport {
@@ -147,22 +147,22 @@ func progressOf(export *v1alpha1.TenantExport) *v1alpha1.EnvironmentExport {
 	return &export.Status.Environments[0]
 }
 
-func (e *external) judge(seen *v1alpha1.FinalExportObservation, export *v1alpha1.TenantExport) verdict {
+func (e *external) evaluate(seen *v1alpha1.FinalExportObservation, export *v1alpha1.TenantExport) exportState {
 	switch p := progressOf(export).Progress; {
 	case p.Phase == v1alpha1.Complete:
 		seen.Export = export.Name
-		return verdict{}
+		return exportState{}
 	case failure.NothingToExport(p):
-		return verdict{}
+		return exportState{}
 	case p.Phase == v1alpha1.Failed:
 		left := nextTry(export, seen.WaitingSince.Time).Sub(e.now)
 		e.RequeueAfter(left)
 		e.due = left <= 0
-		return verdict{steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and is tried again: %s", export.Name, p.Message)}
+		return exportState{steading.ReasonExportFailed, fmt.Sprintf("TenantExport %s failed, and is tried again: %s", export.Name, p.Message)}
 	case p.Reason == steading.ReasonNoDestination:
-		return verdict{steading.ReasonExportFailed, p.Message}
+		return exportState{steading.ReasonExportFailed, p.Message}
 	default: // Omit the export's progress, because each change of the message would run the composition.
-		return verdict{steading.ReasonExporting, "TenantExport " + export.Name + " is under way"}
+		return exportState{steading.ReasonExporting, "TenantExport " + export.Name + " is under way"}
 	}
 }
 
@@ -171,7 +171,7 @@ func nextTry(export *v1alpha1.TenantExport, waitingSince time.Time) time.Time {
 	p := progressOf(export)
 	failedAt := cmp.Or(p.CompletedAt, &export.CreationTimestamp).Time
 	if p.Defect != nil && p.Defect.Reason == steading.ReasonVolumeLost {
-		return failedAt.Add(afterLoss)
+		return failedAt.Add(retryAfterVolumeLoss)
 	}
 	return failedAt.Add(min(max(failedAt.Sub(waitingSince), firstRetry), lastRetry))
 }

@@ -161,7 +161,7 @@ func TestAnIncompleteBundleOutlivesTheNextTry(t *testing.T) {
 	w.must(w.api.Status().Update(t.Context(), &first))
 	w.after(lastRetry)
 	w.wantCreated(1)
-	if left := w.after(afterLoss); len(left) != 2 || kit.IsReady(w.mg) {
+	if left := w.after(retryAfterVolumeLoss); len(left) != 2 || kit.IsReady(w.mg) {
 		t.Errorf("there are %d exports, and the FinalExport has %+v", len(left), w.mg.Status)
 	}
 }

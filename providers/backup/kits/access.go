@@ -19,23 +19,23 @@ import (
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-// borrowing returns a recovery.Access that grants the provider access to one tenant's namespace at a time, for the duration of the read. It
+// temporaryAccess returns a recovery.Access that grants the provider access to one tenant's namespace at a time, for the duration of the read. It
 // skips a tenant that has no namespace of its own, and therefore nothing to save.
-func borrowing(rights tenantrefs.Rights) recovery.Access {
+func temporaryAccess(rights tenantrefs.Permissions) recovery.Access {
 	return func(ctx context.Context, tenant string, read func() error) error {
 		home := &runtimev1.Home{}
 		if err := rights.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}, home); err != nil {
 			return client.IgnoreNotFound(err)
 		}
 		id, claim := home.Spec.ForProvider.Identity, runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant}
-		right := tenantrefs.Right(names.ProviderBackup, names.TenantNamespace(tenant), names.KitSecrets, names.BackupSecretsRole, id)
-		err := rights.Give(ctx, right, id, kit.TenantClaim(claim))
+		right := tenantrefs.Binding(names.ProviderBackup, names.TenantNamespace(tenant), names.KitSecrets, names.BackupSecretsRole, id)
+		err := rights.Grant(ctx, right, id, kit.TenantClaim(claim))
 		switch {
 		case kerrors.IsNotFound(err), kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause), kerrors.IsForbidden(err) && !kit.IsReady(home):
 			return nil
 		case err == nil: // Retry, because each API server observes the new binding independently.
 			err = clientretry.OnError(wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}, kerrors.IsForbidden, read)
 		}
-		return errors.Wrapf(cmp.Or(err, rights.Take(ctx, right)), "cannot save tenant %s", tenant)
+		return errors.Wrapf(cmp.Or(err, rights.Revoke(ctx, right)), "cannot save tenant %s", tenant)
 	}
 }

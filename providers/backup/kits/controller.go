@@ -40,9 +40,9 @@ func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error
 		return errors.Wrap(err, "cannot make a client for recovery kits")
 	}
 	uncached := mgr.GetAPIReader()
-	rights := tenantrefs.Rights{Provider: names.ProviderBackup, Client: mgr.GetClient(), Reader: uncached, Uncached: uncached, Claims: o.Claims}
+	rights := tenantrefs.Permissions{Provider: names.ProviderBackup, Client: mgr.GetClient(), Reader: uncached, Uncached: uncached, Claims: o.Claims}
 	collect := func(ctx context.Context) (*recovery.Kit, error) {
-		return recovery.Collect(ctx, recovery.Cluster{Interface: api}, borrowing(rights))
+		return recovery.Collect(ctx, recovery.Cluster{Interface: api}, temporaryAccess(rights))
 	}
 	return kit.Controller[*v1alpha1.ClusterProviderConfig]{
 		Name: "kits", Reconciler: saver{client: mgr.GetClient(), catalogs: catalogs, clock: o.Clock, collect: collect},

@@ -208,7 +208,7 @@ func TestSettingsThatGiveNoUsableKitAreReported(t *testing.T) {
 
 func TestATenantsNamespaceIsOpenOnlyWhileItIsRead(t *testing.T) {
 	w := newWorld(t)
-	access := borrowing(tenantrefs.Rights{Provider: names.ProviderBackup, Client: w.api, Reader: w.api, Uncached: w.api})
+	access := temporaryAccess(tenantrefs.Permissions{Provider: names.ProviderBackup, Client: w.api, Reader: w.api, Uncached: w.api})
 	bound := func() error {
 		return w.api.Get(t.Context(), client.ObjectKey{Namespace: "tenant-acme", Name: names.KitSecrets}, &rbacv1.RoleBinding{})
 	}

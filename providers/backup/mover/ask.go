@@ -39,13 +39,13 @@ func (u *Mover) login(ctx context.Context, r recipe.Recipe, patience time.Durati
 	}
 	err := retry(ctx, patience, func() (bool, error) {
 		err := r.Login(ctx)
-		if guarded, ok := r.(recipe.Guarded); ok && err == nil && u.Order.Action == Restore {
+		if guarded, ok := r.(recipe.RestoreChecker); ok && err == nil && u.Order.Action == Restore {
 			err = guarded.MayRestore(ctx)
 		}
-		if picky, ok := r.(recipe.Picky); ok && err == nil && u.Order.Action == Ask {
+		if picky, ok := r.(recipe.DumpChecker); ok && err == nil && u.Order.Action == Ask {
 			err = picky.MayDump(ctx)
 		}
-		return errors.Is(err, recipe.ErrAway), err
+		return errors.Is(err, recipe.ErrNotReady), err
 	})
 	if err != nil {
 		return failedError{LoginFailed, err}

@@ -19,13 +19,13 @@ type bucket struct {
 	patience  time.Duration
 }
 
-// answerError is an error response from the S3 server. It omits the server's message, which can quote the signed request.
-type answerError struct {
+// responseError is an error response from the S3 server. It omits the server's message, which can quote the signed request.
+type responseError struct {
 	status int
 	Code   string `xml:"Code"`
 }
 
-func (e answerError) Error() string {
+func (e responseError) Error() string {
 	text := fmt.Sprintf("the store answers %d %.60s", e.status, e.Code)
 	switch {
 	case wire.Full(e.status, e.Code):
@@ -37,8 +37,8 @@ func (e answerError) Error() string {
 	}
 }
 
-// passing reports whether the error is transient, so that a retry may succeed.
-func (e answerError) passing() bool {
+// transient reports whether the error is transient, so that a retry may succeed.
+func (e responseError) transient() bool {
 	return e.status >= http.StatusInternalServerError && !wire.Full(e.status, e.Code) || e.status == http.StatusTooManyRequests ||
 		e.status == http.StatusRequestTimeout || e.Code == "RequestTimeout" || e.Code == "ExpiredToken" // Renewed URLs may arrive soon.
 }
@@ -74,7 +74,7 @@ func (b bucket) get(ctx context.Context, url string, offset, size int64) (io.Rea
 
 func (b bucket) reach(ctx context.Context, url string) error {
 	response, err := b.do(ctx, http.MethodGet, url, http.Header{}, nil)
-	if answer, ok := errors.AsType[answerError](err); ok && answer.Code == "NoSuchKey" {
+	if answer, ok := errors.AsType[responseError](err); ok && answer.Code == "NoSuchKey" {
 		return nil
 	}
 	if err != nil {
@@ -102,10 +102,10 @@ func (b bucket) do(ctx context.Context, method, url string, header http.Header, 
 		if response.StatusCode < http.StatusMultipleChoices {
 			return false, nil
 		}
-		answer := answerError{status: response.StatusCode}
+		answer := responseError{status: response.StatusCode}
 		_ = xml.NewDecoder(io.LimitReader(response.Body, 64<<10)).Decode(&answer) // A proxy's response has no error code.
 		_ = response.Body.Close()
-		return answer.passing(), failedError{StoreRefused, answer}
+		return answer.transient(), failedError{StoreRefused, answer}
 	})
 	return response, err
 }

@@ -69,8 +69,8 @@ func (u *Mover) run(ctx context.Context) error {
 	if o.Action == Reach {
 		return u.reach(ctx, transport)
 	}
-	b := bucket{&renewing{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
-	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.fix}
+	b := bucket{&renewingTransport{next: transport, reread: u.Reread}, cmp.Or(u.Patience, 2*time.Minute)}
+	target := recipe.Target{Store: o.Store, Host: o.Host, Replicas: o.Replicas, Dir: o.Dir, Env: u.Env, Fixed: u.markFixed}
 	if o.Action == Check && o.Store.Recipe == stores.Volume && len(o.Store.Check) > 0 {
 		return target.Check(ctx) // It runs in the component's image, with the volumes at their usual paths.
 	}
@@ -105,7 +105,7 @@ func (u *Mover) run(ctx context.Context) error {
 			return u.restoreVolume(ctx, b)
 		}
 		err := u.restore(ctx, r, b)
-		if noting, ok := r.(recipe.Noting); ok {
+		if noting, ok := r.(recipe.Noter); ok {
 			u.note = noting.Note()
 		}
 		return err
@@ -117,8 +117,8 @@ func (u *Mover) run(ctx context.Context) error {
 	}
 }
 
-// fix reports that the dump's point in time is fixed, so the pause may end.
-func (u *Mover) fix() { u.stage.Store(new(Fixed)) }
+// markFixed reports that the dump's point in time is fixed, so the pause may end.
+func (u *Mover) markFixed() { u.stage.Store(new(Fixed)) }
 
 // dump uploads the artifact. Compression and encryption run concurrently with write.
 func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, io.Writer) error) (err error) {
@@ -130,7 +130,7 @@ func (u *Mover) dump(ctx context.Context, b bucket, write func(context.Context, 
 			buffered := bufio.NewWriterSize(in, aheadBlockSize)
 			err := write(ctx, io.MultiWriter(buffered, &u.dataSize))
 			if err == nil {
-				u.fix()
+				u.markFixed()
 				err = buffered.Flush()
 			} else {
 				err = fmt.Errorf("%w", err) // A bare io.EOF would look like the end of the dump.

@@ -49,16 +49,16 @@ func (o Order) linkFor(old *url.URL) *url.URL {
 
 var errRenewed = errors.New("the signed URL has ended")
 
-// renewing is a transport that sends requests to the URLs of the order's latest revision. URLs expire with the credential that signed them,
+// renewingTransport is a transport that sends requests to the URLs of the order's latest revision. URLs expire with the credential that signed them,
 // so a long step outlives its original URLs.
-type renewing struct {
+type renewingTransport struct {
 	next   http.RoundTripper
 	reread func() (Order, error)
 	latest atomic.Pointer[Order]
 }
 
 // RoundTrip turns a rejected request into a retryable error if the order now has a different URL for it.
-func (t *renewing) RoundTrip(r *http.Request) (*http.Response, error) {
+func (t *renewingTransport) RoundTrip(r *http.Request) (*http.Response, error) {
 	if latest := t.latest.Load(); latest != nil {
 		if link := latest.linkFor(r.URL); link != nil {
 			r = r.Clone(r.Context())

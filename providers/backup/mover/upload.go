@@ -15,18 +15,18 @@ import (
 const (
 	// Larger parts are buffered in temporary files. They are already encrypted at that point.
 	maxPartInMemory = 8 << 20
-	// turns is the number of buffers, and therefore of parts in flight at a time.
-	turns = wire.Turns
+	// bufferCount is the number of buffers, and therefore of parts in flight at a time.
+	bufferCount = wire.Concurrency
 )
 
 // An uploader cuts a stream into parts. It fills one buffer while the others are sent.
 type uploader struct {
 	Upload
 	put     func(url string, part *io.SectionReader, header http.Header) error
-	buffers [turns]buffer
+	buffers [bufferCount]buffer
 	part    int // The index of the part that is being filled.
 	filled  int64
-	sending [turns]chan error
+	sending [bufferCount]chan error
 	err     error
 }
 
@@ -52,7 +52,7 @@ func (u *uploader) Close() error {
 	if u.err == nil && u.filled > 0 {
 		u.send()
 	}
-	for turn := 0; turn < turns && u.err == nil; turn++ {
+	for turn := 0; turn < bufferCount && u.err == nil; turn++ {
 		u.err = u.wait(turn)
 	}
 	return u.err
@@ -64,7 +64,7 @@ func (u *uploader) fill(b []byte) (n int, err error) {
 		return 0, failedError{TooLarge, fmt.Errorf(
 			"the dump exceeds its limit of %d MiB, which depends on the size of the store's volumes: enlarge the volumes", room)}
 	}
-	turn := u.part % turns
+	turn := u.part % bufferCount
 	if err := u.wait(turn); err != nil {
 		return 0, err
 	}
@@ -79,7 +79,7 @@ func (u *uploader) fill(b []byte) (n int, err error) {
 }
 
 func (u *uploader) send() {
-	turn, result := u.part%turns, make(chan error, 1)
+	turn, result := u.part%bufferCount, make(chan error, 1)
 	url, part := u.URL+"&"+u.Parts[u.part], io.NewSectionReader(u.buffers[turn], 0, u.filled)
 	u.part, u.filled, u.sending[turn] = u.part+1, 0, result
 	go func() {

@@ -62,7 +62,7 @@ func (e statusError) Error() string {
 }
 
 func (e statusError) Is(target error) bool {
-	return target == ErrAway && e.status == http.StatusServiceUnavailable
+	return target == ErrNotReady && e.status == http.StatusServiceUnavailable
 }
 
 func statusOf(err error) int {
@@ -94,7 +94,7 @@ func (a *api) stream(ctx context.Context, request, contentType string, body io.R
 	}
 	response, err := a.transport.RoundTrip(r)
 	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" {
-		return fmt.Errorf("%w: %w", ErrAway, err)
+		return fmt.Errorf("%w: %w", ErrNotReady, err)
 	}
 	if err != nil {
 		return fmt.Errorf("%s %s: %w", method, r.URL.Path, err)

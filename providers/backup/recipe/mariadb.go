@@ -58,15 +58,15 @@ func (m mariaDB) texts(ctx context.Context, expression, from string) ([]string, 
 	return rows, err
 }
 
-// mariaDBAway matches the client's connection errors, and the errors of a server that has too many connections or is shutting down.
-var mariaDBAway = regexp.MustCompile(`ERROR (200[2356]|2013|1040|1053)\b`)
+// mariaDBNotReady matches the client's connection errors, and the errors of a server that has too many connections or is shutting down.
+var mariaDBNotReady = regexp.MustCompile(`ERROR (200[2356]|2013|1040|1053)\b`)
 
 func (m mariaDB) Login(ctx context.Context) error {
 	switch _, err := m.sql(ctx, "SELECT 1 FROM "+m.accounts+" LIMIT 1"); {
 	case err == nil:
 		return nil
-	case mariaDBAway.MatchString(err.Error()):
-		return fmt.Errorf("%w: %w", ErrAway, err)
+	case mariaDBNotReady.MatchString(err.Error()):
+		return fmt.Errorf("%w: %w", ErrNotReady, err)
 	case strings.Contains(err.Error(), "ERROR 1045"):
 		return damagedError{fmt.Errorf("the chart's root password is not the database's: set one to the other: %w", err)}
 	case m.program == "mariadb" && (m.target.lookPath(m.program) == "" || strings.Contains(err.Error(), "ERROR 1146")):

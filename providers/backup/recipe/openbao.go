@@ -42,13 +42,13 @@ func (o *openBao) Login(ctx context.Context) error {
 	if o.seal.Storage != "raft" {
 		return fmt.Errorf("the server's storage is %q, and only raft has snapshots: use the recipe volume", o.seal.Storage)
 	}
-	o.turnToLeader(ctx)
+	o.useLeader(ctx)
 	return nil
 }
 
-// turnToLeader sends all further requests to the active node. A Service also routes to standbys, which redirect snapshot requests to the
+// useLeader sends all further requests to the active node. A Service also routes to standbys, which redirect snapshot requests to the
 // active node.
-func (o *openBao) turnToLeader(ctx context.Context) {
+func (o *openBao) useLeader(ctx context.Context) {
 	var leader struct {
 		Address string `json:"leader_address"`
 		Self    bool   `json:"is_self"`
@@ -83,7 +83,7 @@ func (o *openBao) MayRestore(ctx context.Context) error {
 		return nil
 	}
 	if o.seal.Sealed {
-		return fmt.Errorf("%w: it is sealed; %s; otherwise unseal it", ErrAway, lostKeys)
+		return fmt.Errorf("%w: it is sealed; %s; otherwise unseal it", ErrNotReady, lostKeys)
 	}
 	switch err := o.call(ctx, "GET /v1/cubbyhole/steading-restore", nil, nil); statusOf(err) {
 	case http.StatusNotFound:

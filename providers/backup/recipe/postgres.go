@@ -58,7 +58,7 @@ func (p *postgres) sql(ctx context.Context, database, script string) ([]string, 
 		"--set=ON_ERROR_STOP=1", "--set=chart_user="+p.chartUser, "--set=scratch="+scratchDatabase)
 }
 
-var postgresAway = regexp.MustCompile(`Connection refused|timeout expired|timed out|No route|unreachable|translate host|closed the connection|too many clients`)
+var postgresNotReady = regexp.MustCompile(`Connection refused|timeout expired|timed out|No route|unreachable|translate host|closed the connection|too many clients`)
 
 func (p *postgres) Login(ctx context.Context) error {
 	var first error
@@ -69,9 +69,9 @@ func (p *postgres) Login(ctx context.Context) error {
 		case err == nil:
 			return fmt.Errorf("role %q is no superuser, and cannot read all databases and roles", p.target.getenv("PGUSER"))
 		case strings.Contains(err.Error(), "database system is"): // The recovery may never finish.
-			return damagedError{fmt.Errorf("%w: %w", ErrAway, err)}
-		case postgresAway.MatchString(err.Error()):
-			return fmt.Errorf("%w: %w", ErrAway, err)
+			return damagedError{fmt.Errorf("%w: %w", ErrNotReady, err)}
+		case postgresNotReady.MatchString(err.Error()):
+			return fmt.Errorf("%w: %w", ErrNotReady, err)
 		case strings.Contains(err.Error(), "authentication failed"):
 			return damagedError{fmt.Errorf("the chart's password is not the database's: set one to the other: %w", err)}
 		default:

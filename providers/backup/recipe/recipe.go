@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
-// ErrAway indicates that a server is not responding yet. The login can be retried.
-var ErrAway = errors.New("the server is not ready")
+// ErrNotReady indicates that a server is not responding yet. The login can be retried.
+var ErrNotReady = errors.New("the server is not ready")
 
 // ErrDamaged indicates that a server is running, but its own data prevents a restore.
 var ErrDamaged = errors.New("the server's data is damaged")
@@ -42,14 +42,14 @@ type Recipe interface {
 	Check(ctx context.Context) error
 }
 
-// A Guarded is a recipe with preconditions for a restore that Login does not check.
-type Guarded interface {
+// A RestoreChecker is a recipe with preconditions for a restore that Login does not check.
+type RestoreChecker interface {
 	// MayRestore returns an error if a restore cannot succeed. It is called after Login, and changes nothing.
 	MayRestore(ctx context.Context) error
 }
 
-// A Picky is a recipe that can detect servers whose dump would fail, or could not be restored.
-type Picky interface {
+// A DumpChecker is a recipe that can detect servers whose dump would fail, or could not be restored.
+type DumpChecker interface {
 	// MayDump returns an error for such a server. It is called after Login, and changes nothing.
 	MayDump(ctx context.Context) error
 }
@@ -60,8 +60,8 @@ type Inspector interface {
 	Fits(ctx context.Context, r io.Reader) error
 }
 
-// A Noting is a recipe that can return a note about a successful restore.
-type Noting interface {
+// A Noter is a recipe that can return a note about a successful restore.
+type Noter interface {
 	Note() string
 }
 

@@ -51,7 +51,7 @@ func (r redis) connect(ctx context.Context) (*redisConn, error) {
 	}
 	conn, err := dial(ctx, "tcp", net.JoinHostPort(r.target.address("")))
 	if failed, ok := errors.AsType[*net.OpError](err); ok && failed.Op == "dial" {
-		return nil, fmt.Errorf("%w: %w", ErrAway, err)
+		return nil, fmt.Errorf("%w: %w", ErrNotReady, err)
 	}
 	if err != nil {
 		return nil, err
@@ -105,7 +105,7 @@ func (r redis) Login(ctx context.Context) error {
 		case err != nil:
 			return err
 		case strings.Contains(info, "\nloading:1"):
-			return fmt.Errorf("%w: it loads its data", ErrAway)
+			return fmt.Errorf("%w: it loads its data", ErrNotReady)
 		case strings.Contains(info, "\ncluster_enabled:1"):
 			return errors.New("the server is one shard of a cluster: use the recipe volume")
 		default:

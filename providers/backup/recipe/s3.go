@@ -71,8 +71,8 @@ func (b buckets) Login(ctx context.Context) error {
 		return b.missing
 	}
 	err := b.Check(ctx)
-	if errors.Is(err, objects.ErrAway) {
-		return fmt.Errorf("%w: %w", ErrAway, err)
+	if errors.Is(err, objects.ErrNotReady) {
+		return fmt.Errorf("%w: %w", ErrNotReady, err)
 	}
 	return err
 }

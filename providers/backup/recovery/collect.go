@@ -147,7 +147,7 @@ func prepare(ctx context.Context, c Cluster, o *unstructured.Unstructured) error
 			return err
 		}
 	}
-	if err := cmp.Or(takeUpdates(o), keepShut(o)); err != nil {
+	if err := cmp.Or(takeUpdates(o), keepAwaitingRestore(o)); err != nil {
 		return err
 	}
 	delete(o.Object, "status")
@@ -176,9 +176,9 @@ func compositeUID(ctx context.Context, c Cluster, o *unstructured.Unstructured) 
 	return string(composite.GetUID()), nil
 }
 
-// keepShut sets spec.from again on a clone that has not finished its restore. Only the status prevents such a clone from starting, and a
+// keepAwaitingRestore sets spec.from again on a clone that has not finished its restore. Only the status prevents such a clone from starting, and a
 // kit does not include the status.
-func keepShut(o *unstructured.Unstructured) error {
+func keepAwaitingRestore(o *unstructured.Unstructured) error {
 	spec, _ := o.Object["spec"].(map[string]any)
 	if o.GetKind() != steading.EnvironmentKind || spec == nil || spec["from"] != nil {
 		return nil

@@ -53,7 +53,7 @@ func (i Import) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	heir, err := i.readHeir(ctx, backups, ids)
+	heir, err := i.readTarget(ctx, backups, ids)
 	if err != nil {
 		return err
 	}
@@ -107,11 +107,11 @@ func (i Import) environments(ids []string) (all []string, _ error) {
 }
 
 // choose returns the bundle of each environment that does not exist on the platform, newest first.
-func (i Import) choose(ctx context.Context, backups *Backups, environments []string, h heir) (chosen []*bundle.Bundle, failures error) {
+func (i Import) choose(ctx context.Context, backups *Backups, environments []string, h targetTenant) (chosen []*bundle.Bundle, failures error) {
 	for _, name := range environments {
 		_, err := i.Client.Get(ctx, environmentKind, names.TenantNamespace(i.As), name)
 		if err == nil {
-			i.sayOf(name, "exists, and keeps its data")
+			i.printOutcome(name, "exists, and keeps its data")
 			continue
 		}
 		var b *bundle.Bundle
@@ -120,11 +120,11 @@ func (i Import) choose(ctx context.Context, backups *Backups, environments []str
 			b, passedOver, err = backups.choose(ctx, i.Tenant, name, h.admit)
 		}
 		for _, why := range passedOver {
-			i.sayOf(name, why)
+			i.printOutcome(name, why)
 		}
 		switch {
 		case bundle.ReasonOf(err) == bundle.BundleNotFound && len(passedOver)+len(i.Environments) == 0:
-			i.sayOf(name, "skipped: it has only safety copies, or the backups of another tenant of this name")
+			i.printOutcome(name, "skipped: it has only safety copies, or the backups of another tenant of this name")
 		case err != nil:
 			failures = errors.Join(failures, fmt.Errorf("environment %s: %w", name, err))
 		default:
@@ -150,7 +150,7 @@ func (i Import) restore(ctx context.Context, b *bundle.Bundle) error {
 		return err
 	}
 	if !i.DryRun {
-		if err := i.carry(ctx, b); err != nil {
+		if err := i.copyBundle(ctx, b); err != nil {
 			return err
 		}
 		if _, err := i.Client.in(environmentKind, claim.GetNamespace()).Create(ctx, claim, metav1.CreateOptions{}); err != nil {
@@ -164,12 +164,12 @@ func (i Import) restore(ctx context.Context, b *bundle.Bundle) error {
 	if place := text(claim, "spec", "contextRef", "name"); place != "" && place != steading.PlatformContext {
 		line += "; it needs the Context " + place
 	}
-	i.sayOf(b.Environment, line)
+	i.printOutcome(b.Environment, line)
 	return nil
 }
 
-// carry copies another platform's bundle into this platform's bucket.
-func (i Import) carry(ctx context.Context, b *bundle.Bundle) error {
+// copyBundle copies another platform's bundle into this platform's bucket.
+func (i Import) copyBundle(ctx context.Context, b *bundle.Bundle) error {
 	if i.Foreign == nil {
 		return nil
 	}
@@ -190,7 +190,7 @@ func (i Import) carry(ctx context.Context, b *bundle.Bundle) error {
 	return nil
 }
 
-func (i Import) sayOf(environment, what string) {
+func (i Import) printOutcome(environment, what string) {
 	i.Say(fmt.Sprintf("%s %s/%s: %s", steading.EnvironmentKind, names.TenantNamespace(i.As), environment, what))
 }
 

@@ -134,7 +134,7 @@ func TestATenantMovesToAPlatformWithOtherKeys(t *testing.T) {
 	i.DryRun = false
 	i.wantSaid(t, "Tenant steading-system/globex: created", "Environment tenant-globex/dev: created from backup february of 2025-02-01T00:00:00Z")
 	i.wantStored(t, `"steading.dev/adopt-from":"lost"`, `"displayName":"kit"`, `"tenant":"acme"`)
-	copied, _, err := must(own.Backups(t.Context(), "acme")).choose(t.Context(), "acme", "dev", heir{predecessor: "lost"}.admit)
+	copied, _, err := must(own.Backups(t.Context(), "acme")).choose(t.Context(), "acme", "dev", targetTenant{predecessor: "lost"}.admit)
 	must(0, err)
 	must(0, copied.Verify(t.Context()))
 }

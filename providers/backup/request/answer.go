@@ -111,7 +111,7 @@ func (j *job) writeFile(ctx context.Context, c *catalog.Catalog) (answer.Answer,
 	a := about(b)
 	a.Download = &answer.Download{CABundle: c.Config.Destination.CABundle, Size: j.written.Load(), SHA256: hex.EncodeToString(digest.Sum(nil))}
 	a.Download.SecretsWithheld = catalog.SecretsWithheld(b.Manifest)
-	a.Download.URLs, err = c.Bucket.PresignGetAnywhere(ctx, key, life)
+	a.Download.URLs, err = c.Bucket.PresignGetAnywhere(ctx, key, requestTTL)
 	return a, err
 }
 

@@ -26,8 +26,8 @@ import (
 )
 
 const (
-	// life is how long a request and its file are retained after completion.
-	life = time.Hour
+	// requestTTL is how long a request and its file are retained after completion.
+	requestTTL = time.Hour
 	// workLimit is the timeout for a job whose connection hangs, and for a request that never leaves the queue.
 	workLimit = 6 * time.Hour
 	// maxJobs is the maximum number of concurrent jobs. One tenant may use half of them.
@@ -75,9 +75,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	if err := r.forgetOther(ctx, req.NamespacedName, q.UID); err != nil || q.UID == "" {
 		return reconcile.Result{}, err
 	}
-	end := q.CreationTimestamp.Add(workLimit + life)
+	end := q.CreationTimestamp.Add(workLimit + requestTTL)
 	if q.Status.CompletedAt != nil {
-		end = q.Status.CompletedAt.Add(life)
+		end = q.Status.CompletedAt.Add(requestTTL)
 	}
 	left := end.Sub(r.clock.Now())
 	if left <= 0 {
@@ -171,8 +171,8 @@ func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Durati
 		}
 		return status, min(max(age/2, firstPoll), lastPoll)
 	case j.err != nil:
-		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Failed, Message: kit.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now))}, life
+		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Failed, Message: kit.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now))}, requestTTL
 	default:
-		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Complete, Answer: j.answer, CompletedAt: new(metav1.NewTime(now))}, life
+		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Complete, Answer: j.answer, CompletedAt: new(metav1.NewTime(now))}, requestTTL
 	}
 }

@@ -153,7 +153,7 @@ func TestADownloadOpensWithTheOwnersKeyAndGoesAfterAnHour(t *testing.T) {
 		t.Error("the file has another home")
 	}
 
-	w.api.Clock.Step(life - time.Second)
+	w.api.Clock.Step(requestTTL - time.Second)
 	if !w.settle(q) || w.fileOf(q) == nil {
 		t.Fatal("it has gone early")
 	}

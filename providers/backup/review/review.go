@@ -31,7 +31,7 @@ func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all
 		before := x.Status.DeepCopy()
 		for j := range x.Status.Environments {
 			if e := &x.Status.Environments[j]; e.Sealed() && (len(environments) == 0 || slices.Contains(environments, e.Name)) {
-				err = errors.Join(err, judge(ctx, c, files, e))
+				err = errors.Join(err, updateStatus(ctx, c, files, e))
 			}
 		}
 		if !equality.Semantic.DeepEqual(before, &x.Status) {
@@ -42,12 +42,12 @@ func Exports(ctx context.Context, w client.StatusClient, c *catalog.Catalog, all
 	return err
 }
 
-// judge updates an export's status from the state of its bundle. It leaves the status unchanged if the bundle is rejected because of the
+// updateStatus updates an export's status from the state of its bundle. It leaves the status unchanged if the bundle is rejected because of the
 // platform's keys, since that is not a fault of the backup.
-func judge(ctx context.Context, c *catalog.Catalog, files bundle.Listing, e *v1alpha1.EnvironmentExport) error {
+func updateStatus(ctx context.Context, c *catalog.Catalog, files bundle.Listing, e *v1alpha1.EnvironmentExport) error {
 	switch b, err := files.Open(e.Bundle, func(id string) (*bundle.Bundle, error) { return c.Bundle(ctx, id) }); {
 	case err == nil:
-		catalog.Judge(b.Manifest, e)
+		catalog.SetResult(b.Manifest, e)
 	case bundle.Lost(err):
 		catalog.Reject(e, string(bundle.ReasonOf(err)), err.Error())
 	case bundle.ReasonOf(err) == "":

@@ -36,7 +36,7 @@ func (p *plan) rehearse(seen *v1alpha1.BackupScheduleObservation, claims []stead
 	open := slices.DeleteFunc(slices.Clone(p.newest), func(r record) bool { return r.Encryption != nil }) // The platform cannot decrypt those bundles.
 	switch due := s.Due(last.StartedAt.Time, p.now, 0); {
 	case seen.Scratch != nil:
-		p.judgeRehearsal(seen, claims)
+		p.evaluateRehearsal(seen, claims)
 	case due.At.IsZero():
 	case len(open) > 0 && seen.EndedScratch == "":
 		// The environments take turns, by name.
@@ -70,7 +70,7 @@ func (p *plan) beginRehearsal(seen *v1alpha1.BackupScheduleObservation, of recor
 	}
 }
 
-func (p *plan) judgeRehearsal(seen *v1alpha1.BackupScheduleObservation, claims []steading.Environment) {
+func (p *plan) evaluateRehearsal(seen *v1alpha1.BackupScheduleObservation, claims []steading.Environment) {
 	status := steading.EnvironmentStatus{Message: "its scratch environment was not created"}
 	if i := slices.IndexFunc(claims, func(c steading.Environment) bool { return c.Name == seen.Scratch.Name }); i >= 0 {
 		status = claims[i].Status

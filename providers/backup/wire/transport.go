@@ -14,8 +14,8 @@ import (
 	"time"
 )
 
-// maxSilence is the idle timeout of a connection. A transfer as a whole has no time limit.
-const maxSilence = 2 * time.Minute
+// idleTimeout is the idle timeout of a connection. A transfer as a whole has no time limit.
+const idleTimeout = 2 * time.Minute
 
 // Transport returns an HTTP transport for a bucket. The certificates and the dialer are optional.
 func Transport(ca []byte, dial func(ctx context.Context, network, address string) (net.Conn, error)) (*http.Transport, error) {
@@ -31,7 +31,7 @@ func Transport(ca []byte, dial func(ctx context.Context, network, address string
 	}
 	return &http.Transport{
 		Proxy: http.ProxyFromEnvironment, TLSClientConfig: config, DisableCompression: true, IdleConnTimeout: 30 * time.Second,
-		MaxIdleConnsPerHost: Turns,
+		MaxIdleConnsPerHost: Concurrency,
 		DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
 			conn, err := dial(ctx, network, address)
 			if err != nil {
@@ -45,12 +45,12 @@ func Transport(ca []byte, dial func(ctx context.Context, network, address string
 type watchedConn struct{ net.Conn }
 
 func (c watchedConn) Read(b []byte) (int, error) {
-	_ = c.SetDeadline(time.Now().Add(maxSilence))
+	_ = c.SetDeadline(time.Now().Add(idleTimeout))
 	return c.Conn.Read(b)
 }
 
 func (c watchedConn) Write(b []byte) (int, error) {
-	_ = c.SetDeadline(time.Now().Add(maxSilence))
+	_ = c.SetDeadline(time.Now().Add(idleTimeout))
 	return c.Conn.Write(b)
 }
 

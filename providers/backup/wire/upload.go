@@ -1,7 +1,7 @@
 package wire
 
-// Turns is the number of concurrent requests of one transfer.
-const Turns = 4
+// Concurrency is the number of concurrent requests of one transfer.
+const Concurrency = 4
 
 // An Upload receives one artifact in parts of equal size.
 type Upload struct {

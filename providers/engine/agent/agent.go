@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/agent/inside"
 )
 
-// maxAnswer limits how much of the agent's output is retained, because the container's user can replace the agent.
-const maxAnswer = 64 << 10
+// maxOutput limits how much of the agent's output is retained, because the container's user can replace the agent.
+const maxOutput = 64 << 10
 
 // ErrAbsent means that provider-engine has no agent for a node.
 var ErrAbsent = errors.New("provider-engine has no agent for this kind of machine")
@@ -92,7 +92,7 @@ func (c Container) Stop(ctx context.Context, user string, timeout time.Duration)
 		return true, err
 	}
 	answer, err := c.exec(ctx, user, "stop", seconds(timeout))
-	return answer != inside.Deaf, err
+	return answer != inside.IgnoresSignals, err
 }
 
 // Kill kills the user's processes that have the given environment variable, and their descendants.
@@ -105,7 +105,7 @@ func (c Container) Kill(ctx context.Context, user, name, value string) error {
 }
 
 // Inspect queries the agent. Because it is called often, it installs or updates the agent only if the query fails.
-func (c Container) Inspect(ctx context.Context, q inside.Question) (f inside.Findings, _ error) {
+func (c Container) Inspect(ctx context.Context, q inside.InspectRequest) (f inside.InspectResult, _ error) {
 	question, err := json.Marshal(q)
 	if err != nil {
 		return f, err
@@ -123,7 +123,7 @@ func (c Container) Inspect(ctx context.Context, q inside.Question) (f inside.Fin
 }
 
 func (c Container) exec(ctx context.Context, user string, args ...string) (string, error) {
-	out, problem := &engine.Tail{Most: maxAnswer}, &engine.Tail{Most: 256}
+	out, problem := &engine.Tail{Most: maxOutput}, &engine.Tail{Most: 256}
 	command := engine.Command{Args: append([]string{inside.Path}, args...), User: user}
 	code, err := c.Engine.Exec(ctx, c.ID, command, engine.Streams{Stdout: out, Stderr: problem})
 	if err == nil && code != 0 {

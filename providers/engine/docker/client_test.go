@@ -55,7 +55,7 @@ func TestAStreamUsesTheDialerAndEndsWithItsContext(t *testing.T) {
 }
 
 func TestAnAnswerIsBounded(t *testing.T) {
-	e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(bytes.Repeat([]byte(" "), maxAnswer+1)) })
+	e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(bytes.Repeat([]byte(" "), maxResponse+1)) })
 	if _, err := e.Node(t.Context()); !strings.Contains(fmt.Sprint(err), "too large") {
 		t.Errorf("got %v", err)
 	}
@@ -113,8 +113,8 @@ func TestAnUntrustedAnswerHasFewValues(t *testing.T) {
 func TestALongPullIsBoundedOnlyInEachMessage(t *testing.T) {
 	progress := `{"status":"Downloading","progressDetail":{"current":1,"total":2},"id":"` + strings.Repeat("}", 1000) + "\"}\r\n"
 	for answer, refused := range map[string]bool{
-		strings.Repeat(progress, 2*maxAnswer/len(progress)):              false,
-		progress + `{"status":"` + strings.Repeat("}", maxAnswer) + `"}`: true,
+		strings.Repeat(progress, 2*maxResponse/len(progress)):              false,
+		progress + `{"status":"` + strings.Repeat("}", maxResponse) + `"}`: true,
 	} {
 		e, _ := daemon(t, func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, answer) })
 		if err := e.Pull(t.Context(), "redis", nil); (err != nil) != refused {

@@ -66,7 +66,7 @@ func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (kit.St
 	switch {
 	case len(members) == 0:
 		kit.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: set one to Active, or add "+g.Name+" to the groups of an EngineNode")
-	case errors.Is(problem, pull.ErrUnderWay):
+	case errors.Is(problem, pull.ErrInProgress):
 		kit.MarkNotReady(g, v1alpha1.ReasonPulling, problem.Error())
 	case problem != nil:
 		e.RequeueAfter(10 * time.Second)

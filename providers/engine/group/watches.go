@@ -16,9 +16,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// recount is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for those
+// batchDelay is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for those
 // that are waiting for capacity.
-const recount = time.Second
+const batchDelay = time.Second
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
@@ -45,6 +45,6 @@ func enqueueGroups(q queue, changed ...client.Object) {
 		}
 	}
 	for _, r := range kit.Requests(groups...) {
-		q.AddAfter(r, recount)
+		q.AddAfter(r, batchDelay)
 	}
 }

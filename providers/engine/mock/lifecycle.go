@@ -74,7 +74,7 @@ func (e *Engine) Start(ctx context.Context, id string) error {
 		}
 		w.StartedAt, w.Restarts = time.Now(), 0
 		e.enter(w, engine.Running)
-		e.play(context.WithoutCancel(ctx), w)
+		e.runProgram(context.WithoutCancel(ctx), w)
 		return nil
 	})
 }
@@ -89,15 +89,15 @@ func (e *Engine) Stop(ctx context.Context, id string, _ time.Duration) error {
 
 // Suspend only changes the state.
 func (e *Engine) Suspend(ctx context.Context, id string) error {
-	return e.turn(ctx, id, engine.Running, engine.Suspended)
+	return e.transition(ctx, id, engine.Running, engine.Suspended)
 }
 
 // Resume only changes the state.
 func (e *Engine) Resume(ctx context.Context, id string) error {
-	return e.turn(ctx, id, engine.Suspended, engine.Running)
+	return e.transition(ctx, id, engine.Suspended, engine.Running)
 }
 
-func (e *Engine) turn(ctx context.Context, id string, from, to engine.State) error {
+func (e *Engine) transition(ctx context.Context, id string, from, to engine.State) error {
 	return e.with(ctx, id, func(w *workload) error {
 		if w.State != from {
 			return engine.ErrConflict

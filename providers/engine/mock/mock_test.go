@@ -9,7 +9,7 @@ import (
 
 func TestConformance(t *testing.T) {
 	conformance.Run(t, conformance.Subject{
-		Engine: New(guest.Play), Image: "registry.example.com/guest:1", Repository: "registry.example.com", Network: Network,
+		Engine: New(guest.Run), Image: "registry.example.com/guest:1", Repository: "registry.example.com", Network: Network,
 		Lacks: []conformance.Feature{conformance.Kernel},
 	})
 }

@@ -35,8 +35,8 @@ func (p *process) wait(ctx context.Context) (int, error) {
 	}
 }
 
-// play runs a workload's Program, and restarts it unless the workload runs once. The caller must hold the lock.
-func (e *Engine) play(ctx context.Context, w *workload) {
+// runProgram runs a workload's Program, and restarts it unless the workload runs once. The caller must hold the lock.
+func (e *Engine) runProgram(ctx context.Context, w *workload) {
 	p := &process{done: make(chan struct{})}
 	ctx, p.kill = context.WithCancel(ctx)
 	if w.main = p; e.program == nil {

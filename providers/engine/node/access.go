@@ -51,7 +51,7 @@ func (e *Engines) accessTo(ctx context.Context, n *v1alpha1.EngineNode) (access,
 // secretOf returns the key of a node's credentials Secret. The name is empty for a node without credentials.
 func secretOf(n *v1alpha1.EngineNode) client.ObjectKey {
 	if n.Spec.ForProvider.Context != nil {
-		return claimed(n).Kept()
+		return contextOf(n).Kept()
 	}
 	return client.ObjectKey{Namespace: n.Namespace, Name: ptr.Deref(n.Spec.ForProvider.CredentialsSecretRef, xpv2.LocalSecretReference{}).Name}
 }

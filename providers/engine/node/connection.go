@@ -16,10 +16,10 @@ import (
 )
 
 const (
-	// sweep is the interval between pings, and the maximum delay between connection attempts.
-	sweep = 10 * time.Second
-	// answerTimeout is how long a node may take to respond to a ping, or to describe itself.
-	answerTimeout = 30 * time.Second
+	// pingInterval is the interval between pings, and the maximum delay between connection attempts.
+	pingInterval = 10 * time.Second
+	// responseTimeout is how long a node may take to respond to a ping, or to describe itself.
+	responseTimeout = 30 * time.Second
 )
 
 // A connection holds a node's engine and its last error. Callers get that error at once instead of each waiting for a timeout.
@@ -40,14 +40,14 @@ func (c *connection) get() (engine.Engine, error) {
 // follow watches the node until ctx is done. It calls turned when a watch starts, and when the node fails with a different error.
 func (c *connection) follow(ctx context.Context, turned func(), changed func(engine.Ref)) {
 	defer c.engine.Close() //nolint:errcheck // No caller is left to report the error to.
-	for pause := time.Second; ; pause = min(2*pause, sweep) {
+	for pause := time.Second; ; pause = min(2*pause, pingInterval) {
 		var started atomic.Bool
 		err := c.watch(ctx, func() {
 			started.Store(true)
 			c.failure.Store(nil)
 			turned()
 		}, changed)
-		if started.Load() && !errors.Is(err, errSilent) {
+		if started.Load() && !errors.Is(err, errNoResponse) {
 			pause = time.Second // A watch can end on a healthy node, so retry soon.
 		} else if before := c.failure.Swap(&err); before == nil || kit.Clean(*before).Error() != kit.Clean(err).Error() {
 			turned()
@@ -60,7 +60,7 @@ func (c *connection) follow(ctx context.Context, turned func(), changed func(eng
 	}
 }
 
-var errSilent = errors.New("the node does not answer")
+var errNoResponse = errors.New("the node does not answer")
 
 // watch watches the node's events until the watch or a ping fails. The ping is needed because a hung node, like an idle one, sends no
 // events.
@@ -68,13 +68,13 @@ func (c *connection) watch(ctx context.Context, started func(), changed func(eng
 	ctx, end := context.WithCancelCause(ctx)
 	defer end(nil)
 	go func() {
-		err := wait.PollUntilContextCancel(ctx, sweep, false, func(ctx context.Context) (bool, error) {
-			ctx, cancel := context.WithTimeout(ctx, answerTimeout)
+		err := wait.PollUntilContextCancel(ctx, pingInterval, false, func(ctx context.Context) (bool, error) {
+			ctx, cancel := context.WithTimeout(ctx, responseTimeout)
 			defer cancel()
 			return false, c.engine.Ping(ctx)
 		})
-		end(fmt.Errorf("%w: %w", errSilent, err))
+		end(fmt.Errorf("%w: %w", errNoResponse, err))
 	}()
 	err := c.engine.Watch(ctx, started, changed)
-	return cmp.Or(context.Cause(ctx), err, errSilent)
+	return cmp.Or(context.Cause(ctx), err, errNoResponse)
 }

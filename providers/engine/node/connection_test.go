@@ -43,7 +43,7 @@ func TestAHungNodeFailsAtOnceUntilItAnswers(t *testing.T) {
 		c := &connection{engine: machine}
 		ctx, cancel := context.WithCancel(t.Context())
 		go c.follow(ctx, func() { turns.Add(1) }, nil)
-		for i, want := range []error{nil, errSilent, nil} {
+		for i, want := range []error{nil, errNoResponse, nil} {
 			machine.hangs.Store(want != nil)
 			time.Sleep(time.Hour)
 			if _, err := c.get(); !errors.Is(err, want) || turns.Load() != int64(i+1) {

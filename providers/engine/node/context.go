@@ -35,7 +35,7 @@ func tenantOf(n *v1alpha1.EngineNode) string {
 }
 
 func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.State, err error) {
-	if e.kept, err = e.keeper.Read(ctx, claimed(n)); err != nil {
+	if e.kept, err = e.keeper.Read(ctx, contextOf(n)); err != nil {
 		return kit.Unknown, err
 	}
 	if meta.WasDeleted(n) {
@@ -49,7 +49,7 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit
 	// A node that is being deleted accepts a new credential too, because removing its workloads may need it.
 	refused := e.renew(ctx, n)
 	if refused != nil {
-		e.RequeueAfter(sweep)
+		e.RequeueAfter(pingInterval)
 	}
 	if refused != nil && e.kept == nil {
 		report(n, refused)
@@ -64,8 +64,8 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit
 
 // remains reports whether any object that belongs to a deleted node still exists on the control plane.
 func (e *tenantNode) remains(ctx context.Context, n *v1alpha1.EngineNode) (kit.State, error) {
-	right, found, err := keep.Find(ctx, e.uncached, readerOf(n))
-	if e.kept != nil || found && right.GetDeletionTimestamp() == nil && kit.Ours(right, claimed(n).Identity, "") == nil {
+	right, found, err := keep.Find(ctx, e.uncached, readerBindingOf(n))
+	if e.kept != nil || found && right.GetDeletionTimestamp() == nil && kit.Ours(right, contextOf(n).Identity, "") == nil {
 		return kit.Current, err
 	}
 	return kit.Missing, err
@@ -79,7 +79,7 @@ func (e *tenantNode) Delete(ctx context.Context, n *v1alpha1.EngineNode) error {
 		return err
 	}
 	e.RequeueNow()
-	kit.MarkDeletionGoesOn(n)
+	kit.MarkDeletionUnblocked(n)
 	return e.claims.Deleting(ctx, claimOf(n))
 }
 
@@ -98,7 +98,7 @@ func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.Engine
 		}
 	}
 	if len(staying) == 0 {
-		kit.MarkDeletionGoesOn(n)
+		kit.MarkDeletionUnblocked(n)
 		return e.claims.WaitingFor(ctx, claimOf(n), "waiting for the deletion of the environments on it: "+all.String())
 	}
 	return e.claims.DeletionBlocked(ctx, n, claimOf(n), steading.ReasonWaitingForDependents,

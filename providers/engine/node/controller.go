@@ -27,7 +27,7 @@ import (
 func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
 	engines := &Engines{client: mgr.GetClient(), controlPlane: mgr.GetConfig().Host, open: map[string]*connection{}}
 	engines.Ledger = ledger.New(engines.recountLater)
-	if err := metrics.Registry.Register(&meters{engines: engines}); err != nil {
+	if err := metrics.Registry.Register(&usageCollector{engines: engines}); err != nil {
 		return nil, errors.Wrap(err, "cannot register the metrics")
 	}
 	m, err := metadata.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
@@ -97,7 +97,7 @@ func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.S
 	switch {
 	case err == nil:
 		if err = describe(ctx, c, n); err != nil {
-			e.RequeueAfter(sweep)
+			e.RequeueAfter(pingInterval)
 		}
 	case errors.Is(err, errCredential), errors.Is(err, engine.ErrUnsupported):
 		e.engines.forget(n.Name)
@@ -121,7 +121,7 @@ func describe(ctx context.Context, c *connection, n *v1alpha1.EngineNode) error 
 	if err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(ctx, answerTimeout)
+	ctx, cancel := context.WithTimeout(ctx, responseTimeout)
 	defer cancel()
 	seen, err := on.Node(ctx)
 	if err != nil {

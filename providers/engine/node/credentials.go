@@ -24,9 +24,9 @@ import (
 )
 
 const (
-	// keptType is the type of the Secrets that store the last working credential. It is the only type of Secret that this provider may
+	// storedCredentialType is the type of the Secrets that store the last working credential. It is the only type of Secret that this provider may
 	// write.
-	keptType corev1.SecretType = "steading.dev/machine-credential"
+	storedCredentialType corev1.SecretType = "steading.dev/machine-credential"
 	// tryTimeout leaves a reconcile enough time to fall back to the last good credential.
 	tryTimeout = 20 * time.Second
 )
@@ -35,7 +35,7 @@ const (
 type credentials struct {
 	source  credential.Source
 	keeper  credential.Keeper
-	rights  tenantrefs.Rights
+	rights  tenantrefs.Permissions
 	watches *tenantrefs.Watches
 	claims  *kit.ClaimReporter
 }
@@ -44,15 +44,15 @@ func newCredentials(mgr manager.Manager, claims *kit.ClaimReporter, watches *ten
 	c, r := mgr.GetClient(), mgr.GetAPIReader()
 	return credentials{
 		source:  credential.Source{Provider: names.ProviderEngine, Client: c, Reader: r, Mapper: mgr.GetRESTMapper(), Claims: claims},
-		keeper:  credential.Keeper{Type: keptType, Client: c, Reader: r, Claims: claims},
-		rights:  tenantrefs.Rights{Provider: names.ProviderEngine, Client: c, Reader: r, Uncached: r, Claims: claims},
+		keeper:  credential.Keeper{Type: storedCredentialType, Client: c, Reader: r, Claims: claims},
+		rights:  tenantrefs.Permissions{Provider: names.ProviderEngine, Client: c, Reader: r, Uncached: r, Claims: claims},
 		watches: watches,
 		claims:  claims,
 	}
 }
 
-// claimed returns the Context that a composed node belongs to.
-func claimed(n *v1alpha1.EngineNode) credential.Context {
+// contextOf returns the Context that a composed node belongs to.
+func contextOf(n *v1alpha1.EngineNode) credential.Context {
 	p, c := n.Spec.ForProvider, n.Spec.ForProvider.Context
 	return credential.Context{
 		Owner: n, Identity: c.Identity, Claim: c.Claim, Credentials: c.Credentials,
@@ -60,18 +60,18 @@ func claimed(n *v1alpha1.EngineNode) credential.Context {
 	}
 }
 
-// readerOf returns the RoleBinding that lets the provider read in the tenant's namespace.
-func readerOf(n *v1alpha1.EngineNode) *rbacv1.RoleBinding {
+// readerBindingOf returns the RoleBinding that lets the provider read in the tenant's namespace.
+func readerBindingOf(n *v1alpha1.EngineNode) *rbacv1.RoleBinding {
 	c := n.Spec.ForProvider.Context
-	return tenantrefs.Right(names.ProviderEngine, c.Claim.Namespace, names.MachineReader(c.Claim.Name), names.MachineReaderRole, c.Identity)
+	return tenantrefs.Binding(names.ProviderEngine, c.Claim.Namespace, names.MachineReader(c.Claim.Name), names.MachineReaderRole, c.Identity)
 }
 
 // renew stores the claim's credential if it is new and the machine accepts it.
 func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
-	c := claimed(n)
-	of, refused := e.offer(ctx, n)
+	c := contextOf(n)
+	of, refused := e.readCredential(ctx, n)
 	if refused == nil && (e.kept == nil || !maps.EqualFunc(of.Data, e.kept.Data, bytes.Equal)) {
-		if refused = e.try(ctx, n, of); refused == nil {
+		if refused = e.testCredential(ctx, n, of); refused == nil {
 			return e.keeper.Keep(ctx, c, e.kept, of)
 		}
 	}
@@ -82,11 +82,11 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 	return refused
 }
 
-// offer reads and watches the claim's credential. The result has only the keys that the endpoint needs.
-func (e *tenantNode) offer(ctx context.Context, n *v1alpha1.EngineNode) (of credential.Offer, _ error) {
-	c := claimed(n)
+// readCredential reads and watches the claim's credential. The result has only the keys that the endpoint needs.
+func (e *tenantNode) readCredential(ctx context.Context, n *v1alpha1.EngineNode) (of credential.Offer, _ error) {
+	c := contextOf(n)
 	// Ciphertext needs no RoleBinding, but reading the variables of environments does.
-	if err := e.rights.Give(ctx, readerOf(n), c.Identity, claimOf(n)); err != nil {
+	if err := e.rights.Grant(ctx, readerBindingOf(n), c.Identity, claimOf(n)); err != nil {
 		return of, err
 	}
 	if c.Credentials.ExternalSecret == nil && n.GetCondition(steading.ConditionReachable).ObservedGeneration != n.Generation {
@@ -113,8 +113,8 @@ func (e *tenantNode) offer(ctx context.Context, n *v1alpha1.EngineNode) (of cred
 	return of, nil
 }
 
-// try tests a credential on a separate connection, without affecting the connection that is in use.
-func (e *tenantNode) try(ctx context.Context, n *v1alpha1.EngineNode, of credential.Offer) error {
+// testCredential tests a credential on a separate connection, without affecting the connection that is in use.
+func (e *tenantNode) testCredential(ctx context.Context, n *v1alpha1.EngineNode, of credential.Offer) error {
 	a, err := e.engines.accessWith(ctx, n, of.Data)
 	if err != nil {
 		return err
@@ -132,10 +132,10 @@ func (e *tenantNode) try(ctx context.Context, n *v1alpha1.EngineNode, of credent
 // release deletes all objects that were created to read and store the credential.
 func (e *tenantNode) release(ctx context.Context, n *v1alpha1.EngineNode) error {
 	e.watches.Of(ctx, n.Name)
-	if err := e.source.Unrequest(ctx, claimed(n)); err != nil {
+	if err := e.source.Unrequest(ctx, contextOf(n)); err != nil {
 		return err
 	}
-	if err := e.rights.Take(ctx, readerOf(n)); err != nil || e.kept == nil {
+	if err := e.rights.Revoke(ctx, readerBindingOf(n)); err != nil || e.kept == nil {
 		return err
 	}
 	return e.keeper.Forget(ctx, e.kept)

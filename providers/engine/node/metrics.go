@@ -25,9 +25,9 @@ var (
 		"Working set of the running workloads of a docker or process node.", []string{"node"}, nil)
 )
 
-// meters is a Prometheus collector that queries the nodes at each scrape. Storing these values in a status would cost a write for each
+// usageCollector is a Prometheus collector that queries the nodes at each scrape. Storing these values in a status would cost a write for each
 // change.
-type meters struct {
+type usageCollector struct {
 	engines *Engines
 
 	mu    sync.Mutex
@@ -58,14 +58,14 @@ func (u *nodeUse) add(id string, cpu, memory float64) {
 }
 
 // Describe describes the metrics.
-func (*meters) Describe(to chan<- *prometheus.Desc) {
+func (*usageCollector) Describe(to chan<- *prometheus.Desc) {
 	to <- nodeUp
 	to <- cpuUsed
 	to <- memoryUsed
 }
 
 // Collect queries all workloads concurrently, because Docker 20.10 takes up to a second for each.
-func (m *meters) Collect(to chan<- prometheus.Metric) {
+func (m *usageCollector) Collect(to chan<- prometheus.Metric) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	ctx, cancel := context.WithTimeout(context.Background(), scrapeTimeout)
@@ -97,7 +97,7 @@ func (m *meters) Collect(to chan<- prometheus.Metric) {
 	}
 }
 
-func (m *meters) read(ctx context.Context, meter engine.Meter, key client.ObjectKey, sum *nodeUse) {
+func (m *usageCollector) read(ctx context.Context, meter engine.Meter, key client.ObjectKey, sum *nodeUse) {
 	w := &v1alpha1.Workload{}
 	if m.engines.client.Get(ctx, key, w) != nil || w.Status.AtProvider.State != v1alpha1.WorkloadRunning {
 		return

@@ -17,12 +17,12 @@ import (
 
 const (
 	timeout = 30 * time.Minute
-	// again is the delay before a failed pull is retried.
-	again = time.Minute
+	// retryDelay is the delay before a failed pull is retried.
+	retryDelay = time.Minute
 )
 
-// ErrUnderWay means that the node is still pulling.
-var ErrUnderWay = errors.New("the node is pulling image")
+// ErrInProgress means that the node is still pulling.
+var ErrInProgress = errors.New("the node is pulling image")
 
 // A Request identifies a pull of an image to a node. Requests of different objects are tracked separately, because each object has its own
 // logins.
@@ -41,7 +41,7 @@ type Pulls struct {
 // New returns Pulls that enqueue an object when its pull finishes, and when a failed pull may be retried.
 func New(enqueue func(client.ObjectKey)) *Pulls { return &Pulls{enqueue: enqueue} }
 
-// Ensure returns nil if the node has the image. Otherwise it returns [ErrUnderWay], or the error of the last pull.
+// Ensure returns nil if the node has the image. Otherwise it returns [ErrInProgress], or the error of the last pull.
 func (p *Pulls) Ensure(ctx context.Context, on engine.Images, r Request, logins func() (engine.Logins, error)) error {
 	if _, err := on.Image(ctx, r.Image); !errors.Is(err, engine.ErrNotFound) {
 		return err
@@ -54,7 +54,7 @@ func (p *Pulls) Ensure(ctx context.Context, on engine.Images, r Request, logins 
 	if err != nil {
 		return err
 	}
-	err = fmt.Errorf("%w %s", ErrUnderWay, r.Image)
+	err = fmt.Errorf("%w %s", ErrInProgress, r.Image)
 	if p.slots.take(r) {
 		p.recent.Store(r, err)
 		go p.fetch(context.WithoutCancel(ctx), on, r, with)
@@ -75,7 +75,7 @@ func (p *Pulls) fetch(ctx context.Context, on engine.Images, r Request, logins e
 	if err != nil {
 		p.recent.Store(r, err)
 		p.enqueue(r.For)
-		time.Sleep(again)
+		time.Sleep(retryDelay)
 	}
 	p.recent.Delete(r)
 	p.enqueue(r.For)

@@ -40,17 +40,17 @@ func TestAPullOutlastsItsReconcileAndIsRepeatedLater(t *testing.T) {
 				t.Errorf("got %v, want %v", err, want)
 			}
 		}
-		ensure(ErrUnderWay)
-		ensure(ErrUnderWay)
+		ensure(ErrInProgress)
+		ensure(ErrInProgress)
 		<-enqueued
 		ensure(errRefused)
 		<-enqueued
 		logins["docker.io"] = engine.Login{}
-		ensure(ErrUnderWay)
+		ensure(ErrInProgress)
 		<-enqueued
 		ensure(nil)
-		if got := time.Since(began); got != 2*takes+again {
-			t.Errorf("it took %s, want %s", got, 2*takes+again)
+		if got := time.Since(began); got != 2*takes+retryDelay {
+			t.Errorf("it took %s, want %s", got, 2*takes+retryDelay)
 		}
 	})
 }

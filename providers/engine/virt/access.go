@@ -29,7 +29,7 @@ const (
 // Logs writes the guest's /var/log/syslog.
 func (e *Engine) Logs(ctx context.Context, id string, o engine.LogOptions, stdout, _ io.Writer) error {
 	if o != (engine.LogOptions{Tail: o.Tail}) {
-		return lacks("following a log, or selecting it by time")
+		return notImplemented("following a log, or selecting it by time")
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -63,7 +63,7 @@ var failedCommand = regexp.MustCompile(`(?s)return (\d{1,3}); stdout: (.*); stde
 // Exec runs a command as root through the guest's agent. All output is written to stdout after the command has finished.
 func (e *Engine) Exec(ctx context.Context, id string, c engine.Command, s engine.Streams) (code int, _ error) {
 	if len(c.Env) > 0 || c.User != "" || c.WorkingDir != "" || c.TTY || s.Stdin != nil {
-		return 0, lacks("a command in a virtual machine has no variables, user, folder, input or terminal")
+		return 0, notImplemented("a command in a virtual machine has no variables, user, folder, input or terminal")
 	}
 	if c.Record != nil {
 		if err := c.Record(rand.Text()); err != nil {
@@ -113,7 +113,7 @@ func (e *Engine) CopyTo(ctx context.Context, id string, f engine.File, content i
 
 func checkFile(f engine.File) error {
 	if f.UID != 0 || f.GID != 0 || f.Mode != 0o644 || f.Size > maxFile {
-		return lacks("a file in a virtual machine belongs to root, has mode 0644, and at most 16Mi")
+		return notImplemented("a file in a virtual machine belongs to root, has mode 0644, and at most 16Mi")
 	}
 	return nil
 }

@@ -39,4 +39,4 @@ func (e *Engine) failed(ctx context.Context, what string, err error) error {
 	return fmt.Errorf("cannot %s: %w", what, err)
 }
 
-func lacks(what string) error { return fmt.Errorf("%w: %s", engine.ErrNotImplemented, what) }
+func notImplemented(what string) error { return fmt.Errorf("%w: %s", engine.ErrNotImplemented, what) }

@@ -48,7 +48,7 @@ func checkSpec(spec engine.Spec) error {
 	for field, value := range reflect.ValueOf(spec).Fields() {
 		empty := value.IsZero() || (value.Kind() == reflect.Map || value.Kind() == reflect.Slice) && value.Len() == 0
 		if !empty && !slices.Contains([]string{"Revision", "Group", "Image"}, field.Name) {
-			return lacks("a virtual machine takes only an image, files and resources, but " + field.Name + " is set")
+			return notImplemented("a virtual machine takes only an image, files and resources, but " + field.Name + " is set")
 		}
 	}
 	return nil
@@ -59,7 +59,7 @@ func checkLimits(l engine.Limits) error {
 	case l.MilliCPU < 1000 || l.MilliCPU%1000 != 0 || l.Memory <= 0:
 		return fmt.Errorf("%w: a virtual machine needs memory, and a whole number of CPUs", engine.ErrInvalid)
 	case !l.Equal(engine.Limits{MilliCPU: l.MilliCPU, Memory: l.Memory, Tasks: engine.DefaultTasks}):
-		return lacks("a virtual machine has no maxTasks, cpuSet, memoryNodes, cpuWeight, memoryReservation or io")
+		return notImplemented("a virtual machine has no maxTasks, cpuSet, memoryNodes, cpuWeight, memoryReservation or io")
 	default:
 		return nil
 	}

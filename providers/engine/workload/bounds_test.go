@@ -22,7 +22,7 @@ func (idle) Start(context.Context, string) error                            { re
 func (idle) Remove(context.Context, engine.Ref, engine.RemoveOptions) error { return nil }
 
 func TestStepsWithoutEffectSlowDownAndFailADeletion(t *testing.T) {
-	w, e := &v1alpha1.Workload{}, &external{engine: idle{}, pace: newPace(), have: engine.Workload{State: engine.Stopped}}
+	w, e := &v1alpha1.Workload{}, &external{engine: idle{}, pace: newStepBackoff(), have: engine.Workload{State: engine.Stopped}}
 	for i := range 100 {
 		if err := e.Apply(t.Context(), w); err != nil || (e.Delay() >= time.Second) != (i >= quickSteps) || e.Delay() > 2*time.Minute {
 			t.Fatalf("step %d: got %v, and the next in %s", i, err, e.Delay())

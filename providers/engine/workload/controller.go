@@ -29,7 +29,7 @@ import (
 // Setup adds the controller to the manager.
 func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
 	c, pulls := mgr.GetClient(), pull.New(engines.Workloads.EnqueueKey)
-	steps, stops, visits := newPace(), &singleflight.Group{}, cache.NewExpiring()
+	steps, stops, visits := newStepBackoff(), &singleflight.Group{}, cache.NewExpiring()
 	return kit.Managed[*v1alpha1.Workload]{
 		Connect: func(ctx context.Context, w *v1alpha1.Workload) (kit.External[*v1alpha1.Workload], error) {
 			e := &external{
@@ -53,7 +53,7 @@ type external struct {
 	claims   *kit.ClaimReporter
 	engines  *node.Engines
 	pulls    *pull.Pulls
-	pace     pace
+	pace     stepBackoff
 	stops    *singleflight.Group // by UID
 	now      func() time.Time
 
@@ -94,14 +94,14 @@ func (e *external) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.State
 func (e *external) observe(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
 	seen := &w.Status.AtProvider
 	seen.Node = node.NameOf(w)
-	e.hold(w, ledger.AmountOf(seen.Granted)) // The last write of the status may have failed.
+	e.recordReservation(w, ledger.AmountOf(seen.Granted)) // The last write of the status may have failed.
 	switch {
 	case meta.WasDeleted(w):
 		return e.observeDeleted(ctx, w)
 	case seen.State == v1alpha1.WorkloadExited:
 		return kit.Current, nil
-	case withdrawn(w) && seen.ID == "":
-		e.hold(w, ledger.Amount{})
+	case runCanceled(w) && seen.ID == "":
+		e.recordReservation(w, ledger.Amount{})
 		seen.State = v1alpha1.WorkloadStopped
 		kit.MarkReady(w)
 		return kit.Current, nil
@@ -125,7 +125,7 @@ func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (ki
 	case err != nil:
 		return kit.Unknown, err
 	}
-	kit.MarkDeletionGoesOn(w)
+	kit.MarkDeletionUnblocked(w)
 	return e.inspectDeleted(ctx, w)
 }
 

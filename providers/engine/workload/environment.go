@@ -47,7 +47,7 @@ func shareOf(w *v1alpha1.Workload) string {
 
 func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
 	if meta.WasDeleted(w) {
-		return e.observeLeaving(ctx, w)
+		return e.observeDeletion(ctx, w)
 	}
 	before := w.GetCondition(xpv2.TypeReady)
 	state, err := e.external.Observe(ctx, w)
@@ -66,7 +66,7 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.S
 
 // unready returns the reason and message for a container that is running but not ready. The reason is empty if the container is ready.
 func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before xpv2.Condition) (xpv2.ConditionReason, string) {
-	v, wasReady := e.visit(ctx, w), before.Status == corev1.ConditionTrue
+	v, wasReady := e.inspectIfDue(ctx, w), before.Status == corev1.ConditionTrue
 	switch ran := e.now().Sub(e.have.StartedAt); {
 	case w.Spec.ForProvider.Environment.Setup != nil && (v.findings == nil && !wasReady || v.findings != nil && v.findings.SettingUp):
 		return steading.ReasonSettingUp, "running the set-up steps"
@@ -75,7 +75,7 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 			return "", ""
 		}
 		return steading.ReasonCheckFailing, kit.CleanMessage(fmt.Sprintf(
-			"spec.runtime.ready does not pass, because %.400s: wait if it is starting, or %s", v.failure, wordsFor(w).log))
+			"spec.runtime.ready does not pass, because %.400s: wait if it is starting, or %s", v.failure, termsFor(w).log))
 	case !wasReady && ran.Abs() < minReady: // The node's clock may be ahead.
 		e.RequeueAfter(minReady - ran)
 		return v1alpha1.ReasonUpdating, "the container is starting"
@@ -84,8 +84,8 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 	}
 }
 
-// observeLeaving observes a deleted Workload. It stops waiting for a container that cannot be removed once an operator has abandoned it.
-func (e ofEnvironment) observeLeaving(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
+// observeDeletion observes a deleted Workload. It stops waiting for a container that cannot be removed once an operator has abandoned it.
+func (e ofEnvironment) observeDeletion(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
 	if w.GetCondition(steading.ConditionDeletionBlocked).Status == corev1.ConditionTrue {
 		abandoned, err := e.claims.Abandoned(ctx, claimOf(w), w.Spec.ForProvider.Environment.Identity.UID)
 		if err != nil {

@@ -10,19 +10,19 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 )
 
-// words holds the field names and hints for a workload's messages. They refer to the Environment if there is one, and otherwise to the
+// messageTerms holds the field names and hints for a workload's messages. They refer to the Environment if there is one, and otherwise to the
 // Workload.
-type words struct{ fields, memory, address, login, log string }
+type messageTerms struct{ fields, memory, address, login, log string }
 
-func wordsFor(w *v1alpha1.Workload) words {
+func termsFor(w *v1alpha1.Workload) messageTerms {
 	of := w.Spec.ForProvider.Environment
 	if of == nil {
-		return words{
+		return messageTerms{
 			fields: "spec.forProvider.", memory: "spec.forProvider.resources.memory", address: "the EngineNode's address",
 			login: "spec.forProvider.pullSecrets", log: logOf(w),
 		}
 	}
-	return words{
+	return messageTerms{
 		fields: "spec.runtime.", memory: "spec.size.memory", address: "the Context's spec.machine.address",
 		login: "the Tenant's spec.registry.pullSecretRef", log: "see kubectl steading logs " + of.Identity.Tenant + "/" + of.Identity.Environment,
 	}
@@ -36,10 +36,10 @@ func logOf(w *v1alpha1.Workload) string {
 	return "see kubectl steading logs workload/" + w.Name
 }
 
-func (s words) field(name string) string { return s.fields + name }
+func (s messageTerms) field(name string) string { return s.fields + name }
 
 // afterExit returns the remedy for a container that keeps exiting.
-func (s words) afterExit(have engine.Workload) string {
+func (s messageTerms) afterExit(have engine.Workload) string {
 	switch {
 	case have.OutOfMemory:
 		return "raise " + s.memory + ", or " + s.log
@@ -56,11 +56,11 @@ type advice struct {
 	text    string
 }
 
-func (s words) onFullDisk() advice {
+func (s messageTerms) onFullDisk() advice {
 	return advice{[]string{"no space left on device"}, "the machine's disk is full: have its owner make room"}
 }
 
-func (s words) onSteps() []advice {
+func (s messageTerms) onSteps() []advice {
 	return []advice{
 		s.onFullDisk(),
 		{
@@ -95,7 +95,7 @@ func (s words) onSteps() []advice {
 	}
 }
 
-func (s words) onPulls() []advice {
+func (s messageTerms) onPulls() []advice {
 	return []advice{
 		s.onFullDisk(),
 		{[]string{"toomanyrequests", "answers 429"}, "the registry limits the machine's pulls: wait, or put a login into " + s.login},
@@ -123,11 +123,11 @@ func (s words) onPulls() []advice {
 }
 
 // explain prefixes a step's error with the cause and the remedy, if they are known.
-func explain(w *v1alpha1.Workload, err error) error { return advise(wordsFor(w).onSteps(), err) }
+func explain(w *v1alpha1.Workload, err error) error { return advise(termsFor(w).onSteps(), err) }
 
 // explainPull is explain for the pull of an image.
 func explainPull(w *v1alpha1.Workload, image string, err error) error {
-	s := wordsFor(w)
+	s := termsFor(w)
 	if image != w.Status.AtProvider.PinnedImage {
 		return advise(s.onPulls(), err)
 	}

@@ -15,8 +15,8 @@ import (
 
 const maxImageFile = 1 << 30
 
-// furnish makes a container's user the owner of its volumes, and writes its files.
-func (e *external) furnish(ctx context.Context, w *v1alpha1.Workload) error {
+// populate makes a container's user the owner of its volumes, and writes its files.
+func (e *external) populate(ctx context.Context, w *v1alpha1.Workload) error {
 	p := w.Spec.ForProvider
 	if len(p.Files)+len(p.Volumes) == 0 {
 		return nil
@@ -37,7 +37,7 @@ func (e *external) furnish(ctx context.Context, w *v1alpha1.Workload) error {
 		content := e.want.sources.files[f.Path]
 		file := engine.File{Path: f.Path, UID: uid, GID: gid, Mode: modeOf(f), Size: int64(len(content))}
 		if f.FromImage != nil {
-			err = errors.Wrapf(e.copyFromImage(ctx, donorOf(w), *f.FromImage, file), "cannot copy from image %s", f.FromImage.Image)
+			err = errors.Wrapf(e.copyFromImage(ctx, scratchRefOf(w), *f.FromImage, file), "cannot copy from image %s", f.FromImage.Image)
 		} else {
 			err = e.engine.CopyTo(ctx, e.have.ID, file, strings.NewReader(content))
 		}
@@ -61,14 +61,14 @@ func modeOf(f v1alpha1.File) fs.FileMode {
 	}
 }
 
-// donorOf returns the Ref of the temporary container that a workload's files are copied from. The name cannot collide, because no Workload
+// scratchRefOf returns the Ref of the temporary container that a workload's files are copied from. The name cannot collide, because no Workload
 // has an underscore in its name.
-func donorOf(w *v1alpha1.Workload) engine.Ref {
+func scratchRefOf(w *v1alpha1.Workload) engine.Ref {
 	return engine.Ref{Namespace: w.Namespace, Name: w.Name + "_files", UID: digest([]byte(w.UID))}
 }
 
-// donorSpec returns the spec of that temporary container. It needs no network of its own, because it never starts.
-func donorSpec(image string) engine.Spec {
+// scratchSpec returns the spec of that temporary container. It needs no network of its own, because it never starts.
+func scratchSpec(image string) engine.Spec {
 	return engine.Spec{Image: image, Command: []string{"/dev/null"}, Once: true, HostNetwork: true}
 }
 
@@ -76,7 +76,7 @@ func (e *external) copyFromImage(ctx context.Context, donor engine.Ref, from v1a
 	if err := e.engine.Remove(ctx, donor, engine.RemoveOptions{}); err != nil {
 		return err
 	}
-	id, err := e.engine.Create(ctx, donor, donorSpec(from.Image), e.want.limits)
+	id, err := e.engine.Create(ctx, donor, scratchSpec(from.Image), e.want.limits)
 	if err != nil {
 		return err
 	}

@@ -12,8 +12,8 @@ import (
 // lost is the exit code of a run whose container has disappeared.
 const lost = -1
 
-// withdrawn reports whether a RunOnce workload is set to Stopped, so that it must stop or not start.
-func withdrawn(w *v1alpha1.Workload) bool {
+// runCanceled reports whether a RunOnce workload is set to Stopped, so that it must stop or not start.
+func runCanceled(w *v1alpha1.Workload) bool {
 	return w.Spec.ForProvider.RunOnce && w.Spec.ForProvider.State == v1alpha1.WorkloadStopped
 }
 
@@ -36,7 +36,7 @@ func (e *external) observeOnce(ctx context.Context, w *v1alpha1.Workload, record
 
 func (e *external) exited(w *v1alpha1.Workload, code int, message string) {
 	w.Status.AtProvider.State, w.Status.AtProvider.ExitCode = v1alpha1.WorkloadExited, new(int32(code)) //nolint:gosec // An exit code fits into an int32.
-	e.hold(w, ledger.Amount{})
+	e.recordReservation(w, ledger.Amount{})
 	kit.MarkNotReady(w, v1alpha1.ReasonExited, kit.CleanMessage(message))
 }
 

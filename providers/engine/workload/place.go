@@ -22,8 +22,8 @@ import (
 // retry is the requeue delay for changes that watches may miss.
 const retry = 5 * time.Second
 
-// hold records a workload's reservation on its node.
-func (e *external) hold(w *v1alpha1.Workload, amount ledger.Amount) {
+// recordReservation records a workload's reservation on its node.
+func (e *external) recordReservation(w *v1alpha1.Workload, amount ledger.Amount) {
 	seen := &w.Status.AtProvider
 	if seen.Granted = nil; amount != (ledger.Amount{}) {
 		seen.Granted = amount.Resources()
@@ -35,13 +35,13 @@ func (e *external) hold(w *v1alpha1.Workload, amount ledger.Amount) {
 func (e *external) place(ctx context.Context, w *v1alpha1.Workload) error {
 	to, err := e.reserve(ctx, w)
 	if err == nil {
-		e.settle(w, to)
+		e.recordPlacement(w, to)
 	}
 	return err
 }
 
-// settle only records the node. The next reconcile creates the container, so that a crash cannot leave one on two nodes.
-func (e *external) settle(w *v1alpha1.Workload, on string) {
+// recordPlacement only records the node. The next reconcile creates the container, so that a crash cannot leave one on two nodes.
+func (e *external) recordPlacement(w *v1alpha1.Workload, on string) {
 	w.Status.AtProvider = v1alpha1.WorkloadObservation{Node: on, Granted: w.Spec.ForProvider.Resources.DeepCopy()}
 	kit.MarkNotReady(w, xpv2.ReasonCreating, "")
 	e.RequeueNow()
@@ -95,7 +95,7 @@ func (e *external) groupOf(ctx context.Context, w *v1alpha1.Workload) (*v1alpha1
 func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 	p, seen := w.Spec.ForProvider, w.Status.AtProvider
 	held, need := ledger.AmountOf(seen.Granted), ledger.AmountOf(&p.Resources).Max(ledger.AmountOf(seen.Resources))
-	if withdrawn(w) && e.have.State == engine.Stopped {
+	if runCanceled(w) && e.have.State == engine.Stopped {
 		need = ledger.Amount{}
 	}
 	if p.Group != "" && held.Max(need) != held {
@@ -109,7 +109,7 @@ func (e *external) grant(ctx context.Context, w *v1alpha1.Workload) error {
 			return err
 		}
 	}
-	e.hold(w, need)
+	e.recordReservation(w, need)
 	return nil
 }
 
@@ -138,7 +138,7 @@ func (e *external) reserveElsewhere(ctx context.Context, w *v1alpha1.Workload) (
 func (e *external) move(ctx context.Context, w *v1alpha1.Workload) error {
 	err := e.remove(ctx, w, engine.RemoveOptions{})
 	if err == nil {
-		e.settle(w, e.want.moveTo)
+		e.recordPlacement(w, e.want.moveTo)
 	}
 	return err
 }

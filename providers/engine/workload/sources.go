@@ -42,7 +42,7 @@ func (e *external) prepare(ctx context.Context, w *v1alpha1.Workload) (err error
 	}
 	for _, image := range pull.ImagesOf(w) {
 		r := pull.Request{For: client.ObjectKeyFromObject(w), Node: e.node.Name, Image: image}
-		if err := e.pulls.Ensure(ctx, e.engine, r, func() (engine.Logins, error) { return e.logins(ctx, w) }); errors.Is(err, pull.ErrUnderWay) {
+		if err := e.pulls.Ensure(ctx, e.engine, r, func() (engine.Logins, error) { return e.logins(ctx, w) }); errors.Is(err, pull.ErrInProgress) {
 			return waiting(v1alpha1.ReasonPulling, "%s", err)
 		} else if err != nil {
 			return waiting(steading.ReasonImagePull, "%s", explainPull(w, image, err))

@@ -35,14 +35,14 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	case next != nothing:
 		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container has to be "+string(next))
 	case have.State == engine.Restarting:
-		kit.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+wordsFor(w).afterExit(have))
+		kit.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
 	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // The node's clock may be ahead.
 		if w.GetCondition(xpv2.TypeReady).Reason != steading.ReasonContainerCrashing {
-			kit.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+wordsFor(w).log)
+			kit.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+termsFor(w).log)
 		}
 		return steadyAfter - ran
 	case have.State == engine.Running && have.Unhealthy:
-		kit.MarkNotReady(w, v1alpha1.ReasonUnhealthy, "the health check does not pass: wait, or "+wordsFor(w).log)
+		kit.MarkNotReady(w, v1alpha1.ReasonUnhealthy, "the health check does not pass: wait, or "+termsFor(w).log)
 	default:
 		kit.MarkReady(w)
 	}

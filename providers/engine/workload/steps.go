@@ -59,12 +59,12 @@ func (e *external) checkReplacement(ctx context.Context, w *v1alpha1.Workload, s
 	for _, f := range w.Spec.ForProvider.Files {
 		files = append(files, engine.File{Path: f.Path, Mode: modeOf(f), Size: int64(len(e.want.sources.files[f.Path]))})
 		if f.FromImage != nil {
-			if err := checker.Check(ctx, donorOf(w), donorSpec(f.FromImage.Image), e.want.limits, nil); err != nil {
+			if err := checker.Check(ctx, scratchRefOf(w), scratchSpec(f.FromImage.Image), e.want.limits, nil); err != nil {
 				return errors.Wrapf(err, "cannot copy from image %s", f.FromImage.Image)
 			}
 		}
 	}
-	return checker.Check(ctx, donorOf(w), spec, e.want.limits, files)
+	return checker.Check(ctx, scratchRefOf(w), spec, e.want.limits, files)
 }
 
 func specOf(p v1alpha1.WorkloadParameters, want wanted) engine.Spec {
@@ -96,7 +96,7 @@ func seconds(n int32) time.Duration { return time.Duration(n) * time.Second }
 func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 	fresh := e.have.StartedAt.IsZero()
 	if fresh {
-		if err := e.furnish(ctx, w); err != nil {
+		if err := e.populate(ctx, w); err != nil {
 			return err
 		}
 		if err := e.copyInit(ctx); err != nil {
@@ -118,7 +118,7 @@ func (e *external) start(ctx context.Context, w *v1alpha1.Workload) error {
 
 func (e *external) remove(ctx context.Context, w *v1alpha1.Workload, o engine.RemoveOptions) error {
 	if e.have.ID != "" { // A copy or a check may have been interrupted.
-		if err := e.engine.Remove(ctx, donorOf(w), engine.RemoveOptions{}); err != nil {
+		if err := e.engine.Remove(ctx, scratchRefOf(w), engine.RemoveOptions{}); err != nil {
 			return err
 		}
 	}

@@ -13,11 +13,11 @@ import (
 const (
 	// defaultStopTimeout is Docker's default.
 	defaultStopTimeout = 10 * time.Second
-	// leastGrace is the minimum time that the main process gets to exit, even if other processes have used up the timeout. The kubelet does
+	// minGrace is the minimum time that the main process gets to exit, even if other processes have used up the timeout. The kubelet does
 	// the same.
-	leastGrace = 2 * time.Second
-	// stopPatience is how long a reconcile waits for a stop. The stop itself may take longer than a reconcile's timeout.
-	stopPatience = 5 * time.Second
+	minGrace = 2 * time.Second
+	// stopWaitTimeout is how long a reconcile waits for a stop. The stop itself may take longer than a reconcile's timeout.
+	stopWaitTimeout = 5 * time.Second
 )
 
 // errStopping means that a stop is still in progress in the background.
@@ -48,7 +48,7 @@ func (e *external) stop(ctx context.Context, w *v1alpha1.Workload) error {
 	select {
 	case result := <-done:
 		return result.Err
-	case <-time.After(stopPatience):
+	case <-time.After(stopWaitTimeout):
 		return errStopping
 	}
 }
@@ -69,20 +69,20 @@ func (s stopping) run(ctx context.Context) error {
 	if on, ok := s.Engine.(engine.Restarter); ok && s.all && grace > 0 {
 		// Disable restarts first, because the main process may exit when its children do.
 		if err := on.SetRestart(ctx, s.ID, false); err == nil {
-			grace = s.askAll(ctx)
+			grace = s.terminateAll(ctx)
 		}
 	}
 	return s.Engine.Stop(ctx, s.ID, grace)
 }
 
-// askAll terminates the container's other processes through the agent, and returns the time that is left for the main process. Errors are
+// terminateAll terminates the container's other processes through the agent, and returns the time that is left for the main process. Errors are
 // ignored, because they must not block the stop.
-func (s stopping) askAll(ctx context.Context) time.Duration {
-	ctx, cancel := context.WithTimeout(ctx, s.timeout+stopPatience)
+func (s stopping) terminateAll(ctx context.Context) time.Duration {
+	ctx, cancel := context.WithTimeout(ctx, s.timeout+stopWaitTimeout)
 	defer cancel()
 	end := time.Now().Add(s.timeout)
 	if signalWorks, _ := s.Stop(ctx, s.user, s.timeout); !signalWorks {
 		return 0
 	}
-	return max(time.Until(end), leastGrace)
+	return max(time.Until(end), minGrace)
 }

@@ -51,7 +51,7 @@ func (c *Client) answersAt(ctx context.Context, server string) bool {
 		return false
 	}
 	defer func() { _ = res.Body.Close() }()
-	body, _ := io.ReadAll(io.LimitReader(res.Body, maxAnswer))
+	body, _ := io.ReadAll(io.LimitReader(res.Body, maxResponse))
 	if res.StatusCode == http.StatusOK {
 		return decodeVersion(body, new(Version)) == nil
 	}

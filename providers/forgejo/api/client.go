@@ -22,12 +22,12 @@ import (
 const (
 	// Timeout is the default timeout of a request, from dialing to the last byte.
 	Timeout = 15 * time.Second
-	// maxAnswer limits every response but the job list, in bytes.
-	maxAnswer = 256 << 10
+	// maxResponse limits every response but the job list, in bytes.
+	maxResponse = 256 << 10
 	// maxListed limits the items of a list.
 	maxListed = 10_000
-	// maxJobsAnswer limits the job list, which is not paginated, in bytes.
-	maxJobsAnswer = 8 << 20
+	// maxJobsResponse limits the job list, which is not paginated, in bytes.
+	maxJobsResponse = 8 << 20
 
 	dialTimeout = 5 * time.Second
 )
@@ -155,7 +155,7 @@ type call struct {
 	procedure string // A procedure of the runner protocol, used instead of path.
 	body      any
 	want      int      // The expected status.
-	most      int64    // The response's size limit. Defaults to maxAnswer.
+	most      int64    // The response's size limit. Defaults to maxResponse.
 	account   *Account // Charged for a list. Nil for small responses.
 	decode    func([]byte) error
 }
@@ -175,7 +175,7 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 	defer cancel()
 	res, err := c.http.Do(req)
 	if err != nil {
-		return c.broken(ctx, err)
+		return c.transportError(ctx, err)
 	}
 	defer func() { _ = res.Body.Close() }()
 	body, err := k.read(res)
@@ -184,11 +184,11 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 	case errors.As(err, new(*failure)):
 		return err
 	case err != nil:
-		return c.broken(ctx, fmt.Errorf("its answer broke off: %w", err))
+		return c.transportError(ctx, fmt.Errorf("its answer broke off: %w", err))
 	}
 	switch {
 	case res.StatusCode != k.want:
-		return c.judge(res, body, c.scope.permission(c.forge))
+		return c.statusError(res, body, c.scope.permission(c.forge))
 	case err != nil && !isJSON(res):
 		return c.notFromAPI(ErrNotForgejo, res)
 	case k.decode == nil:
@@ -209,7 +209,7 @@ func (c *Client) roundTrip(ctx context.Context, k call) error {
 
 // read returns the body. If it is too long, read returns its beginning and errTooLong.
 func (k call) read(res *http.Response) ([]byte, error) {
-	from, most := io.Reader(res.Body), max(k.most, maxAnswer)
+	from, most := io.Reader(res.Body), max(k.most, maxResponse)
 	if k.account != nil {
 		from = counted{k.account, from}
 	}

@@ -95,8 +95,8 @@ func failed(kind error, format string, args ...any) error {
 	return &failure{kind: kind, why: fmt.Sprintf(format, args...)}
 }
 
-// judge turns a response with an unexpected status into an error.
-func (c *Client) judge(res *http.Response, body []byte, permission string) error {
+// statusError turns a response with an unexpected status into an error.
+func (c *Client) statusError(res *http.Response, body []byte, permission string) error {
 	said, ours := message(res, body)
 	said = c.redact(said)
 	status := statusOf(res)
@@ -151,8 +151,8 @@ func message(res *http.Response, body []byte) (string, bool) {
 	return Shorten(*answer.Message), true
 }
 
-// broken turns a transport error into one with a stable message.
-func (c *Client) broken(ctx context.Context, err error) error {
+// transportError turns a transport error into one with a stable message.
+func (c *Client) transportError(ctx context.Context, err error) error {
 	if ctx.Err() != nil { // The caller cancelled.
 		return ctx.Err()
 	}

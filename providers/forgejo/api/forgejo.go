@@ -41,7 +41,7 @@ func (forgejo) jobs(ctx context.Context, c *Client, labels []string, a *Account)
 		}
 		path += "?" + url.Values{"labels": {strings.Join(labels, ",")}}.Encode()
 	}
-	err = c.do(ctx, call{operation: OperationJobs, method: http.MethodGet, path: path, want: http.StatusOK, most: maxJobsAnswer, account: a, decode: func(body []byte) error {
+	err = c.do(ctx, call{operation: OperationJobs, method: http.MethodGet, path: path, want: http.StatusOK, most: maxJobsResponse, account: a, decode: func(body []byte) error {
 		return each(body, collect(a, &jobs))
 	}})
 	return jobs, err

@@ -76,7 +76,7 @@ func (gitea) allJobs(ctx context.Context, c *Client, a *Account) ([]giteaJob, er
 		}
 		var page []giteaJob
 		var total int
-		err := c.do(ctx, call{operation: OperationJobs, method: http.MethodGet, path: path, want: http.StatusOK, most: maxJobsAnswer, account: a, decode: func(body []byte) (err error) {
+		err := c.do(ctx, call{operation: OperationJobs, method: http.MethodGet, path: path, want: http.StatusOK, most: maxJobsResponse, account: a, decode: func(body []byte) (err error) {
 			total, err = eachCounted(body, "jobs", collect(a, &page))
 			return err
 		}})

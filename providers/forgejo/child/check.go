@@ -55,7 +55,7 @@ func allowed(j *batchv1.Job, namespaceLabels map[string]string) error {
 	if !r.Allowed {
 		return refused(podField, "the job namespace enforces Pod Security %s, which it does not meet: %s", p.Enforce.Level, strings.TrimSpace(r.ForbiddenDetail()))
 	}
-	if v := pods.BesideClaims(t.Spec.Volumes); v != "" && p.Enforce.Level != psa.LevelPrivileged {
+	if v := pods.NonClaimVolumes(t.Spec.Volumes); v != "" && p.Enforce.Level != psa.LevelPrivileged {
 		return refused(podField+".spec.volumes", "%s, for which the job namespace would have to enforce Pod Security privileged: use a PersistentVolumeClaim", v)
 	}
 	return nil

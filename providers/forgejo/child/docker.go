@@ -37,7 +37,7 @@ func addDocker(s *corev1.PodSpec, mg *v1alpha1.RunnerInstance) {
 	daemon.Env = trust(daemon.Env, c.Forge())
 	daemon.RestartPolicy = new(corev1.ContainerRestartPolicyAlways)
 	daemon.SecurityContext.RunAsNonRoot = new(false) // The template may set it for the whole pod.
-	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 1, TimeoutSeconds: 10, FailureThreshold: 120}
+	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.ReadyProbe(), PeriodSeconds: 1, TimeoutSeconds: 10, FailureThreshold: 120}
 	if r := c.Pod.Docker.Resources; r != nil {
 		daemon.Resources.Limits = corev1.ResourceList{corev1.ResourceCPU: r.CPU, corev1.ResourceMemory: r.Memory}
 	}

@@ -94,7 +94,7 @@ func merge(t *corev1.PodTemplateSpec, mg *v1alpha1.RunnerInstance, uuid string) 
 // precedence.
 func Protect(pod *metav1.ObjectMeta) bool {
 	before := len(pod.Annotations)
-	pod.Annotations = union(pods.Undisturbed(), pod.Annotations)
+	pod.Annotations = union(pods.NoEvictionAnnotations(), pod.Annotations)
 	return len(pod.Annotations) > before
 }
 

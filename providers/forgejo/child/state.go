@@ -65,7 +65,7 @@ func Gone() State { return State{Phase: Missing, Quiet: true} }
 func OfJob(j *batchv1.Job, all []corev1.Pod, container string) State {
 	s := State{Phase: Starting, UID: j.UID, Quiet: true}
 	for i := range all {
-		s.see(&all[i], container)
+		s.observePod(&all[i], container)
 	}
 	complete := condition(j, batchv1.JobComplete, batchv1.JobSuccessCriteriaMet)
 	failed := condition(j, batchv1.JobFailed, batchv1.JobFailureTarget)
@@ -125,8 +125,8 @@ func condition(j *batchv1.Job, types ...batchv1.JobConditionType) *batchv1.JobCo
 	return nil
 }
 
-// see updates the state from a pod. A Job has only one pod, unless a user has interfered.
-func (s *State) see(p *corev1.Pod, container string) {
+// observePod updates the state from a pod. A Job has only one pod, unless a user has interfered.
+func (s *State) observePod(p *corev1.Pod, container string) {
 	over := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
 	if !over {
 		s.Quiet = false

@@ -36,7 +36,7 @@ func podTemplate(p *steading.RunnerPod) (*corev1.PodTemplateSpec, error) {
 	if len(strict) > 0 {
 		return nil, refused(podField, "%s", strict[0])
 	}
-	if err := plain(podField+".metadata", t.ObjectMeta); err != nil {
+	if err := checkMetadata(podField+".metadata", t.ObjectMeta); err != nil {
 		return nil, err
 	}
 	return t, usable(&t.Spec, p.JobContainer)
@@ -127,8 +127,8 @@ func reservedVolume(name string) bool {
 	return slices.Contains([]string{programVolume, credentialsVolume, cacheVolume, dockerName, sharedVolume, caVolume}, name)
 }
 
-// plain rejects Steading's labels, which could forge ownership, and finalizers and owner references, which interfere with deletion.
-func plain(field string, m metav1.ObjectMeta) error {
+// checkMetadata rejects Steading's labels, which could forge ownership, and finalizers and owner references, which interfere with deletion.
+func checkMetadata(field string, m metav1.ObjectMeta) error {
 	for k := range m.Labels {
 		if k == names.LabelManagedBy || strings.HasPrefix(k, names.LabelPrefix) {
 			return refused(field+".labels", "%s is a label that is added: leave it out", k)

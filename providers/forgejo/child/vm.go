@@ -85,10 +85,10 @@ func (m *machine) usable(disk string) error {
 	if err := m.usableVolumes(disk); err != nil {
 		return err
 	}
-	if err := plain(vmField+".metadata", m.ObjectMeta); err != nil {
+	if err := checkMetadata(vmField+".metadata", m.ObjectMeta); err != nil {
 		return err
 	}
-	return plain(vmField+".spec.template.metadata", s.Template.ObjectMeta)
+	return checkMetadata(vmField+".spec.template.metadata", s.Template.ObjectMeta)
 }
 
 func (m *machine) usableVolumes(disk string) error {

@@ -44,7 +44,7 @@ func (c children) state(ctx context.Context, mg *v1alpha1.RunnerInstance) (child
 		s, err = c.job(ctx, mg)
 	}
 	switch {
-	case err != nil && c.namespaceGoing(ctx, mg):
+	case err != nil && c.namespaceTerminating(ctx, mg):
 		return child.Gone(), nil
 	case err != nil:
 		return child.State{}, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
@@ -233,8 +233,8 @@ func (c children) deleteCredentials(ctx context.Context, mg *v1alpha1.RunnerInst
 	return errors.Wrapf(err, "cannot delete the runner's credential %s", key)
 }
 
-// namespaceGoing reports whether the job namespace is gone or terminating. Its objects and the provider's permissions are deleted with it.
-func (c children) namespaceGoing(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
+// namespaceTerminating reports whether the job namespace is gone or terminating. Its objects and the provider's permissions are deleted with it.
+func (c children) namespaceTerminating(ctx context.Context, mg *v1alpha1.RunnerInstance) bool {
 	ns := &metav1.PartialObjectMetadata{}
 	ns.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Namespace"))
 	err := c.uncached.Get(ctx, client.ObjectKey{Name: mg.Spec.ForProvider.Config.JobNamespace}, ns)

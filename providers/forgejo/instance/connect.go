@@ -47,11 +47,11 @@ func (c *connector) session(ctx context.Context, mg *v1alpha1.RunnerInstance) (S
 	if err != nil {
 		return nil, err
 	}
-	return s, sees(ctx, s, mg)
+	return s, checkTokenUser(ctx, s, mg)
 }
 
-// sees returns an error if the runner is in a user's scope and the token belongs to another user, who cannot see the runner.
-func sees(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
+// checkTokenUser returns an error if the runner is in a user's scope and the token belongs to another user, who cannot see the runner.
+func checkTokenUser(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	r := mg.Status.AtProvider.Registration
 	if r == nil || r.OwnerID == 0 {
 		return nil

@@ -217,7 +217,7 @@ func (e *external) final(ctx context.Context, mg *v1alpha1.RunnerInstance, err e
 
 // fail records the result CreateFailed, and returns the error why.
 func (e *external) fail(ctx context.Context, mg *v1alpha1.RunnerInstance, why error) error {
-	if _, err := e.conclude(ctx, mg, verdict{reason: v1alpha1.CreateFailed, message: why.Error()}); err != nil {
+	if _, err := e.conclude(ctx, mg, runnerResult{reason: v1alpha1.CreateFailed, message: why.Error()}); err != nil {
 		return err
 	}
 	return why

@@ -81,11 +81,11 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 	case err == nil:
 		r.child = child.Ours(mg, o) && (st.Child == nil || st.Child.UID == o.GetUID())
 		r.childGoes = o.GetDeletionTimestamp() != nil
-	case !absent(err) && !e.children.namespaceGoing(ctx, mg):
+	case !absent(err) && !e.children.namespaceTerminating(ctx, mg):
 		return r, errors.Wrapf(err, "cannot read what the runner runs in, %s", child.Key(mg))
 	}
 	secret, err := e.children.credentials(ctx, mg)
-	if err = e.unlessNamespaceGoes(ctx, mg, err); err != nil {
+	if err = e.ignoreIfNamespaceTerminating(ctx, mg, err); err != nil {
 		return r, err
 	}
 	r.credentials = secret != nil
@@ -97,8 +97,8 @@ func (e *external) left(ctx context.Context, mg *v1alpha1.RunnerInstance) (remai
 func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	e.RequeueAfter(retry)
 	err := errors.Join(
-		e.unlessNamespaceGoes(ctx, mg, e.children.delete(ctx, mg)),
-		e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret)))
+		e.ignoreIfNamespaceTerminating(ctx, mg, e.children.delete(ctx, mg)),
+		e.ignoreIfNamespaceTerminating(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret)))
 	if err != nil || e.awaitReport(ctx, mg) {
 		return err
 	}

@@ -5,7 +5,7 @@
 // the child. The RunnerInstance exists before all four. An unrecorded registration is found by the mark in its description. A registration
 // without a stored credential is replaced, because the server returns the token only once.
 //
-// A runner's final result is computed once, by [evidence.judge]. The runner list alone is never enough for that: the controller first reads
+// A runner's final result is computed once, by [evidence.evaluate]. The runner list alone is never enough for that: the controller first reads
 // the single registration, and only the server's own "not found" counts as gone. An error never leads to a result. Once it has a result,
 // the runner is released: its child is stopped, its credential and registration are deleted, and its run time is recorded. The
 // RunnerInstance and the child stay as history, and need no more work.

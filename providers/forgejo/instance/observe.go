@@ -66,7 +66,7 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if st.Registration == nil {
 		if p.Drain {
-			return e.conclude(ctx, mg, verdict{reason: v1alpha1.Drained, message: "its pool did not want it any more before it was registered"})
+			return e.conclude(ctx, mg, runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more before it was registered"})
 		}
 		if v := e.unregistered(ctx, mg); v.reason != "" {
 			return e.conclude(ctx, mg, v)
@@ -78,7 +78,7 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 	if err != nil {
 		return kit.Unknown, err
 	}
-	v, err := e.judge(ctx, mg)
+	v, err := e.determineResult(ctx, mg)
 	switch {
 	case err != nil:
 		return kit.Unknown, err
@@ -101,22 +101,22 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 
 // unregistered returns StartupTimeout for a runner that could not be registered in time. It returns no result while polls of the server
 // also fail.
-func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance) verdict {
+func (e *external) unregistered(ctx context.Context, mg *v1alpha1.RunnerInstance) runnerResult {
 	tried := mg.GetCondition(xpv2.TypeSynced)
 	limit := mg.Spec.ForProvider.Config.StartupTimeoutSeconds
 	startup := time.Duration(limit) * time.Second
 	if tried.Status != corev1.ConditionFalse || e.o.Clock.Since(mg.CreationTimestamp.Time) < startup {
-		return verdict{}
+		return runnerResult{}
 	}
 	s, err := e.session(ctx, mg)
 	if err != nil {
-		return verdict{} // Apply reports the error.
+		return runnerResult{} // Apply reports the error.
 	}
 	if _, polled := s.Listed(0); polled.IsZero() || e.o.Clock.Now().Before(excused(s, startup)) {
-		return verdict{}
+		return runnerResult{}
 	}
 	msg := fmt.Sprintf("it was not registered within startupTimeoutSeconds, %d", limit)
-	return verdict{reason: v1alpha1.StartupTimeout, message: explain(msg, strings.TrimPrefix(tried.Message, "create failed: "))}
+	return runnerResult{reason: v1alpha1.StartupTimeout, message: explain(msg, strings.TrimPrefix(tried.Message, "create failed: "))}
 }
 
 // excused returns the time until which startup timeouts are suspended after a server outage. The extension equals the outage, up
@@ -166,12 +166,12 @@ func reference(mg *v1alpha1.RunnerInstance, uid types.UID) *v1alpha1.ChildRefere
 	return &v1alpha1.ChildReference{Kind: child.KindOf(mg.Spec.ForProvider.Config).Kind, Name: mg.Name, UID: uid}
 }
 
-// judge evaluates the runner against the last poll. If that suggests a result, it reads the registration and evaluates again.
-func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verdict, error) {
+// determineResult evaluates the runner against the last poll. If that suggests a result, it reads the registration and evaluates again.
+func (e *external) determineResult(ctx context.Context, mg *v1alpha1.RunnerInstance) (runnerResult, error) {
 	st := &mg.Status.AtProvider
 	s, err := e.session(ctx, mg)
 	if err != nil {
-		return verdict{}, errors.Wrap(err, "cannot ask the server about the runner")
+		return runnerResult{}, errors.Wrap(err, "cannot ask the server about the runner")
 	}
 	s.Track(st.Registration.ID, client.ObjectKeyFromObject(mg))
 	if st.StartTime != nil || st.OnlineTime != nil { // From now on it may take a job at any time.
@@ -183,60 +183,60 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.RunnerInstance) (verd
 		r = nil // The ID was reused.
 	}
 	if r != nil && st.State != v1alpha1.StateGone { // The listing may predate the response that reported it gone.
-		e.heard(mg, *r)
+		e.recordServerState(mg, *r)
 	}
 	unlisted := r == nil && !began.IsZero() && began.After(e.memory.registered)
 	v, err := e.evaluate(ctx, s, mg)
-	if err != nil || st.State == v1alpha1.StateGone || v.reason == "" && !unlisted && !e.leaves(mg) {
+	if err != nil || st.State == v1alpha1.StateGone || v.reason == "" && !unlisted && !e.shouldRetire(mg) {
 		return v, err
 	}
-	if err := e.ask(ctx, s, mg); err != nil {
-		return verdict{}, err
+	if err := e.readRegistration(ctx, s, mg); err != nil {
+		return runnerResult{}, err
 	}
 	v, err = e.evaluate(ctx, s, mg)
 	switch {
 	case err == nil && v.reason == v1alpha1.RunnerExited:
-		return e.excuse(ctx, s, mg, v)
+		return e.checkTargetJob(ctx, s, mg, v)
 	case err != nil, !v.free, st.State == v1alpha1.StateGone:
 		return v, err
 	}
 	if free, err := e.free(ctx, s, mg); err != nil || !free {
-		return verdict{again: idleConfirmation}, err
+		return runnerResult{again: idleConfirmation}, err
 	}
 	if v.reason == v1alpha1.Drained {
-		if v, err = e.excuse(ctx, s, mg, v); err != nil {
+		if v, err = e.checkTargetJob(ctx, s, mg, v); err != nil {
 			return v, err
 		}
 	}
 	// Deregister before recording the result, so that the runner cannot take a job in between.
 	if err := s.Deregister(ctx, st.Registration.ID); err != nil {
-		return verdict{}, errors.Wrap(err, "cannot retire the runner")
+		return runnerResult{}, errors.Wrap(err, "cannot retire the runner")
 	}
 	st.State = v1alpha1.StateGone
 	return v, nil
 }
 
-// leaves reports whether a runner should be retired once it certainly has no job: it is drained, or has waited too long for a job.
-func (e *external) leaves(mg *v1alpha1.RunnerInstance) bool {
+// shouldRetire reports whether a runner should be retired once it certainly has no job: it is drained, or has waited too long for a job.
+func (e *external) shouldRetire(mg *v1alpha1.RunnerInstance) bool {
 	p := mg.Spec.ForProvider
 	return p.Drain || mg.Status.AtProvider.ActiveTime == nil && e.o.Clock.Since(mg.CreationTimestamp.Time) >= time.Duration(p.Config.JobTimeoutSeconds)*time.Second
 }
 
-// excuse changes a targeted runner's result to JobGone if its job is no longer waiting.
-func (e *external) excuse(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance, v verdict) (verdict, error) {
+// checkTargetJob changes a targeted runner's result to JobGone if its job is no longer waiting.
+func (e *external) checkTargetJob(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance, v runnerResult) (runnerResult, error) {
 	handle := child.Handle(mg)
 	if handle == "" {
 		return v, nil
 	}
 	status, err := s.Job(ctx, handle, mg.Spec.ForProvider.Config.Labels, e.memory.ended)
 	if err != nil {
-		return verdict{}, errors.Wrap(err, "cannot judge the runner by its job")
+		return runnerResult{}, errors.Wrap(err, "cannot judge the runner by its job")
 	}
 	return v.excused(mg.Spec.ForProvider.Job.ID, status), nil
 }
 
-// ask reads the runner's registration. The runner also counts as gone if another runner has its ID.
-func (e *external) ask(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
+// readRegistration reads the runner's registration. The runner also counts as gone if another runner has its ID.
+func (e *external) readRegistration(ctx context.Context, s Server, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	r, err := s.Runner(ctx, st.Registration.ID)
 	switch {
@@ -245,9 +245,9 @@ func (e *external) ask(ctx context.Context, s Server, mg *v1alpha1.RunnerInstanc
 	case err != nil:
 		return errors.Wrap(err, "cannot judge the runner")
 	default:
-		e.heard(mg, r)
+		e.recordServerState(mg, r)
 	}
-	since(&e.memory.idle, e.leaves(mg) && (st.State == v1alpha1.StateIdle || st.State == v1alpha1.StateOffline), e.o.Clock.Now())
+	since(&e.memory.idle, e.shouldRetire(mg) && (st.State == v1alpha1.StateIdle || st.State == v1alpha1.StateOffline), e.o.Clock.Now())
 	return nil
 }
 
@@ -281,15 +281,15 @@ func (e *external) free(ctx context.Context, s Server, mg *v1alpha1.RunnerInstan
 	return free, nil
 }
 
-// heard copies the server's view of a runner into its status.
-func (e *external) heard(mg *v1alpha1.RunnerInstance, r api.Runner) {
+// recordServerState copies the server's view of a runner into its status.
+func (e *external) recordServerState(mg *v1alpha1.RunnerInstance, r api.Runner) {
 	st := &mg.Status.AtProvider
 	st.State = stateOf(r)
 	if mg.Spec.ForProvider.Config.Forge().Scope.User != nil && st.Registration.OwnerID == 0 {
 		st.Registration.OwnerID = r.OwnerID // Older versions did not record it.
 	}
 	now := metav1.NewTime(e.o.Clock.Now())
-	if st.OnlineTime == nil && heardOf(r) {
+	if st.OnlineTime == nil && hasConnected(r) {
 		st.OnlineTime = &now
 	}
 	if st.ActiveTime == nil && st.State == v1alpha1.StateActive {
@@ -298,7 +298,7 @@ func (e *external) heard(mg *v1alpha1.RunnerInstance, r api.Runner) {
 }
 
 // evaluate collects the current evidence, and computes the result from it.
-func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.RunnerInstance) (verdict, error) {
+func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.RunnerInstance) (runnerResult, error) {
 	st, p, now := mg.Status.AtProvider, mg.Spec.ForProvider, e.o.Clock.Now()
 	s := evidence{
 		now: now, created: mg.CreationTimestamp.Time, state: st.State,
@@ -318,10 +318,10 @@ func (e *external) evaluate(ctx context.Context, from Server, mg *v1alpha1.Runne
 	if st.Child != nil && e.child.Phase == child.Starting && !s.online {
 		var err error
 		if s.credentialsLost, err = e.credentialsLost(ctx, mg); err != nil {
-			return verdict{}, err
+			return runnerResult{}, err
 		}
 	}
-	return s.judge(), nil
+	return s.evaluate(), nil
 }
 
 // recheck is the interval for reading a starting child's Secret and events. Neither is watched; the provider may not list Secrets
@@ -341,7 +341,7 @@ func (e *external) credentialsLost(ctx context.Context, mg *v1alpha1.RunnerInsta
 }
 
 // conclude writes a result to the status before anything acts on it.
-func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v verdict) (kit.State, error) {
+func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v runnerResult) (kit.State, error) {
 	now := metav1.NewTime(e.o.Clock.Now())
 	st := &mg.Status.AtProvider
 	if v.reason == v1alpha1.StartupTimeout && e.child.Message == "" {

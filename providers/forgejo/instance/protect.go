@@ -28,7 +28,7 @@ func (e *external) protect(ctx context.Context, mg *v1alpha1.RunnerInstance) err
 			continue
 		}
 		if err := e.children.client.Patch(ctx, protected, client.MergeFrom(&pod)); client.IgnoreNotFound(err) != nil {
-			return e.unlessNamespaceGoes(ctx, mg, errors.Wrapf(err, "cannot protect pod %s from eviction", pod.Name))
+			return e.ignoreIfNamespaceTerminating(ctx, mg, errors.Wrapf(err, "cannot protect pod %s from eviction", pod.Name))
 		}
 	}
 	return nil

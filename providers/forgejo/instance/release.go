@@ -23,7 +23,7 @@ const (
 func (e *external) release(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	st := &mg.Status.AtProvider
 	s, stopped := e.stop(ctx, mg)
-	deleted := e.spend(ctx, mg)
+	deleted := e.deleteCredentialsOnce(ctx, mg)
 	if st.Reason == v1alpha1.JobTimeout && e.awaitReport(ctx, mg) {
 		return errors.Join(stopped, deleted)
 	}
@@ -47,7 +47,7 @@ func (e *external) awaitReport(ctx context.Context, mg *v1alpha1.RunnerInstance)
 	}
 	s, err := e.session(ctx, mg)
 	if err == nil {
-		err = e.ask(ctx, s, mg)
+		err = e.readRegistration(ctx, s, mg)
 	}
 	if err != nil || st.State == v1alpha1.StateGone || st.ActiveTime == nil {
 		return false // Deregistering reports the error.
@@ -56,12 +56,12 @@ func (e *external) awaitReport(ctx context.Context, mg *v1alpha1.RunnerInstance)
 	return true
 }
 
-// spend deletes the credential, unless this process has done so already.
-func (e *external) spend(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
+// deleteCredentialsOnce deletes the credential, unless this process has done so already.
+func (e *external) deleteCredentialsOnce(ctx context.Context, mg *v1alpha1.RunnerInstance) error {
 	if e.memory.spent {
 		return nil
 	}
-	err := e.unlessNamespaceGoes(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret))
+	err := e.ignoreIfNamespaceTerminating(ctx, mg, e.children.deleteCredentials(ctx, mg, e.memory.secret))
 	e.memory.spent = err == nil
 	return err
 }
@@ -113,12 +113,12 @@ func (e *external) stop(ctx context.Context, mg *v1alpha1.RunnerInstance) (child
 		return s, nil
 	}
 	e.RequeueAfter(stopping)
-	return s, e.unlessNamespaceGoes(ctx, mg, e.children.stop(ctx, mg, s))
+	return s, e.ignoreIfNamespaceTerminating(ctx, mg, e.children.stop(ctx, mg, s))
 }
 
-// unlessNamespaceGoes drops err if the job namespace is gone or terminating.
-func (e *external) unlessNamespaceGoes(ctx context.Context, mg *v1alpha1.RunnerInstance, err error) error {
-	if err != nil && e.children.namespaceGoing(ctx, mg) {
+// ignoreIfNamespaceTerminating drops err if the job namespace is gone or terminating.
+func (e *external) ignoreIfNamespaceTerminating(ctx context.Context, mg *v1alpha1.RunnerInstance, err error) error {
+	if err != nil && e.children.namespaceTerminating(ctx, mg) {
 		return nil
 	}
 	return err

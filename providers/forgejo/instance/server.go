@@ -59,8 +59,8 @@ func stateOf(r api.Runner) v1alpha1.ForgejoState {
 	}
 }
 
-// heardOf reports whether a runner has ever connected. A runner declares its version and labels before anything else.
-func heardOf(r api.Runner) bool {
+// hasConnected reports whether a runner has ever connected. A runner declares its version and labels before anything else.
+func hasConnected(r api.Runner) bool {
 	return r.Status != api.RunnerOffline || r.Version != "" || len(r.Labels) > 0
 }
 

@@ -47,12 +47,12 @@ func meta(ns, name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespac
 
 // spawner is the RoleBinding that lets the provider create runners.
 func spawner(ns string) client.Object {
-	return tenantrefs.Right(names.ProviderForgejo, ns, names.RunnerSpawner, names.RunnerSpawnerRole, runtimev1.Identity{})
+	return tenantrefs.Binding(names.ProviderForgejo, ns, names.RunnerSpawner, names.RunnerSpawnerRole, runtimev1.Identity{})
 }
 
 // engineReader returns the RoleBinding that lets provider-engine read the credentials that it copies into containers.
 func engineReader(tenant, ns string) client.Object {
-	b := tenantrefs.Right(names.ProviderEngine, ns, names.RunnerEngineReader, names.RunnerEngineReaderRole, runtimev1.Identity{})
+	b := tenantrefs.Binding(names.ProviderEngine, ns, names.RunnerEngineReader, names.RunnerEngineReaderRole, runtimev1.Identity{})
 	stamp(b, tenant)
 	return b
 }
@@ -110,7 +110,7 @@ func (g *Policies) applyAll(ctx context.Context, tenant, ns string, u *users) er
 			return err
 		}
 		if _, right := r.(*rbacv1.RoleBinding); right && made &&
-			!tenantrefs.AwaitRight(ctx, g.uncached, client.ObjectKey{Namespace: ns, Name: names.RunnerGuard}, &corev1.ResourceQuota{}) {
+			!tenantrefs.AwaitPermission(ctx, g.uncached, client.ObjectKey{Namespace: ns, Name: names.RunnerGuard}, &corev1.ResourceQuota{}) {
 			return errors.New("the provider may not make runners there yet")
 		}
 	}

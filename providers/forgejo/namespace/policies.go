@@ -56,8 +56,8 @@ type verification struct {
 	at        time.Time
 }
 
-// again is how long a verification is trusted. Only the provider and operators can change the objects.
-const again = 5 * time.Minute
+// verificationTTL is how long a verification is trusted. Only the provider and operators can change the objects.
+const verificationTTL = 5 * time.Minute
 
 // New returns Policies that write and read with c, and read uncached with r.
 func New(c client.Client, r client.Reader, clk clock.Clock, apiServerPorts ...uint16) *Policies {
@@ -122,7 +122,7 @@ func (t *tenantState) recentlyVerified(ns string, want verification, u *users) b
 	have, ok := t.verified[ns]
 	at := have.at
 	have.at = want.at
-	return ok && have == want && want.at.Sub(at) < again && !u.failedSince(ns, at)
+	return ok && have == want && want.at.Sub(at) < verificationTTL && !u.failedSince(ns, at)
 }
 
 // Release releases the current and former job namespaces of a deleted pool, whose runners must be gone. The last pool to leave removes the

@@ -351,7 +351,7 @@ func TestGuardRailsAreRepaired(t *testing.T) {
 				tc.change(o)
 				must(t, w.Update(t.Context(), o))
 			}
-			w.slept += again
+			w.slept += verificationTTL
 			must(t, w.g.Ensure(t.Context(), r))
 			after := w.existing("acme-ci")
 			if len(after) != len(before) {
@@ -397,7 +397,7 @@ func TestWhatStandsIsLookedAtSeldom(t *testing.T) {
 	if n := reads(pool("linux", "acme-ci", 30)); n != 6 {
 		t.Errorf("%d reads after a runner that could not be made", n)
 	}
-	w.slept += again
+	w.slept += verificationTTL
 	if n := reads(pool("linux", "acme-ci", 30)); n != 6 {
 		t.Errorf("%d reads after a while", n)
 	}

@@ -117,15 +117,15 @@ func (c *Assignments) Unserved(server string, waiting []api.Job) map[string]int 
 		return n
 	}
 	for _, j := range waiting {
-		if lacks, ok := s.lacks(j.RunsOn); ok {
+		if lacks, ok := s.missingLabels(j.RunsOn); ok {
 			n[api.Shorten(strings.Join(lacks, ", "))]++
 		}
 	}
 	return n
 }
 
-// lacks returns the job's labels that are missing from the closest pool, or false if some pool matches.
-func (s *assignments) lacks(runsOn []string) ([]string, bool) {
+// missingLabels returns the job's labels that are missing from the closest pool, or false if some pool matches.
+func (s *assignments) missingLabels(runsOn []string) ([]string, bool) {
 	var fewest []string
 	for _, p := range s.sorted() {
 		m := missing(p.Labels, runsOn)

@@ -124,7 +124,7 @@ func latestBackoff(status Backoff, instances []forgejov1.RunnerInstance) Backoff
 func uncounted(instances []forgejov1.RunnerInstance) []*forgejov1.RunnerInstance {
 	var all []*forgejov1.RunnerInstance
 	for n := range instances {
-		if i := &instances[n]; judged(i) && !counted(i) {
+		if i := &instances[n]; hasResult(i) && !counted(i) {
 			all = append(all, i)
 		}
 	}

@@ -20,7 +20,7 @@ func claimOf(r *forgejov1.Runner) kit.Claim { return kit.RunnerPoolClaim(r.Spec.
 // tokenReader is the RoleBinding that lets the provider read a pool's token.
 func tokenReader(r *forgejov1.Runner) *rbacv1.RoleBinding {
 	p := r.Spec.ForProvider
-	return tenantrefs.Right(names.ProviderForgejo, p.Claim.Namespace, names.TokenReader(p.Claim.Name), names.TokenReaderRole, p.Identity)
+	return tenantrefs.Binding(names.ProviderForgejo, p.Claim.Namespace, names.TokenReader(p.Claim.Name), names.TokenReaderRole, p.Identity)
 }
 
 // connect watches the token's Secret and subscribes to a session with the current token. An unusable token or server goes into
@@ -54,7 +54,7 @@ func (p *reconciliation) giveRight(ctx context.Context) error {
 	if p.memory.right {
 		return nil
 	}
-	if err := p.rights.Give(ctx, tokenReader(p.pool), p.pool.Spec.ForProvider.Identity, claimOf(p.pool)); err != nil {
+	if err := p.rights.Grant(ctx, tokenReader(p.pool), p.pool.Spec.ForProvider.Identity, claimOf(p.pool)); err != nil {
 		return err
 	}
 	p.memory.right = true

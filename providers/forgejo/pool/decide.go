@@ -119,7 +119,7 @@ func takenSince(s State, snap snapshot) int {
 	n := 0
 	for k := range s.Instances {
 		i := &s.Instances[k]
-		through := judged(i) && i.Status.AtProvider.Reason == forgejov1.RunnerConsumed
+		through := hasResult(i) && i.Status.AtProvider.Reason == forgejov1.RunnerConsumed
 		since := i.Status.AtProvider.ActiveTime != nil && !snap.before(i.Status.AtProvider.ActiveTime.Time)
 		if (through || since) && snap.available(i) {
 			n++
@@ -136,7 +136,7 @@ func (d *Decision) count(s State, snap snapshot) {
 			d.Live++
 		}
 		switch {
-		case judged(i):
+		case hasResult(i):
 		case snap.busy(i):
 			d.Active++
 		case snap.available(i):

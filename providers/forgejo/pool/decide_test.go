@@ -78,9 +78,9 @@ func TestSpawn(t *testing.T) {
 		"BusySinceTheLook":   {reason: "what it took since the look is among the jobs that the look saw", waiting: 1, limit: 10, instances: group(1, activeSince(time.Second)), states: states(1, api.RunnerIdle), want: 0},
 		"PrunedSince":        {reason: "the same when its record is being deleted", waiting: 1, limit: 10, instances: group(1, ended(forgejov1.RunnerConsumed, time.Second), deleted), states: states(1, api.RunnerIdle), want: 0},
 		"KilledByHand":       {reason: "one whose record is deleted before it has ended takes no job", waiting: 1, limit: 10, instances: group(1, deleted), states: states(1, api.RunnerIdle), want: 1},
-		"Lost":               {reason: "one that was online and is not heard of any more takes none", waiting: 1, limit: 10, instances: group(1, onlineSince(-10*time.Minute)), states: states(1, api.RunnerOffline), offline: silent, want: 1},
-		"OfflineForAMoment":  {reason: "it may be back in a moment", waiting: 1, limit: 10, instances: group(1, onlineSince(-10*time.Minute)), states: states(1, api.RunnerOffline), offline: silent - time.Second, want: 0},
-		"NotOnlineYet":       {reason: "how long one may take to start is for startupTimeoutSeconds to say", waiting: 1, limit: 10, instances: group(1), states: states(1, api.RunnerOffline), offline: silent, want: 0},
+		"Lost":               {reason: "one that was online and is not heard of any more takes none", waiting: 1, limit: 10, instances: group(1, onlineSince(-10*time.Minute)), states: states(1, api.RunnerOffline), offline: offlineTimeout, want: 1},
+		"OfflineForAMoment":  {reason: "it may be back in a moment", waiting: 1, limit: 10, instances: group(1, onlineSince(-10*time.Minute)), states: states(1, api.RunnerOffline), offline: offlineTimeout - time.Second, want: 0},
+		"NotOnlineYet":       {reason: "how long one may take to start is for startupTimeoutSeconds to say", waiting: 1, limit: 10, instances: group(1), states: states(1, api.RunnerOffline), offline: offlineTimeout, want: 0},
 		"ConsumedSince":      {reason: "the same when it is through already", waiting: 1, limit: 10, instances: group(1, ended(forgejov1.RunnerConsumed, time.Second)), states: states(1, api.RunnerIdle), want: 0},
 	}
 	for name, tc := range cases {
@@ -146,7 +146,7 @@ func TestLostRunnersGiveWay(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			long := epoch.Add(-silent)
+			long := epoch.Add(-offlineTimeout)
 			s := State{
 				Now: epoch, Settings: settings(func(s *steading.RunnerPoolSpec) { s.MaxRunners = tc.limit }), Gate: tc.gate, Instances: tc.instances,
 				Listing: listing(states(2, api.RunnerOffline)), Jobs: jobs(tc.waiting), Offline: map[int64]time.Time{1: long, 2: long},
@@ -515,13 +515,13 @@ func TestARunnerThatDoesNotStartIsTold(t *testing.T) {
 		after     time.Duration
 		want      []string
 	}{
-		"OnItsWay":     {reason: "one that is on its way is no news", instances: group(1), after: early},
-		"Early":        {reason: "most of what it may wait for passes", instances: group(1, unpulled), after: early - 1},
-		"Unpulled":     {reason: "it is told why", instances: group(1, unpulled), after: early, want: []string{"1 runner has not started: " + image}},
-		"Several":      {reason: "the same is told once", instances: group(3, unpulled), after: early, want: []string{"3 runners have not started: " + image}},
-		"Judged":       {reason: "the verdict tells of one that failed", instances: group(1, unpulled, ended(forgejov1.StartupTimeout, 0)), after: early},
-		"Drained":      {reason: "nobody waits for one that is not wanted", instances: group(1, unpulled, unwanted), after: early},
-		"Unregistered": {reason: "a server that is looked at may register nobody", instances: group(1, unregistered), after: early, want: []string{"1 runner has not started: it answers 503"}},
+		"OnItsWay":     {reason: "one that is on its way is no news", instances: group(1), after: startupGrace},
+		"Early":        {reason: "most of what it may wait for passes", instances: group(1, unpulled), after: startupGrace - 1},
+		"Unpulled":     {reason: "it is told why", instances: group(1, unpulled), after: startupGrace, want: []string{"1 runner has not started: " + image}},
+		"Several":      {reason: "the same is told once", instances: group(3, unpulled), after: startupGrace, want: []string{"3 runners have not started: " + image}},
+		"Judged":       {reason: "the verdict tells of one that failed", instances: group(1, unpulled, ended(forgejov1.StartupTimeout, 0)), after: startupGrace},
+		"Drained":      {reason: "nobody waits for one that is not wanted", instances: group(1, unpulled, unwanted), after: startupGrace},
+		"Unregistered": {reason: "a server that is looked at may register nobody", instances: group(1, unregistered), after: startupGrace, want: []string{"1 runner has not started: it answers 503"}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -75,7 +75,7 @@ func drained(s State) []string {
 	for n := range s.Instances {
 		i := &s.Instances[n]
 		p := i.Spec.ForProvider
-		if judged(i) || p.Drain || i.DeletionTimestamp != nil || snap.busy(i) {
+		if hasResult(i) || p.Drain || i.DeletionTimestamp != nil || snap.busy(i) {
 			continue
 		}
 		if s.Settings.Suspend || s.Config != nil && !alike(p.Config, *s.Config) {

@@ -18,15 +18,15 @@ import (
 func (p *reconciliation) gate(ctx context.Context, config *forgejov1.RunnerConfig, id ListingID) *Gate {
 	settings := p.pool.Spec.ForProvider.Settings
 	if !settings.Suspend {
-		if g := p.unmakeable(ctx, config, id); g != nil {
+		if g := p.checkSettings(ctx, config, id); g != nil {
 			return g
 		}
 	}
 	return gateOf(settings, p.backoff, p.now)
 }
 
-// unmakeable returns the problems with the settings. The dry run comes last, because it needs everything else to be right.
-func (p *reconciliation) unmakeable(ctx context.Context, config *forgejov1.RunnerConfig, id ListingID) *Gate {
+// checkSettings returns the problems with the settings. The dry run comes last, because it needs everything else to be right.
+func (p *reconciliation) checkSettings(ctx context.Context, config *forgejov1.RunnerConfig, id ListingID) *Gate {
 	var image *Gate
 	if config == nil {
 		field := "spec.pod.runnerImage"
@@ -37,7 +37,7 @@ func (p *reconciliation) unmakeable(ctx context.Context, config *forgejov1.Runne
 		image = &Gate{Reason: steading.ReasonRunnerImageMissing, Message: "no image holds the runner's program: set " + field + ", or ask the operator to set " + setting + " of the ClusterProviderConfig"}
 		config = new(configOf(p.pool.Spec.ForProvider.Settings, ""))
 	}
-	if g := together(image, p.lacking(ctx, *config), p.checkNamespace(ctx, *config, id)); g != nil {
+	if g := together(image, p.checkKinds(ctx, *config), p.checkNamespace(ctx, *config, id)); g != nil {
 		return g
 	}
 	return p.tried(ctx)
@@ -99,8 +99,8 @@ func (p *reconciliation) labels(ctx context.Context) (map[string]string, *Gate) 
 	return p.namespace.labels, nil
 }
 
-// again is the retry delay after a failed dry run. A new RoleBinding takes a moment to work.
-const again = 5 * time.Second
+// dryRunRetry is the retry delay after a failed dry run. A new RoleBinding takes a moment to work.
+const dryRunRetry = 5 * time.Second
 
 // tried dry-runs a child once for each generation, to find template errors before anything is registered. An inconclusive run is
 // repeated after the next poll.
@@ -112,7 +112,7 @@ func (p *reconciliation) tried(ctx context.Context) *Gate {
 	i.Name = names.RunnerInstance(p.key.Name, "trial")
 	taken, err := p.try(ctx, i)
 	if err != nil {
-		p.again = again
+		p.again = dryRunRetry
 		p.memory.preflight = preflight{} // The namespace's policy objects may be missing.
 		return refusal(reasonOf(err), err)
 	}

@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// served is the retry delay while a CRD exists but is not served yet.
-const served = time.Second
+// discoveryRetry is the retry delay while a CRD exists but is not served yet.
+const discoveryRetry = time.Second
 
 // Kinds checks for the optional kinds that runners may need.
 type Kinds interface {
@@ -36,9 +36,9 @@ func definition(name string) *metav1.PartialObjectMetadata {
 	return o
 }
 
-// lacking returns a gate if the cluster does not serve a kind that the config needs. It checks the cached CRDs first, and then discovery,
+// checkKinds returns a gate if the cluster does not serve a kind that the config needs. It checks the cached CRDs first, and then discovery,
 // which lags slightly behind.
-func (p *reconciliation) lacking(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
+func (p *reconciliation) checkKinds(ctx context.Context, config forgejov1.RunnerConfig) *Gate {
 	var missing []string
 	for _, name := range p.kinds.Defined(config) {
 		if p.client.Get(ctx, client.ObjectKey{Name: name}, definition(name)) != nil {
@@ -51,7 +51,7 @@ func (p *reconciliation) lacking(ctx context.Context, config forgejov1.RunnerCon
 	}
 	p.memory.served = false
 	if len(missing) == 0 {
-		missing, p.again = p.kinds.Defined(config), served
+		missing, p.again = p.kinds.Defined(config), discoveryRetry
 	}
 	return &Gate{Reason: steading.ReasonKubeVirtMissing, Message: fmt.Sprintf("the cluster does not serve %s, which spec.vm needs: have an operator install KubeVirt, or use spec.pod",
 		strings.Join(missing, " and "))}

@@ -31,7 +31,7 @@ func TestWithoutTheKindsOfMachinesNoneIsMade(t *testing.T) {
 
 	crd := definition("machines.example.com")
 	w.must(w.kube.Create(context.Background(), &metav1.PartialObjectMetadata{TypeMeta: crd.TypeMeta, ObjectMeta: crd.ObjectMeta}))
-	if after := w.reconcile().RequeueAfter; after > served {
+	if after := w.reconcile().RequeueAfter; after > discoveryRetry {
 		t.Errorf("they are defined and not served yet, and it is looked again in %s", after)
 	}
 	w.have(0)

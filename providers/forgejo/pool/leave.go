@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// patience is how long a deleted pool waits for its runners before it reports DeletionBlocked. By default they give up on an
+// deletionTimeout is how long a deleted pool waits for its runners before it reports DeletionBlocked. By default they give up on an
 // unreachable server after two minutes.
-const patience = 3 * time.Minute
+const deletionTimeout = 3 * time.Minute
 
 // leave advances a pool's deletion. It removes the runners, then the cache, the job namespace's policy objects, the token's
 // RoleBinding and the finalizer. No step waits for the server.
@@ -29,7 +29,7 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 	}
 	p.assignments.Leave(p.key)
 	forgetQueue(p.key)
-	standing, err := p.dismiss(ctx)
+	standing, err := p.deleteRunners(ctx)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -43,7 +43,7 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 	if err := p.policies.Release(ctx, p.pool); err != nil {
 		return reconcile.Result{}, errors.Join(errors.Wrap(err, "cannot remove the quota and policies from the job namespace"), p.blocked(ctx, steading.ReasonGuardRailsNotWritten, err.Error()))
 	}
-	if err := p.rights.Take(ctx, tokenReader(p.pool)); err != nil {
+	if err := p.rights.Revoke(ctx, tokenReader(p.pool)); err != nil {
 		return reconcile.Result{}, err
 	}
 	before := p.pool.DeepCopy()
@@ -56,8 +56,8 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 	return reconcile.Result{}, nil
 }
 
-// dismiss deletes all runners and returns those that still exist. It reads uncached, so that it misses no new one.
-func (p *reconciliation) dismiss(ctx context.Context) (kit.Standing, error) {
+// deleteRunners deletes all runners and returns those that still exist. It reads uncached, so that it misses no new one.
+func (p *reconciliation) deleteRunners(ctx context.Context) (kit.Standing, error) {
 	all, err := p.list(ctx, p.uncached)
 	if err != nil {
 		return nil, err
@@ -87,7 +87,7 @@ func (p *reconciliation) reportRemaining(ctx context.Context, standing kit.Stand
 			return err
 		}
 	}
-	if p.now.Sub(p.pool.DeletionTimestamp.Time) < patience {
+	if p.now.Sub(p.pool.DeletionTimestamp.Time) < deletionTimeout {
 		return p.report.Deleting(ctx, claimOf(p.pool))
 	}
 	return p.blocked(ctx, steading.ReasonWaitingForDependents, message)

@@ -34,7 +34,7 @@ var (
 		Name: "steading_runners_active",
 		Help: "Runners that are running a job.",
 	}, byPool)
-	verdicts = prometheus.NewCounterVec(prometheus.CounterOpts{
+	resultsTotal = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: "steading_runners_verdicts_total",
 		Help: "Runners that ended.",
 	}, []string{"tenant", "pool", "reason"})
@@ -50,7 +50,7 @@ var (
 )
 
 func init() {
-	metrics.Registry.MustRegister(waitingGauge, oldestWait, liveRunners, availableRunners, activeRunners, verdicts, spawnSeconds, runnerSeconds)
+	metrics.Registry.MustRegister(waitingGauge, oldestWait, liveRunners, availableRunners, activeRunners, resultsTotal, spawnSeconds, runnerSeconds)
 }
 
 // labelsOf splits a Runner's name at the first hyphen. Tenant names have none.
@@ -94,7 +94,7 @@ func (p *reconciliation) timeStarts() {
 			spawnSeconds.Observe(p.now.Sub(began).Seconds())
 			continue
 		}
-		there[i.Name] = !judged(i)
+		there[i.Name] = !hasResult(i)
 	}
 	for name := range p.memory.starting {
 		if !there[name] {
@@ -103,14 +103,14 @@ func (p *reconciliation) timeStarts() {
 	}
 }
 
-func countVerdict(pool client.ObjectKey, i *forgejov1.RunnerInstance) {
+func countResult(pool client.ObjectKey, i *forgejov1.RunnerInstance) {
 	o := i.Status.AtProvider
 	l := labelsOf(pool)
 	if o.StartTime != nil && o.CompletionTime != nil && o.CompletionTime.After(o.StartTime.Time) {
 		runnerSeconds.With(l).Add(o.CompletionTime.Sub(o.StartTime.Time).Seconds())
 	}
 	l["reason"] = string(o.Reason)
-	verdicts.With(l).Inc()
+	resultsTotal.With(l).Inc()
 }
 
 // forgetQueue removes the gauges that depend on polling.
@@ -123,7 +123,7 @@ func forgetQueue(pool client.ObjectKey) {
 func forgetMetrics(pool client.ObjectKey) {
 	l := labelsOf(pool)
 	for _, v := range []interface{ DeletePartialMatch(prometheus.Labels) int }{
-		waitingGauge, oldestWait, liveRunners, availableRunners, activeRunners, verdicts, runnerSeconds,
+		waitingGauge, oldestWait, liveRunners, availableRunners, activeRunners, resultsTotal, runnerSeconds,
 	} {
 		v.DeletePartialMatch(l)
 	}

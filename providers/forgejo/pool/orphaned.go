@@ -21,7 +21,7 @@ func orphaned(s State) []string {
 	var names []string
 	for n := range s.Instances {
 		i := &s.Instances[n]
-		if !judged(i) && i.DeletionTimestamp == nil && left(i, s) && unheard(i, s.Now) && (!hasJob(i) || overdue(i, s.Now)) {
+		if !hasResult(i) && i.DeletionTimestamp == nil && left(i, s) && syncFailing(i, s.Now) && (!hasJob(i) || overdue(i, s.Now)) {
 			names = append(names, i.Name)
 		}
 	}
@@ -39,10 +39,10 @@ func elsewhere(i *forgejov1.RunnerInstance, now steading.Forge) bool {
 	return !server.Same(i.Spec.ForProvider.Config.Forge(), now)
 }
 
-// unheard reports whether a runner's reconciles have been failing for a while.
-func unheard(i *forgejov1.RunnerInstance, now time.Time) bool {
+// syncFailing reports whether a runner's reconciles have been failing for a while.
+func syncFailing(i *forgejov1.RunnerInstance, now time.Time) bool {
 	c := i.GetCondition(xpv2.TypeSynced)
-	return c.Status == corev1.ConditionFalse && now.Sub(c.LastTransitionTime.Time) >= stuck
+	return c.Status == corev1.ConditionFalse && now.Sub(c.LastTransitionTime.Time) >= stuckTimeout
 }
 
 // overdue reports whether a busy runner has exceeded its job timeout.

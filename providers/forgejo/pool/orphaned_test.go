@@ -52,9 +52,9 @@ func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 		listing *server.Listing
 		want    []string
 	}{
-		"Moved":   {"a server that is gone", moved, []func(*forgejov1.RunnerInstance){unheard(stuck)}, listing(nil), []string{"acme-linux-1"}},
-		"Renamed": {"an organization that is gone", renamed, []func(*forgejov1.RunnerInstance){unheard(stuck)}, listing(nil), []string{"acme-linux-1"}},
-		"Early":   {"it may answer in a moment", moved, []func(*forgejov1.RunnerInstance){unheard(stuck - time.Second)}, listing(nil), nil},
+		"Moved":   {"a server that is gone", moved, []func(*forgejov1.RunnerInstance){unheard(stuckTimeout)}, listing(nil), []string{"acme-linux-1"}},
+		"Renamed": {"an organization that is gone", renamed, []func(*forgejov1.RunnerInstance){unheard(stuckTimeout)}, listing(nil), []string{"acme-linux-1"}},
+		"Early":   {"it may answer in a moment", moved, []func(*forgejov1.RunnerInstance){unheard(stuckTimeout - time.Second)}, listing(nil), nil},
 		"Heard":   {"a server that answers drains it", moved, nil, listing(nil), nil},
 		"Stayed":  {"the pool's own server that is down decides nothing", func(*steading.RunnerPoolSpec) {}, []func(*forgejov1.RunnerInstance){unheard(time.Hour)}, listing(nil), nil},
 		"NoLook":  {"the other server does not answer either", moved, []func(*forgejov1.RunnerInstance){unheard(time.Hour)}, nil, nil},
@@ -67,7 +67,7 @@ func TestRunnersOfAServerThatWasLeft(t *testing.T) {
 		"TooOld": {
 			"it had its time", moved, []func(*forgejov1.RunnerInstance){unheard(time.Hour), hadJob, old}, listing(nil), []string{"acme-linux-1"},
 		},
-		"OtherUser":   {"a token of another user", mine, []func(*forgejov1.RunnerInstance){of(7), unheard(stuck)}, by(8), []string{"acme-linux-1"}},
+		"OtherUser":   {"a token of another user", mine, []func(*forgejov1.RunnerInstance){of(7), unheard(stuckTimeout)}, by(8), []string{"acme-linux-1"}},
 		"SameUser":    {"the server is down for its own user", mine, []func(*forgejov1.RunnerInstance){of(7), unheard(time.Hour)}, by(7), nil},
 		"UnknownUser": {"nobody says whose token it is", mine, []func(*forgejov1.RunnerInstance){of(7), unheard(time.Hour)}, by(0), nil},
 		"Judged":      {"it is history", moved, []func(*forgejov1.RunnerInstance){unheard(time.Hour), ended(forgejov1.RunnerConsumed, 0)}, listing(nil), nil},

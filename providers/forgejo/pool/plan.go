@@ -94,7 +94,7 @@ func lost(s State, snap snapshot, wants int) []string {
 		if live(i, s.Now) && !goes {
 			room--
 		}
-		if !judged(i) && !goes && !snap.busy(i) && snap.lost(i) {
+		if !hasResult(i) && !goes && !snap.busy(i) && snap.lost(i) {
 			names = append(names, i.Name)
 		}
 	}
@@ -150,7 +150,7 @@ func pinned(instances []forgejov1.RunnerInstance, snap snapshot) map[jobKey]bool
 	p := map[jobKey]bool{}
 	for n := range instances {
 		i := &instances[n]
-		if j := i.Spec.ForProvider.Job; j != nil && !judged(i) && !snap.busy(i) && !snap.lost(i) {
+		if j := i.Spec.ForProvider.Job; j != nil && !hasResult(i) && !snap.busy(i) && !snap.lost(i) {
 			p[keyOf(*j)] = true
 		}
 	}

@@ -102,7 +102,7 @@ func (p *reconciliation) readState(ctx context.Context) error {
 	p.liftByConfig(p.state.Config)
 	p.state.Minimum, p.state.BadWindows = minimumAt(settings, p.now)
 	p.state.Gate = p.gate(ctx, config, id)
-	p.ask(ctx, id)
+	p.readUnlisted(ctx, id)
 	p.noteOffline(listing)
 	p.bidForJobs(listing)
 	return nil
@@ -127,8 +127,8 @@ func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfi
 	return &c, nil
 }
 
-// ask reads each registration that is missing from the listing, once per poll. On an error, the registration is assumed to exist.
-func (p *reconciliation) ask(ctx context.Context, id ListingID) {
+// readUnlisted reads each registration that is missing from the listing, once per poll. On an error, the registration is assumed to exist.
+func (p *reconciliation) readUnlisted(ctx context.Context, id ListingID) {
 	if p.memory.askedOf != id {
 		p.memory.askedOf, p.memory.asked = id, map[int64]bool{}
 	}

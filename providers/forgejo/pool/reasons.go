@@ -18,9 +18,9 @@ import (
 const (
 	// maxReasons limits the reasons in the status.
 	maxReasons = 10
-	// early is how long a new runner's obstacles go unreported. Most are transient, such as a machine being provisioned or a new
+	// startupGrace is how long a new runner's obstacles go unreported. Most are transient, such as a machine being provisioned or a new
 	// RoleBinding.
-	early = 30 * time.Second
+	startupGrace = 30 * time.Second
 )
 
 // reasons explains why jobs are waiting. unserved counts jobs by the labels that no pool serves.
@@ -74,7 +74,7 @@ func obstacle(i *forgejov1.RunnerInstance, now time.Time) string {
 	o := i.Status.AtProvider
 	tried := i.GetCondition(xpv2.TypeSynced)
 	switch {
-	case judged(i), i.DeletionTimestamp != nil, i.Spec.ForProvider.Drain, now.Sub(i.CreationTimestamp.Time) < early:
+	case hasResult(i), i.DeletionTimestamp != nil, i.Spec.ForProvider.Drain, now.Sub(i.CreationTimestamp.Time) < startupGrace:
 		return ""
 	case o.Registration == nil && tried.Status == corev1.ConditionFalse:
 		return strings.TrimPrefix(tried.Message, "create failed: ")

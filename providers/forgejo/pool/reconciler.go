@@ -48,7 +48,7 @@ type Reconciler struct {
 	clock       clock.WithTicker
 	poll        kit.Poll
 	report      *kit.ClaimReporter
-	rights      tenantrefs.Rights
+	rights      tenantrefs.Permissions
 	watches     Watcher
 	servers     *server.Servers
 	policies    Policies
@@ -134,7 +134,7 @@ func (p *reconciliation) run(ctx context.Context) error {
 		return err
 	}
 	p.noteNamespaces()
-	if err := p.countVerdicts(ctx); err != nil {
+	if err := p.countResults(ctx); err != nil {
 		return err
 	}
 	if err := p.readState(ctx); err != nil {

@@ -194,7 +194,7 @@ func TestARunnerThatIsLostGivesWay(t *testing.T) {
 	w.register(&i)
 	i.Status.AtProvider.OnlineTime = new(metav1.NewTime(w.clock.Now()))
 	w.must(w.kube.Status().Update(context.Background(), &i))
-	looks := int(silent / (30 * time.Second))
+	looks := int(offlineTimeout / (30 * time.Second))
 	for range looks {
 		w.poll()
 	}
@@ -236,7 +236,7 @@ func TestSixFruitlessRunnersBackOff(t *testing.T) {
 		w.poll()
 		var live *forgejov1.RunnerInstance
 		for _, i := range w.instances() {
-			if !judged(&i) {
+			if !hasResult(&i) {
 				live = &i
 			}
 		}
@@ -307,7 +307,7 @@ func TestABurstThatFailsWaitsOnce(t *testing.T) {
 	w.clock.SetTime(o.NextTryTime.Time)
 	w.poll()
 	for _, i := range w.instances() {
-		if !judged(&i) {
+		if !hasResult(&i) {
 			w.judge(&i, forgejov1.StartupTimeout)
 		}
 	}
@@ -616,7 +616,7 @@ func TestATemplateIsTriedBeforeRunnersAreMade(t *testing.T) {
 		w.trial.err = tc.err
 		after := w.poll().RequeueAfter
 		w.have(0)
-		if after > again {
+		if after > dryRunRetry {
 			t.Errorf("it is tried again in %s", after)
 		}
 		before := w.policies.asked
@@ -1031,7 +1031,7 @@ func TestAPoolThatTakesLongToGoSaysWhatItWaitsFor(t *testing.T) {
 	if phase() != steading.RunnerPoolDeleting {
 		t.Errorf("the phase is %s", phase())
 	}
-	w.clock.Step(patience)
+	w.clock.Step(deletionTimeout)
 	w.reconcile()
 	if phase() != steading.RunnerPoolDeletionBlocked || !strings.Contains(claim.Status.Message, w.instances()[0].Name) {
 		t.Errorf("the phase is %s: %s", phase(), claim.Status.Message)

@@ -10,17 +10,17 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/api"
 )
 
-// stuck is how long a runner with a result keeps its slot without being released. A dead node never reports that the runner stopped.
-const stuck = 5 * time.Minute
+// stuckTimeout is how long a runner with a result keeps its slot without being released. A dead node never reports that the runner stopped.
+const stuckTimeout = 5 * time.Minute
 
-// silent is how long a runner may be offline before it counts as lost.
-const silent = 5 * time.Minute
+// offlineTimeout is how long a runner may be offline before it counts as lost.
+const offlineTimeout = 5 * time.Minute
 
 // longestCreation is twice the deadline of the reconcile that creates a runner.
 const longestCreation = 2 * time.Minute
 
-// judged reports whether a runner has a final result.
-func judged(i *forgejov1.RunnerInstance) bool {
+// hasResult reports whether a runner has a final result.
+func hasResult(i *forgejov1.RunnerInstance) bool {
 	p := i.Status.AtProvider.Phase
 	return p == forgejov1.RunnerCompleted || p == forgejov1.RunnerFailed
 }
@@ -28,10 +28,10 @@ func judged(i *forgejov1.RunnerInstance) bool {
 // live reports whether a runner holds a slot.
 func live(i *forgejov1.RunnerInstance, now time.Time) bool {
 	o := i.Status.AtProvider
-	if !judged(i) {
+	if !hasResult(i) {
 		return true
 	}
-	return !o.Released && o.CompletionTime != nil && now.Sub(o.CompletionTime.Time) < stuck
+	return !o.Released && o.CompletionTime != nil && now.Sub(o.CompletionTime.Time) < stuckTimeout
 }
 
 // lifetime limits a runner's wait for a job, and separately the job itself.
@@ -42,7 +42,7 @@ func lifetime(i *forgejov1.RunnerInstance) time.Duration {
 // hasJob reports whether an undecided runner was ever seen active. It will not take a second job.
 func hasJob(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
-	return !judged(i) && (o.ActiveTime != nil || o.State == forgejov1.StateActive)
+	return !hasResult(i) && (o.ActiveTime != nil || o.State == forgejov1.StateActive)
 }
 
 // A snapshot is the runners' state at one poll, completed by reads of unlisted registrations.
@@ -68,22 +68,22 @@ func (s snapshot) listed(i *forgejov1.RunnerInstance) (r api.Runner, registered,
 // busy reports whether the runner's status or the listing shows that it has a job.
 func (s snapshot) busy(i *forgejov1.RunnerInstance) bool {
 	r, _, ok := s.listed(i)
-	return hasJob(i) || !judged(i) && ok && r.Status == api.RunnerActive
+	return hasJob(i) || !hasResult(i) && ok && r.Status == api.RunnerActive
 }
 
 // available reports whether a runner could take one of the listed jobs when the poll began. Later events do not count, because a
 // job that it took since is still listed as waiting.
 func (s snapshot) available(i *forgejov1.RunnerInstance) bool {
 	o := i.Status.AtProvider
-	if i.Spec.ForProvider.Drain || i.DeletionTimestamp != nil && !judged(i) || elsewhere(i, s.of) {
+	if i.Spec.ForProvider.Drain || i.DeletionTimestamp != nil && !hasResult(i) || elsewhere(i, s.of) {
 		return false
 	}
 	r, registered, ok := s.listed(i)
 	switch {
-	case judged(i) && (o.CompletionTime == nil || s.before(o.CompletionTime.Time)):
+	case hasResult(i) && (o.CompletionTime == nil || s.before(o.CompletionTime.Time)):
 		return false
 	case !registered:
-		return !judged(i)
+		return !hasResult(i)
 	case o.ActiveTime != nil && s.before(o.ActiveTime.Time):
 		return false
 	case ok:
@@ -92,21 +92,21 @@ func (s snapshot) available(i *forgejov1.RunnerInstance) bool {
 		return true
 	default:
 		// Either the list missed it, or it finished its job.
-		return !judged(i) && !s.gone[o.Registration.ID]
+		return !hasResult(i) && !s.gone[o.Registration.ID]
 	}
 }
 
 // idle reports whether a runner was listed as idle and has not been seen with a job since.
 func (s snapshot) idle(i *forgejov1.RunnerInstance) bool {
 	r, _, ok := s.listed(i)
-	return ok && r.Status == api.RunnerIdle && !judged(i) && !s.busy(i) && i.Status.AtProvider.OnlineTime != nil
+	return ok && r.Status == api.RunnerIdle && !hasResult(i) && !s.busy(i) && i.Status.AtProvider.OnlineTime != nil
 }
 
 // lost reports whether a runner that was online has been offline for too long, as with a frozen machine or a cut-off node.
 func (s snapshot) lost(i *forgejov1.RunnerInstance) bool {
 	r, _, ok := s.listed(i)
 	since, offline := s.offline[r.ID]
-	return ok && offline && i.Status.AtProvider.OnlineTime != nil && s.began.Sub(since) >= silent
+	return ok && offline && i.Status.AtProvider.OnlineTime != nil && s.began.Sub(since) >= offlineTimeout
 }
 
 // since reports whether a runner may have registered after the poll began, and so could take any listed job. A creation without a recorded
@@ -131,7 +131,7 @@ func (s snapshot) unlisted(instances []forgejov1.RunnerInstance) []int64 {
 	var ids []int64
 	for n := range instances {
 		i := &instances[n]
-		if _, registered, ok := s.listed(i); registered && !ok && !judged(i) && !s.since(i) && !elsewhere(i, s.of) {
+		if _, registered, ok := s.listed(i); registered && !ok && !hasResult(i) && !s.since(i) && !elsewhere(i, s.of) {
 			ids = append(ids, i.Status.AtProvider.Registration.ID)
 		}
 	}

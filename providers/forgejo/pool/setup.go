@@ -69,7 +69,7 @@ func Setup(mgr manager.Manager, o Options) error {
 func newReconciler(c client.Client, uncached client.Reader, o Options) *Reconciler {
 	return &Reconciler{
 		client: c, uncached: uncached, log: o.Log.WithValues("controller", name), clock: o.Clock, poll: o.Poll, report: o.Claims,
-		rights:  tenantrefs.Rights{Provider: names.ProviderForgejo, Client: c, Reader: uncached, Uncached: uncached, Claims: o.Claims},
+		rights:  tenantrefs.Permissions{Provider: names.ProviderForgejo, Client: c, Reader: uncached, Uncached: uncached, Claims: o.Claims},
 		servers: o.Servers, policies: o.Policies, check: o.Check, try: o.Try, kinds: o.Kinds, assignments: NewAssignments(), memories: newMemories(),
 	}
 }

@@ -116,7 +116,7 @@ func (p *reconciliation) sweepRegistration(ctx context.Context, id int64, name s
 func (p *reconciliation) isLeft(ctx context.Context, name string) (bool, error) {
 	for n := range p.instances {
 		if i := &p.instances[n]; i.Name == name {
-			return judged(i) && i.Status.AtProvider.Released, nil
+			return hasResult(i) && i.Status.AtProvider.Released, nil
 		}
 	}
 	err := p.uncached.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: name}, &forgejov1.RunnerInstance{})

@@ -104,7 +104,7 @@ func (w *walk) takeALook() {
 	w.offline = since
 	// Delete old history.
 	w.pool = slices.DeleteFunc(w.pool, func(i forgejov1.RunnerInstance) bool {
-		return judged(&i) && w.now.Sub(i.Status.AtProvider.CompletionTime.Time) > 10*time.Second
+		return hasResult(&i) && w.now.Sub(i.Status.AtProvider.CompletionTime.Time) > 10*time.Second
 	})
 	w.listing = &server.Listing{Number: number, Began: w.now, Runners: listedAs(states)}
 	w.jobs = waitingJobs(w.queue)
@@ -120,10 +120,10 @@ func (w *walk) canTake() int {
 	for k := range w.pool {
 		i := &w.pool[k]
 		reg := i.Status.AtProvider.Registration
-		if judged(i) || i.Spec.ForProvider.Drain || reg != nil && w.online[reg.ID] != api.RunnerIdle && w.online[reg.ID] != api.RunnerOffline {
+		if hasResult(i) || i.Spec.ForProvider.Drain || reg != nil && w.online[reg.ID] != api.RunnerIdle && w.online[reg.ID] != api.RunnerOffline {
 			continue
 		}
-		if reg != nil && i.Status.AtProvider.OnlineTime != nil && w.online[reg.ID] == api.RunnerOffline && w.now.Sub(w.offline[reg.ID]) >= silent {
+		if reg != nil && i.Status.AtProvider.OnlineTime != nil && w.online[reg.ID] == api.RunnerOffline && w.now.Sub(w.offline[reg.ID]) >= offlineTimeout {
 			continue
 		}
 		if j := i.Spec.ForProvider.Job; w.spec.Assignment == steading.AssignTargeted && j != nil && !waiting[keyOf(*j)] {
@@ -136,7 +136,7 @@ func (w *walk) canTake() int {
 
 func (w *walk) pick(of func(*forgejov1.RunnerInstance) bool) *forgejov1.RunnerInstance {
 	for _, k := range w.rnd.Perm(len(w.pool)) {
-		if i := &w.pool[k]; !judged(i) && of(i) {
+		if i := &w.pool[k]; !hasResult(i) && of(i) {
 			return i
 		}
 	}

@@ -113,7 +113,7 @@ func stranded(s State, snap snapshot) []string {
 		handle := child.Handle(i)
 		// If the queue is too long to read, the job may still be waiting, so the runner first gets a chance to request it.
 		known := s.Listing.All || snap.idle(i)
-		if handle != "" && !waits[handle] && known && !judged(i) && !snap.busy(i) && snap.available(i) {
+		if handle != "" && !waits[handle] && known && !hasResult(i) && !snap.busy(i) && snap.available(i) {
 			names = append(names, i.Name)
 		}
 	}

@@ -21,7 +21,7 @@ import (
 
 func (w *world) unjudged() []forgejov1.RunnerInstance {
 	w.t.Helper()
-	return slices.DeleteFunc(w.instances(), func(i forgejov1.RunnerInstance) bool { return judged(&i) })
+	return slices.DeleteFunc(w.instances(), func(i forgejov1.RunnerInstance) bool { return hasResult(&i) })
 }
 
 // play simulates some polls. After each, new runners come online, drained runners exit, and the others request a job once.

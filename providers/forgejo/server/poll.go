@@ -102,7 +102,7 @@ func (s *Session) pollOnce(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, pollTimeout)
 	defer cancel()
 	held := s.budget.Open()
-	l, version, err := s.ask(ctx, version, held)
+	l, version, err := s.fetchListing(ctx, version, held)
 	l.Began, l.held = began, held
 	if err == nil {
 		// Do this first, so that the reconciles for this poll use the proven token.
@@ -117,8 +117,8 @@ func (s *Session) pollOnce(ctx context.Context) {
 	}
 }
 
-// ask sends a poll's requests. An unknown version is read last, so that one fault always fails the same request with the same message.
-func (s *Session) ask(ctx context.Context, version string, a *api.Account) (Listing, string, error) {
+// fetchListing sends a poll's requests. An unknown version is read last, so that one fault always fails the same request with the same message.
+func (s *Session) fetchListing(ctx context.Context, version string, a *api.Account) (Listing, string, error) {
 	user, err := s.User(ctx)
 	if err != nil {
 		return Listing{}, version, err

@@ -18,7 +18,7 @@ func Pod(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) error {
 	if c == nil {
 		return nil
 	}
-	if why := leaves(c, pod); why != "" {
+	if why := firstConflict(c, pod); why != "" {
 		return fmt.Errorf("%s, which class %s does not allow", why, c.Name)
 	}
 	if c.RuntimeClassName != "" {
@@ -34,15 +34,15 @@ func Pod(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) error {
 		pod.NodeSelector = selector
 	}
 	for _, t := range Tolerations(c.ClassSettings) {
-		if !slices.ContainsFunc(pod.Tolerations, func(has corev1.Toleration) bool { return Spell(has) == Spell(t) }) {
+		if !slices.ContainsFunc(pod.Tolerations, func(has corev1.Toleration) bool { return FormatToleration(has) == FormatToleration(t) }) {
 			pod.Tolerations = append(slices.Clip(pod.Tolerations), t)
 		}
 	}
 	return nil
 }
 
-// leaves returns the first setting of a pod that contradicts the class, or "".
-func leaves(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) string {
+// firstConflict returns the first setting of a pod that contradicts the class, or "".
+func firstConflict(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) string {
 	switch runtime := ptr.Deref(pod.RuntimeClassName, ""); {
 	case runtime != "" && runtime != c.RuntimeClassName:
 		return "runtimeClassName " + runtime
@@ -57,7 +57,7 @@ func leaves(c *v1alpha1.GrantedClass, pod *corev1.PodSpec) string {
 	allowed := tolerated(c)
 	for _, t := range pod.Tolerations {
 		if !covered(t, allowed) {
-			return "the toleration " + Spell(t)
+			return "the toleration " + FormatToleration(t)
 		}
 	}
 	for _, container := range slices.Concat(pod.InitContainers, pod.Containers) {

@@ -19,7 +19,7 @@ func Reserved(classes []v1alpha1.Class) *v1alpha1.Reserved {
 		for _, t := range Tolerations(c.ClassSettings) {
 			// Kubernetes puts these taints on any unhealthy node.
 			if !strings.HasPrefix(t.Key, "node.kubernetes.io/") {
-				taints = append(taints, Spell(t))
+				taints = append(taints, FormatToleration(t))
 			}
 		}
 		// A RuntimeClass can bring tolerations of its own.

@@ -10,8 +10,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 )
 
-// anything is the wildcard for a key, value or effect.
-const anything = "*"
+// wildcard is the wildcard for a key, value or effect.
+const wildcard = "*"
 
 // addedByKubernetes are the tolerations that the API server's admission plugins add to pods.
 var addedByKubernetes = []string{
@@ -19,13 +19,13 @@ var addedByKubernetes = []string{
 	corev1.TaintNodeMemoryPressure + "=*:NoSchedule",
 }
 
-// Spell formats a toleration as key=value:effect, as the admission policy does.
-func Spell(t corev1.Toleration) string {
+// FormatToleration formats a toleration as key=value:effect, as the admission policy does.
+func FormatToleration(t corev1.Toleration) string {
 	value := t.Value
 	if t.Operator != "" && t.Operator != corev1.TolerationOpEqual {
-		value = anything
+		value = wildcard
 	}
-	return cmp.Or(t.Key, anything) + "=" + value + ":" + cmp.Or(string(t.Effect), anything)
+	return cmp.Or(t.Key, wildcard) + "=" + value + ":" + cmp.Or(string(t.Effect), wildcard)
 }
 
 // Tolerations returns a class's own tolerations in the form of a pod spec.
@@ -43,7 +43,7 @@ func Tolerations(s v1alpha1.ClassSettings) []corev1.Toleration {
 func tolerated(c *v1alpha1.GrantedClass) []string {
 	var all []string
 	for _, t := range Tolerations(c.ClassSettings) {
-		all = append(all, Spell(t))
+		all = append(all, FormatToleration(t))
 	}
 	// The admission plugin ExtendedResourceToleration adds these, as on GKE and EKS.
 	for _, name := range slices.Sorted(maps.Keys(c.ExtendedResources)) {
@@ -56,7 +56,7 @@ func tolerated(c *v1alpha1.GrantedClass) []string {
 func covered(t corev1.Toleration, list []string) bool {
 	for _, operator := range []corev1.TolerationOperator{t.Operator, corev1.TolerationOpExists} {
 		for _, effect := range []corev1.TaintEffect{t.Effect, ""} {
-			if slices.Contains(list, Spell(corev1.Toleration{Key: t.Key, Operator: operator, Value: t.Value, Effect: effect})) {
+			if slices.Contains(list, FormatToleration(corev1.Toleration{Key: t.Key, Operator: operator, Value: t.Value, Effect: effect})) {
 				return true
 			}
 		}

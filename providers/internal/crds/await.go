@@ -20,8 +20,8 @@ import (
 
 // Await polls and logs at these intervals.
 const (
-	kindsEvery = 250 * time.Millisecond
-	kindsSaid  = 10 * time.Second
+	kindsEvery       = 250 * time.Millisecond
+	kindsLogInterval = 10 * time.Second
 )
 
 // Discovery lists the kinds of a group and version that the API server serves.
@@ -34,7 +34,7 @@ type Discovery interface {
 // minutes.
 func Await(ctx context.Context, d Discovery, l logging.Logger, kinds ...schema.GroupVersionKind) error {
 	var missing []string
-	sometimes := rate.Sometimes{Interval: kindsSaid}
+	sometimes := rate.Sometimes{Interval: kindsLogInterval}
 	err := wait.PollUntilContextCancel(ctx, kindsEvery, true, func(context.Context) (bool, error) {
 		var err error
 		if missing, err = missingKinds(d, kinds); err == nil && len(missing) == 0 {

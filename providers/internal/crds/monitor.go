@@ -85,8 +85,8 @@ func (m *Monitor) Setup(mgr manager.Manager) error {
 	return mgr.Add(m)
 }
 
-// Verdict reports whether the CRDs that a kind's controller needs are current. It waits for the first check.
-func (m *Monitor) Verdict(ctx context.Context, kind string) (definitions.Verdict, error) {
+// Result reports whether the CRDs that a kind's controller needs are current. It waits for the first check.
+func (m *Monitor) Result(ctx context.Context, kind string) (definitions.Verdict, error) {
 	select {
 	case <-m.checked:
 	case <-ctx.Done():
@@ -103,7 +103,7 @@ func (m *Monitor) Verdict(ctx context.Context, kind string) (definitions.Verdict
 	return definitions.Judge(m.o.Provider, found...), nil
 }
 
-// Changes returns a source that calls all, and enqueues the requests that it returns, whenever the result of [Monitor.Verdict] may have
+// Changes returns a source that calls all, and enqueues the requests that it returns, whenever the result of [Monitor.Result] may have
 // changed.
 func (m *Monitor) Changes(all handler.MapFunc) source.Source {
 	m.mu.Lock()

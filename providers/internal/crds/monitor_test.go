@@ -209,7 +209,7 @@ func TestVerdicts(t *testing.T) {
 			}
 			have := map[string]string{}
 			for controller := range tc.want {
-				v, err := d.Verdict(t.Context(), controller)
+				v, err := d.Result(t.Context(), controller)
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -85,7 +85,7 @@ func (m machine) start(d dockerd.Daemon) {
 	for _, word := range slices.Concat([]string{"sh", "-c", asKubelet, "sh"}, c.Command, c.Args, []string{"--iptables=false", "--bridge=none"}) {
 		words = append(words, "'"+strings.ReplaceAll(word, "'", `'\''`)+"'")
 	}
-	probe := "docker exec sidecar " + strings.Join(dockerd.Answers().Exec.Command, " ")
+	probe := "docker exec sidecar " + strings.Join(dockerd.ReadyProbe().Exec.Command, " ")
 	// A probe during startup would take the only CPU from containerd, which has 15 seconds to start.
 	m.want(0, `for try in 1 2 3; do
 		docker rm --force sidecar 2>/dev/null || true

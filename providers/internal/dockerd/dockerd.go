@@ -68,7 +68,7 @@ func (d Daemon) Container() corev1.Container {
 	}
 }
 
-// Answers returns a probe that passes once the daemon serves its clients.
-func Answers() corev1.ProbeHandler {
+// ReadyProbe returns a probe that passes once the daemon serves its clients.
+func ReadyProbe() corev1.ProbeHandler {
 	return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: []string{"docker", "info"}}}
 }

@@ -27,7 +27,7 @@ func Apply(ctx context.Context, c client.Client, obj client.Object, owner string
 	if err := c.Apply(ctx, client.ApplyConfigurationFromUnstructured(u), client.FieldOwner(owner), client.ForceOwnership); err != nil {
 		return errors.Wrapf(err, "cannot apply %s", Describe(obj))
 	}
-	restore, err := strangers(u, wanted, owner)
+	restore, err := foreignFieldsPatch(u, wanted, owner)
 	if err != nil || restore == nil {
 		return errors.Wrapf(err, "cannot tell what others added to %s", Describe(obj))
 	}
@@ -41,9 +41,9 @@ type operation struct {
 	Value any    `json:"value"`
 }
 
-// strangers returns a JSON patch that resets each wanted top-level section in which another manager owns fields, or nil.
+// foreignFieldsPatch returns a JSON patch that resets each wanted top-level section in which another manager owns fields, or nil.
 // Server-side apply alone would leave those fields.
-func strangers(have, wanted *unstructured.Unstructured, owner string) ([]byte, error) {
+func foreignFieldsPatch(have, wanted *unstructured.Unstructured, owner string) ([]byte, error) {
 	theirs := map[string]bool{}
 	for _, m := range have.GetManagedFields() {
 		if m.Subresource != "" || m.FieldsV1 == nil || m.Manager == owner && m.Operation == "Apply" {

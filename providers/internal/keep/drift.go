@@ -15,19 +15,19 @@ func Drifted() predicate.Predicate {
 	return predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
 		UpdateFunc: func(e event.UpdateEvent) bool {
-			return e.ObjectNew.GetDeletionTimestamp() != nil || !sameDesire(e.ObjectOld, e.ObjectNew)
+			return e.ObjectNew.GetDeletionTimestamp() != nil || !equalExceptStatus(e.ObjectOld, e.ObjectNew)
 		},
 	}
 }
 
-// sameDesire reports whether two versions of an object are equal except for their status.
-func sameDesire(a, b client.Object) bool {
-	x, errX := desire(a)
-	y, errY := desire(b)
+// equalExceptStatus reports whether two versions of an object are equal except for their status.
+func equalExceptStatus(a, b client.Object) bool {
+	x, errX := withoutStatus(a)
+	y, errY := withoutStatus(b)
 	return errX == nil && errY == nil && reflect.DeepEqual(x, y)
 }
 
-func desire(o client.Object) (map[string]any, error) {
+func withoutStatus(o client.Object) (map[string]any, error) {
 	u, err := runtime.DefaultUnstructuredConverter.ToUnstructured(o)
 	if err != nil {
 		return nil, err

@@ -200,11 +200,11 @@ func (r *ClaimReporter) SavingFailed(ctx context.Context, c Claim, message strin
 	})
 }
 
-// judged sets DefinitionsCurrent on a deleted claim. Outdated CRDs also set DeletionBlocked, unless another blocker is already
+// reportDefinitions sets DefinitionsCurrent on a deleted claim. Outdated CRDs also set DeletionBlocked, unless another blocker is already
 // reported.
-func (r *ClaimReporter) judged(ctx context.Context, c Claim, v definitions.Verdict) error {
+func (r *ClaimReporter) reportDefinitions(ctx context.Context, c Claim, v definitions.Verdict) error {
 	said := false
-	claim, err := r.update(ctx, c, func(s *claimStatus) { said = s.judged(v) })
+	claim, err := r.update(ctx, c, func(s *claimStatus) { said = s.setDefinitionsCurrent(v) })
 	if err != nil || claim == nil || claim.GetDeletionTimestamp() == nil || !said {
 		return err
 	}

@@ -35,11 +35,11 @@ const (
 // Only the composition function updates these fields and conditions. It does not run for a deleted claim, so they are removed
 // before they contradict the phase.
 var (
-	passingFields = []string{
+	transientFields = []string{
 		"power", "schedule", "image", "hostname", "address", "ports", "components", "environments", "usage", "guarded",
 		"waiting", "available", "active", "live", "minimum", "consecutiveFailures", "nextTryTime", "lastPoll", "reasons",
 	}
-	passingConditions = []xpv2.ConditionType{
+	transientConditions = []xpv2.ConditionType{
 		steading.ConditionBoundaryReady, steading.ConditionDeployed, steading.ConditionComponentsDeployed, steading.ConditionExposed,
 		steading.ConditionCertificateReady, steading.ConditionHomeReady, steading.ConditionReachable, steading.ConditionGuarded,
 		steading.ConditionQueueWatched, steading.ConditionRunnersMade,
@@ -69,8 +69,8 @@ func (s *claimStatus) blocked(reason xpv2.ConditionReason, message string) bool 
 	return !have.Equal(want)
 }
 
-// judged applies the result of the CRD check. It returns true if it newly reported the CRDs as not current.
-func (s *claimStatus) judged(v definitions.Verdict) bool {
+// setDefinitionsCurrent applies the result of the CRD check. It returns true if it newly reported the CRDs as not current.
+func (s *claimStatus) setDefinitionsCurrent(v definitions.Verdict) bool {
 	said := s.GetCondition(steading.ConditionDefinitionsCurrent).Status == corev1.ConditionFalse
 	blocks := s.GetCondition(steading.ConditionDeletionBlocked)
 	blocked := blocks.Status == corev1.ConditionTrue
@@ -97,8 +97,8 @@ func (s *claimStatus) deleting(message string) {
 }
 
 func (s *claimStatus) writeTo(u *unstructured.Unstructured) error {
-	s.Conditions = slices.DeleteFunc(s.Conditions, func(c xpv2.Condition) bool { return slices.Contains(passingConditions, c.Type) })
-	for _, field := range passingFields {
+	s.Conditions = slices.DeleteFunc(s.Conditions, func(c xpv2.Condition) bool { return slices.Contains(transientConditions, c.Type) })
+	for _, field := range transientFields {
 		if !s.saving || field != "components" {
 			unstructured.RemoveNestedField(u.Object, "status", field)
 		}

@@ -34,8 +34,8 @@ func MarkDeletionBlocked(mg resource.Managed, reason xpv2.ConditionReason, messa
 	mark(mg, condition(steading.ConditionDeletionBlocked, corev1.ConditionTrue, reason, CleanMessage(message)))
 }
 
-// MarkDeletionGoesOn sets DeletionBlocked to false if it was true, and reports whether it was.
-func MarkDeletionGoesOn(mg resource.Managed) bool {
+// MarkDeletionUnblocked sets DeletionBlocked to false if it was true, and reports whether it was.
+func MarkDeletionUnblocked(mg resource.Managed) bool {
 	if mg.GetCondition(steading.ConditionDeletionBlocked).Status != corev1.ConditionTrue {
 		return false
 	}

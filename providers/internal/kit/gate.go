@@ -34,7 +34,7 @@ func (g gate[T]) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 	if err := g.o.limiter.Wait(ctx); err != nil {
 		return reconcile.Result{}, err
 	}
-	v, err := g.o.definitions.Verdict(ctx, g.kind.Kind)
+	v, err := g.o.definitions.Result(ctx, g.kind.Kind)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -86,7 +86,7 @@ func (g gate[T]) report(ctx context.Context, obj T, v definitions.Verdict) (wrot
 	// No function runs for a deleted claim, so update it here. Do that first, because the object's condition marks the report as
 	// done.
 	if g.Claim != nil && g.Claim(obj).Name != "" && meta.WasDeleted(obj) {
-		if err := g.o.Claims.judged(ctx, g.Claim(obj), v); err != nil {
+		if err := g.o.Claims.reportDefinitions(ctx, g.Claim(obj), v); err != nil {
 			return false, err
 		}
 	}

@@ -224,7 +224,7 @@ func TestWhatBlocksIsLeft(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, v := range []definitions.Verdict{{Reason: steading.ReasonDefinitionsOutdated, Message: "old"}, {}} {
-		if err := r.judged(t.Context(), dev, v); err != nil {
+		if err := r.reportDefinitions(t.Context(), dev, v); err != nil {
 			t.Fatal(err)
 		}
 		e := read(t, c)

@@ -18,7 +18,7 @@ import (
 )
 
 // Bounds of the time between two reconciles of a spared object. FinalExports cannot be watched, since provider-backup is optional.
-const firstLook, lastLook = 2 * time.Second, 30 * time.Second
+const minSparedInterval, maxSparedInterval = 2 * time.Second, 30 * time.Second
 
 // AwaitsLastBackup reports whether a managed resource of an environment was deleted with its claim, and the last backup is not complete
 // yet. Crossplane marks all of a claim's resources as deleted at once, and the FinalExport stays until that backup is complete.
@@ -58,6 +58,6 @@ func (r *reconciler[T]) spare(ctx context.Context, mg T, policy managed.Manageme
 		return r.failed(mg, "connect", err)
 	}
 	result, write := r.converge(ctx, mg, e, policy)
-	result.RequeueAfter = min(result.RequeueAfter, max(r.o.Clock.Since(deletedAt.Time)/10, firstLook), lastLook)
+	result.RequeueAfter = min(result.RequeueAfter, max(r.o.Clock.Since(deletedAt.Time)/10, minSparedInterval), maxSparedInterval)
 	return result, write
 }

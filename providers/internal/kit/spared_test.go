@@ -53,7 +53,7 @@ func TestASparedObjectLivesOnAndIsDeletedAfterwards(t *testing.T) {
 		Connect: func(context.Context, *v1alpha1.Boundary) (External[*v1alpha1.Boundary], error) { return outside, nil },
 		Spared:  func(context.Context, *v1alpha1.Boundary) (bool, error) { return spared, nil },
 	}.Reconciler(c, Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Poll: Poll{NotReady: time.Hour}, Clock: clock})
-	for _, want := range []time.Duration{firstLook, lastLook} {
+	for _, want := range []time.Duration{minSparedInterval, maxSparedInterval} {
 		if next := must(r.Reconcile(t.Context(), Requests(b.Name)[0]))(t); next.RequeueAfter != want {
 			t.Errorf("the next reconcile is in %s, want %s", next.RequeueAfter, want)
 		}

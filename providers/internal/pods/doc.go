@@ -3,6 +3,6 @@ package pods
 
 import "time"
 
-// NodePatience is how long a pod may wait for a node, unless the operator sets another timeout. The cluster autoscaler gives a new node 15
+// NodeTimeout is how long a pod may wait for a node, unless the operator sets another timeout. The cluster autoscaler gives a new node 15
 // minutes.
-const NodePatience = 20 * time.Minute
+const NodeTimeout = 20 * time.Minute

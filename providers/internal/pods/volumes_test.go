@@ -11,11 +11,11 @@ func TestVolumesBesideClaims(t *testing.T) {
 		{Name: "empty"},
 		{Name: "own", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "own"}}},
 	}
-	if got := BesideClaims(volumes); got != "" {
+	if got := NonClaimVolumes(volumes); got != "" {
 		t.Errorf("a claim and an emptyDir are refused: %s", got)
 	}
 	volumes = append(volumes, corev1.Volume{Name: "all", VolumeSource: corev1.VolumeSource{NFS: &corev1.NFSVolumeSource{Server: "10.0.0.7", Path: "/"}}})
-	if got, want := BesideClaims(volumes), `volume "all" uses restricted volume type "nfs"`; got != want {
+	if got, want := NonClaimVolumes(volumes), `volume "all" uses restricted volume type "nfs"`; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

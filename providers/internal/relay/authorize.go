@@ -46,7 +46,7 @@ func (g *guard) authorize(ctx context.Context, who user.Info, asked attributes) 
 	if allowed, err := g.may(ctx, who, asked); allowed || err != nil {
 		return err
 	}
-	return lacksVerb(who, asked)
+	return verbForbidden(who, asked)
 }
 
 // authorizeMember authorizes a member. It reads the claim itself, so that granting and revoking shared access take effect immediately.
@@ -56,7 +56,7 @@ func (g *guard) authorizeMember(ctx context.Context, who user.Info, asked attrib
 		return err
 	}
 	if !member {
-		return lacksVerb(who, asked)
+		return verbForbidden(who, asked)
 	}
 	e := &steading.Environment{}
 	if err := g.reader.Get(ctx, client.ObjectKey{Namespace: asked.Namespace, Name: asked.Name}, e); err != nil {
@@ -85,7 +85,7 @@ func (g *guard) may(ctx context.Context, who user.Info, asked attributes) (bool,
 	return review.Status.Allowed, nil
 }
 
-func lacksVerb(who user.Info, asked attributes) error {
+func verbForbidden(who user.Info, asked attributes) error {
 	return forbidden(asked, fmt.Errorf("user %q cannot %s its subresource %s", who.GetName(), asked.Verb, asked.Subresource))
 }
 

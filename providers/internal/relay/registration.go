@@ -21,8 +21,8 @@ import (
 )
 
 const (
-	// RequestLife is how long an AccessRequest is valid.
-	RequestLife = 5 * time.Minute
+	// RequestTTL is how long an AccessRequest is valid.
+	RequestTTL = 5 * time.Minute
 	// recheck is the time between two checks of the APIService while it is needed.
 	recheck = 5 * time.Second
 	// An APIService that is unavailable for the duration of timeout is deleted for the duration of pause, during which namespaces can be
@@ -115,7 +115,7 @@ func (r *registration) reconcile(ctx context.Context, now time.Time) error {
 		return err
 	}
 	needed := slices.ContainsFunc(requests.Items, func(q v1alpha1.AccessRequest) bool {
-		return q.Status.Relay == r.group && now.Sub(q.CreationTimestamp.Time) < RequestLife
+		return q.Status.Relay == r.group && now.Sub(q.CreationTimestamp.Time) < RequestTTL
 	})
 	if !needed || now.Before(r.pausedUntil) {
 		return r.withdraw(ctx)

@@ -183,8 +183,8 @@ func TestRelay(t *testing.T) {
 		}
 	})
 	t.Run("it ends with the request", func(t *testing.T) {
-		w.after(t, r, RequestLife-time.Second, true)
-		w.after(t, r, RequestLife, false)
+		w.after(t, r, RequestTTL-time.Second, true)
+		w.after(t, r, RequestTTL, false)
 	})
 	t.Run("it is withdrawn while unavailable", func(t *testing.T) {
 		nowhere := w.at

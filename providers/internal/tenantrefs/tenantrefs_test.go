@@ -120,7 +120,7 @@ func verbs(c *metadatafake.FakeMetadataClient) []string {
 	return all
 }
 
-func newRights(t *testing.T, f interceptor.Funcs, objs ...client.Object) Rights {
+func newRights(t *testing.T, f interceptor.Funcs, objs ...client.Object) Permissions {
 	t.Helper()
 	s := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{corev1.AddToScheme, rbacv1.AddToScheme, steading.AddToScheme, metav1.AddMetaToScheme} {
@@ -128,11 +128,11 @@ func newRights(t *testing.T, f interceptor.Funcs, objs ...client.Object) Rights 
 	}
 	objs = append(objs, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}})
 	c := interceptor.NewClient(fake.NewClientBuilder().WithScheme(s).WithObjects(objs...).Build(), f)
-	return Rights{Provider: "provider-runtime", Client: c, Reader: c, Uncached: c, Claims: kit.NewClaimReporter(c, c, record.NewFakeRecorder(1))}
+	return Permissions{Provider: "provider-runtime", Client: c, Reader: c, Uncached: c, Claims: kit.NewClaimReporter(c, c, record.NewFakeRecorder(1))}
 }
 
 func right() *rbacv1.RoleBinding {
-	return Right("provider-runtime", "tenant-acme", "steading-values-dev.db", "steading:component-values-reader", id)
+	return Binding("provider-runtime", "tenant-acme", "steading-values-dev.db", "steading:component-values-reader", id)
 }
 
 func TestRightIsGivenOnceAndTakenBack(t *testing.T) {
@@ -151,7 +151,7 @@ func TestRightIsGivenOnceAndTakenBack(t *testing.T) {
 		},
 	})
 	for range 2 {
-		must(t, r.Give(t.Context(), right(), id, claim))
+		must(t, r.Grant(t.Context(), right(), id, claim))
 	}
 	if applied != 1 || forbidden != 0 {
 		t.Errorf("it was applied %d times, and %d refusals were not waited for", applied, forbidden)
@@ -162,7 +162,7 @@ func TestRightIsGivenOnceAndTakenBack(t *testing.T) {
 		t.Errorf("have %+v", have)
 	}
 	for range 2 {
-		must(t, r.Take(t.Context(), right()))
+		must(t, r.Revoke(t.Context(), right()))
 	}
 	if err := r.Reader.Get(t.Context(), client.ObjectKeyFromObject(right()), have); !kerrors.IsNotFound(err) {
 		t.Errorf("it is there still: %v", err)
@@ -173,7 +173,7 @@ func TestAnothersRightIsLeftAlone(t *testing.T) {
 	theirs := right()
 	theirs.Labels, theirs.Annotations = nil, nil
 	r := newRights(t, interceptor.Funcs{}, theirs)
-	if err := r.Give(t.Context(), right(), id, claim); err == nil || !strings.Contains(err.Error(), "was not made by Steading") {
+	if err := r.Grant(t.Context(), right(), id, claim); err == nil || !strings.Contains(err.Error(), "was not made by Steading") {
 		t.Errorf("error %v", err)
 	}
 }

@@ -66,7 +66,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		r.pushes.end(req.NamespacedName)
 		return reconcile.Result{}, client.IgnoreNotFound(err)
 	}
-	left := lifeOf(q) - r.clock.Since(q.CreationTimestamp.Time)
+	left := lifetimeOf(q) - r.clock.Since(q.CreationTimestamp.Time)
 	if left <= 0 {
 		return reconcile.Result{}, client.IgnoreNotFound(r.client.Delete(ctx, q, client.Preconditions{UID: &q.UID}))
 	}
@@ -75,7 +75,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	}
 	if q.Spec.Type == v1alpha1.AccessImage {
 		r.answerImage(ctx, q)
-		return reconcile.Result{RequeueAfter: answerAgain}, nil
+		return reconcile.Result{RequeueAfter: imageRetryDelay}, nil
 	}
 	if _, busy := r.busy.LoadOrStore(q.Namespace, true); busy {
 		return reconcile.Result{RequeueAfter: retry}, nil

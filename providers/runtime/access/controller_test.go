@@ -61,14 +61,14 @@ func TestRequestsAreAnsweredOnceAndExpire(t *testing.T) {
 				return result.RequeueAfter, errors.Join(err, r.client.Get(t.Context(), client.ObjectKeyFromObject(q), q))
 			}
 
-			if next, err := run(); err != nil || next != relay.RequestLife || !strings.Contains(q.Status.Relay+q.Status.Refusal, tc.want) {
+			if next, err := run(); err != nil || next != relay.RequestTTL || !strings.Contains(q.Status.Relay+q.Status.Refusal, tc.want) {
 				t.Errorf("the answer is %+v, want %q; next in %s: %v", q.Status, tc.want, next, err)
 			}
 			answered := q.ResourceVersion
 			if _, err := run(); err != nil || q.ResourceVersion != answered {
 				t.Errorf("it was answered again: %v", err)
 			}
-			clock.Step(relay.RequestLife)
+			clock.Step(relay.RequestTTL)
 			if _, err := run(); !kerrors.IsNotFound(err) {
 				t.Errorf("it has not expired: %v", err)
 			}

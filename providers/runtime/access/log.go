@@ -131,7 +131,7 @@ func (l logReader) selector(q v1alpha1.LogRequest) (string, error) {
 
 func (l logReader) fromPod(ctx context.Context, pod *corev1.Pod, q v1alpha1.LogRequest) (excerpt, error) {
 	main := podlog.MainContainer(l.env, pod)
-	container := cmp.Or(q.Container, podlog.HoldingUp(pod, main))
+	container := cmp.Or(q.Container, podlog.BlockingContainer(pod, main))
 	// The command's output is then in the previous log.
 	completed := podlog.RestartedAfter(pod, container, termination.Finished) || podlog.RestartedAfter(pod, container, termination.Exhausted)
 	options := &corev1.PodLogOptions{

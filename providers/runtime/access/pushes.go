@@ -17,16 +17,16 @@ const (
 	pushTimeout = 30 * time.Minute
 	// pushesAtOnce is the maximum number of concurrent image pushes for one tenant.
 	pushesAtOnce = 4
-	// answerAgain is the delay before an image request is retried if its status could not be written.
-	answerAgain = 10 * time.Second
+	// imageRetryDelay is the delay before an image request is retried if its status could not be written.
+	imageRetryDelay = 10 * time.Second
 )
 
-// lifeOf returns how long a request is retained before it is deleted. For a push, this includes pushTimeout.
-func lifeOf(q *v1alpha1.AccessRequest) time.Duration {
+// lifetimeOf returns how long a request is retained before it is deleted. For a push, this includes pushTimeout.
+func lifetimeOf(q *v1alpha1.AccessRequest) time.Duration {
 	if isPush(q) {
-		return pushTimeout + relay.RequestLife
+		return pushTimeout + relay.RequestTTL
 	}
-	return relay.RequestLife
+	return relay.RequestTTL
 }
 
 func isPush(q *v1alpha1.AccessRequest) bool { return q.Spec.Image != nil && q.Spec.Image.Digest != "" }
@@ -35,12 +35,12 @@ func isPush(q *v1alpha1.AccessRequest) bool { return q.Spec.Image != nil && q.Sp
 type pushes struct {
 	mu sync.Mutex
 	// begun contains each started request until it is deleted, since the cache may still show the request as unanswered.
-	begun map[types.NamespacedName]begun
+	begun map[types.NamespacedName]startedPush
 	// turns contains a semaphore for each namespace.
 	turns map[string]chan struct{}
 }
 
-type begun struct {
+type startedPush struct {
 	uid    types.UID
 	cancel context.CancelFunc
 }
@@ -56,7 +56,7 @@ func (r *reconciler) answerImage(ctx context.Context, q *v1alpha1.AccessRequest)
 	go func() {
 		defer cancel()
 		var err error
-		q.Status.Image, err = r.inTurn(ctx, q, turn)
+		q.Status.Image, err = r.imageWithSemaphore(ctx, q, turn)
 		if err != nil {
 			q.Status.Refusal = fmt.Sprintf("%.1000s", err)
 		}
@@ -66,7 +66,7 @@ func (r *reconciler) answerImage(ctx context.Context, q *v1alpha1.AccessRequest)
 	}()
 }
 
-func (r *reconciler) inTurn(ctx context.Context, q *v1alpha1.AccessRequest, turn chan struct{}) (*v1alpha1.BuiltImage, error) {
+func (r *reconciler) imageWithSemaphore(ctx context.Context, q *v1alpha1.AccessRequest, turn chan struct{}) (*v1alpha1.BuiltImage, error) {
 	ctx, cancel := context.WithTimeout(ctx, pushTimeout)
 	defer cancel()
 	if isPush(q) {
@@ -85,14 +85,14 @@ func (p *pushes) begin(q *v1alpha1.AccessRequest, cancel context.CancelFunc) (tu
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.begun == nil {
-		p.begun = map[types.NamespacedName]begun{}
+		p.begun = map[types.NamespacedName]startedPush{}
 		p.turns = map[string]chan struct{}{}
 	}
 	key := client.ObjectKeyFromObject(q)
 	if earlier, found := p.begun[key]; found && earlier.uid == q.UID {
 		return nil, false
 	}
-	p.begun[key] = begun{q.UID, cancel}
+	p.begun[key] = startedPush{q.UID, cancel}
 	if p.turns[q.Namespace] == nil {
 		p.turns[q.Namespace] = make(chan struct{}, pushesAtOnce)
 	}

@@ -31,14 +31,14 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	if err != nil {
 		return nil, errNoRecipient
 	}
-	p, err := r.pass(ctx, id, q)
+	p, err := r.gateToken(ctx, id, q)
 	if err != nil {
 		return nil, err
 	}
 	issued := &v1alpha1.IssuedToken{ExpiresAt: metav1.Unix(p.Expires, 0)}
 	var address *url.URL
 	if q.Ticket.Service != "" {
-		if address, err = r.address(ctx, id, q.Ticket.Service); err != nil {
+		if address, err = r.serviceURL(ctx, id, q.Ticket.Service); err != nil {
 			return nil, err
 		}
 		p.Kind, p.Host, p.ID = ticket.Ticket, address.Hostname(), rand.Text()
@@ -59,9 +59,9 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 	return issued, err
 }
 
-// pass returns a gate token for the requester. The gate checks owners, members and viewers against the Tenant on each request. It cannot
+// gateToken returns a gate token for the requester. The gate checks owners, members and viewers against the Tenant on each request. It cannot
 // check the RBAC rules that authorize any other requester, so their gate tokens are as short-lived as their Kubernetes tokens.
-func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*ticket.Pass, error) {
+func (r *reconciler) gateToken(ctx context.Context, id v1alpha1.Identity, q v1alpha1.AccessRequestSpec) (*ticket.Pass, error) {
 	tenant, err := r.tenant(ctx, id)
 	if err != nil {
 		return nil, err
@@ -91,8 +91,8 @@ func (r *reconciler) pass(ctx context.Context, id v1alpha1.Identity, q v1alpha1.
 	}, nil
 }
 
-// address returns the URL of an exposed service.
-func (r *reconciler) address(ctx context.Context, id v1alpha1.Identity, service string) (*url.URL, error) {
+// serviceURL returns the URL of an exposed service.
+func (r *reconciler) serviceURL(ctx context.Context, id v1alpha1.Identity, service string) (*url.URL, error) {
 	edge := &v1alpha1.Edge{}
 	err := r.client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, edge)
 	if err != nil && !kerrors.IsNotFound(err) {

@@ -19,14 +19,14 @@ func tunnel(endpoints cluster.Endpoints) relay.API {
 		if err != nil {
 			return err
 		}
-		relay.Stream(w, r, func(ctx context.Context, s relay.Streams) error { return carry(ctx, at, s) })
+		relay.Stream(w, r, func(ctx context.Context, s relay.Streams) error { return proxyStreams(ctx, at, s) })
 		return nil
 	}
 	return relay.API{Group: names.ClusterRelay, Subresources: map[string]relay.Subresource{"contexts/portforward": {Verb: "create", Serve: serve}}}
 }
 
-// carry copies data in both directions until either side closes. The caller's TLS detects a truncated stream.
-func carry(ctx context.Context, at cluster.Endpoint, s relay.Streams) error {
+// proxyStreams copies data in both directions until either side closes. The caller's TLS detects a truncated stream.
+func proxyStreams(ctx context.Context, at cluster.Endpoint, s relay.Streams) error {
 	conn, err := at.Dial(ctx)
 	if err != nil {
 		return fmt.Errorf("the provider cannot reach %s: %w", at.Server, err)

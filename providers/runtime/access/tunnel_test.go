@@ -24,11 +24,11 @@ func TestTheTunnelLeadsOnlyToTheRegisteredCluster(t *testing.T) {
 		t.Fatal(err)
 	}
 	at, s := cluster.Endpoint{Server: other.URL, CA: ca.PEM()}, relay.Streams{Stdin: strings.NewReader(""), Stdout: io.Discard}
-	if err := carry(t.Context(), at, s); !errors.As(err, new(*address.RefusedError)) {
+	if err := proxyStreams(t.Context(), at, s); !errors.As(err, new(*address.RefusedError)) {
 		t.Errorf("an address that the operator has not allowed: %v", err)
 	}
 	at.Policy.Allowed = []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}
-	if err := carry(t.Context(), at, s); !errors.As(err, new(x509.UnknownAuthorityError)) {
+	if err := proxyStreams(t.Context(), at, s); !errors.As(err, new(x509.UnknownAuthorityError)) {
 		t.Errorf("another server at the cluster's address: %v", err)
 	}
 }

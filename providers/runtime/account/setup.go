@@ -81,9 +81,9 @@ func (r *registry) Reconcile(ctx context.Context, c *v1alpha1.ClusterProviderCon
 	if c.Spec.Gate == nil || c.Spec.Gate.LoginURL == "" {
 		return reconcile.Result{}, nil
 	}
-	return reconcile.Result{}, r.makeKey(ctx)
+	return reconcile.Result{}, r.ensureSessionKey(ctx)
 }
 
-func (r *registry) makeKey(ctx context.Context) error {
+func (r *registry) ensureSessionKey(ctx context.Context) error {
 	return signingkey.EnsureSessionKey(ctx, r.uncached, r.client)
 }

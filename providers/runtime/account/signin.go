@@ -61,7 +61,7 @@ func (r *registry) answer(ctx context.Context, q *v1alpha1.SignIn) error {
 	if err != nil {
 		return err
 	}
-	if err := r.makeKey(ctx); err != nil {
+	if err := r.ensureSessionKey(ctx); err != nil {
 		return err
 	}
 	token, err := r.issue(ctx, q.Spec, groups)

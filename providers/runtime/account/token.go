@@ -42,7 +42,7 @@ func (r *registry) issue(ctx context.Context, who v1alpha1.SignInSpec, groups []
 		validity.EnsureEpoch(a)
 		origin := cmp.Or(who.Session, validity.AccountID(a))
 		o = objectsOf(a, names.AccountServiceAccount(who.User, string(a.UID)+" "+origin, groups), groups)
-		return r.noteUse(ctx, a, v1alpha1.AccountUse{Name: o.account.Name, Origin: origin, UsedAt: metav1.NewTime(r.clock.Now())}, groups)
+		return r.recordUse(ctx, a, v1alpha1.AccountUse{Name: o.account.Name, Origin: origin, UsedAt: metav1.NewTime(r.clock.Now())}, groups)
 	})
 	if err != nil {
 		return nil, err
@@ -61,8 +61,8 @@ func (r *registry) issue(ctx context.Context, who v1alpha1.SignInSpec, groups []
 	return &request.Status, nil
 }
 
-// noteUse records the use of a ServiceAccount in the Account's status. It updates an existing entry at most once an hour.
-func (r *registry) noteUse(ctx context.Context, a *v1alpha1.Account, now v1alpha1.AccountUse, groups []string) error {
+// recordUse records the use of a ServiceAccount in the Account's status. It updates an existing entry at most once an hour.
+func (r *registry) recordUse(ctx context.Context, a *v1alpha1.Account, now v1alpha1.AccountUse, groups []string) error {
 	uses := a.Status.ServiceAccounts
 	i := slices.IndexFunc(uses, func(u v1alpha1.AccountUse) bool { return u.Name == now.Name })
 	switch {

@@ -22,7 +22,7 @@ func (d *decider) closed() *v1alpha1.Refusal {
 }
 
 // limit rejects a new environment that would exceed maxEnvironments. Environments that are being deleted do not count.
-func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) limit(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if a.Granted != nil {
 		return nil
 	}
@@ -30,7 +30,7 @@ func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 	if has >= most {
 		return refuse(steading.ReasonEnvironmentLimit,
 			"tenant %s has %d of at most %d %s%s: delete one, or ask the operator to raise the Tenant's spec.quota.maxEnvironments",
-			d.Tenant, has, most, a.sort(), d.beingDeleted("not counting"))
+			d.Tenant, has, most, a.kindName(), d.beingDeleted("not counting"))
 	}
 	if r := d.personLimit(a); r != nil {
 		return r
@@ -40,7 +40,7 @@ func (d *decider) limit(a Applicant, v *verdict) *v1alpha1.Refusal {
 }
 
 // docker rejects the privileged sidecar unless the operator allows it.
-func (d *decider) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) docker(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if !a.Request.Docker {
 		return nil
 	}
@@ -54,7 +54,7 @@ func (d *decider) docker(a Applicant, v *verdict) *v1alpha1.Refusal {
 }
 
 // resources checks the requested size against the minimum, the per-environment cap and the tenant's total.
-func (d *decider) resources(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) resources(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	want := d.size(a)
 	for _, rule := range []func(Applicant, steading.Resources) *v1alpha1.Refusal{d.floor, d.environmentCap, d.personTotal} {
 		if r := rule(a, want); r != nil {
@@ -83,51 +83,51 @@ func (d *decider) floor(a Applicant, want steading.Resources) *v1alpha1.Refusal 
 	for i, w := range want.Amounts() {
 		if least := floor.Amounts()[i].Quantity; w.Quantity.Cmp(least) < 0 {
 			return refuse(steading.ReasonBelowFloor, "%s %s is below the %s that %s, %s short: %s",
-				w.Name, show(w.Quantity), show(least), d.needing(a, want, w.Name), show(minus(least, w.Quantity)), d.remedy(a, w.Name, least))
+				w.Name, formatQuantity(w.Quantity), formatQuantity(least), d.describeFloor(a, want, w.Name), formatQuantity(minus(least, w.Quantity)), d.remedy(a, w.Name, least))
 		}
 	}
 	return nil
 }
 
-// needing formats the minimum of a resource for a message, broken down by runtime and component.
-func (d *decider) needing(a Applicant, want steading.Resources, resource string) string {
+// describeFloor formats the minimum of a resource for a message, broken down by runtime and component.
+func (d *decider) describeFloor(a Applicant, want steading.Resources, resource string) string {
 	runtime := "the runtime"
 	if a.Request.Docker {
 		runtime = "the runtime with its docker sidecar"
 	}
-	if a.stack().Alone {
+	if a.requestedServices().Alone {
 		runtime = "the home"
 	}
-	parts := []string{fmt.Sprintf("%s (%s)", runtime, show(amountOf(d.runtimeFloor(a), resource)))}
+	parts := []string{fmt.Sprintf("%s (%s)", runtime, formatQuantity(amountOf(d.runtimeFloor(a), resource)))}
 	if q := amountOf(a.servicesFloor(), resource); !q.IsZero() {
 		services := "the services"
 		if resource == "storage" {
 			services = "spec.volumes"
 		}
-		parts = append(parts, fmt.Sprintf("%s (%s)", services, show(q)))
+		parts = append(parts, fmt.Sprintf("%s (%s)", services, formatQuantity(q)))
 		if own := amountOf(d.runtimeFloor(a), resource); own.IsZero() {
 			parts, runtime = parts[1:], "spec.services"
 		}
 	}
 	for _, c := range a.Components {
 		if q := amountOf(c.within(want), resource); !q.IsZero() {
-			parts = append(parts, fmt.Sprintf("component %s (%s)", c.Request.Name, show(q)))
+			parts = append(parts, fmt.Sprintf("component %s (%s)", c.Request.Name, formatQuantity(q)))
 		}
 	}
 	overhead := ""
 	if q := amountOf(a.overhead, resource); !q.IsZero() {
-		overhead = fmt.Sprintf(" with the class's overhead of %s a pod", show(q))
+		overhead = fmt.Sprintf(" with the class's overhead of %s a pod", formatQuantity(q))
 	}
 	if resource == "storage" && a.minVolume != "" {
 		overhead = fmt.Sprintf(" with the class's minimum of %s a volume", a.minVolume)
 	}
-	linked := slices.ContainsFunc(a.stack().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
+	linked := slices.ContainsFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Linked })
 	if q := amountOf(v1alpha1.LinkLimits(), resource); linked && !q.IsZero() {
-		overhead += fmt.Sprintf(" (%s a pod is for localhost, or for aliases with _ or a dot)", show(q))
+		overhead += fmt.Sprintf(" (%s a pod is for localhost, or for aliases with _ or a dot)", formatQuantity(q))
 	}
-	if i := slices.IndexFunc(a.stack().Services, func(s v1alpha1.ServiceRequest) bool { return s.Name == names.SyncService }); i >= 0 {
-		if q := amountOf(leastOf(a.stack().Services[i]), resource); !q.IsZero() {
-			overhead += fmt.Sprintf(" (%s is for the pod that receives the project's files)", show(q))
+	if i := slices.IndexFunc(a.requestedServices().Services, func(s v1alpha1.ServiceRequest) bool { return s.Name == names.SyncService }); i >= 0 {
+		if q := amountOf(leastOf(a.requestedServices().Services[i]), resource); !q.IsZero() {
+			overhead += fmt.Sprintf(" (%s is for the pod that receives the project's files)", formatQuantity(q))
 		}
 	}
 	if len(parts) == 1 {
@@ -141,9 +141,9 @@ func (d *decider) remedy(a Applicant, name string, least resource.Quantity) stri
 	if most := amountOf(*d.Quota.PerEnvironment, name); least.Cmp(most) > 0 && most.Cmp(amountOf(d.runtimeFloor(a), name)) > 0 {
 		if asked := amountOf(a.servicesFloor(), name); !asked.IsZero() {
 			return fmt.Sprintf("an environment may have %s, so ask for less in spec.services and spec.volumes, "+
-				"or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", show(most), name)
+				"or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", formatQuantity(most), name)
 		}
-		return fmt.Sprintf("an environment may have %s, so lower replicas, requests or limits in the components' values, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", show(most), name)
+		return fmt.Sprintf("an environment may have %s, so lower replicas, requests or limits in the components' values, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s", formatQuantity(most), name)
 	}
 	return d.raise(a, name)
 }
@@ -172,7 +172,7 @@ func (d *decider) environmentCap(a Applicant, want steading.Resources) *v1alpha1
 		if w.Quantity.Cmp(most[i].Quantity) > 0 && w.Quantity.Cmp(has[i].Quantity) > 0 {
 			return refuse(steading.ReasonOverEnvironmentCap,
 				"%s %s is over the %s that one environment of tenant %s may have, %s too much: lower spec.size.%s, or ask the operator to raise the Tenant's spec.quota.perEnvironment.%s",
-				w.Name, show(w.Quantity), show(most[i].Quantity), d.Tenant, show(minus(w.Quantity, most[i].Quantity)), w.Name, w.Name)
+				w.Name, formatQuantity(w.Quantity), formatQuantity(most[i].Quantity), d.Tenant, formatQuantity(minus(w.Quantity, most[i].Quantity)), w.Name, w.Name)
 		}
 	}
 	return nil
@@ -195,8 +195,8 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 		}
 		return refuse(steading.ReasonOverTenantTotal,
 			"%s of tenant %s would be %s (%s for this environment and %s for %s%s%s), the budget is %s, %s too much: %s, delete an environment, or ask the operator to raise the Tenant's spec.quota.total.%s%s",
-			w.Name, d.Tenant, show(projected), show(w.Quantity), show(others[i].Quantity), count(d.othersSized(a), "other"), d.beingDeleted("counting"), d.notGivenBack(a, w.Name),
-			show(budget[i].Quantity), show(minus(projected, budget[i].Quantity)), d.lower(a, w.Name), w.Name,
+			w.Name, d.Tenant, formatQuantity(projected), formatQuantity(w.Quantity), formatQuantity(others[i].Quantity), count(d.othersSized(a), "other"), d.beingDeleted("counting"), d.notGivenBack(a, w.Name),
+			formatQuantity(budget[i].Quantity), formatQuantity(minus(projected, budget[i].Quantity)), d.lower(a, w.Name), w.Name,
 			usedBy(d.othersOfTenant(a), (*Allocation).Counts, w.Name))
 	}
 	return nil
@@ -205,16 +205,16 @@ func (d *decider) tenantTotal(a Applicant, want steading.Resources) *v1alpha1.Re
 // lower returns advice on requesting less of a resource.
 func (d *decider) lower(a Applicant, name string) string {
 	if has := amountOf(countedOf(a), name); !has.IsZero() {
-		return fmt.Sprintf("set spec.size.%s to the %s that it has or less", name, show(has))
+		return fmt.Sprintf("set spec.size.%s to the %s that it has or less", name, formatQuantity(has))
 	}
 	if a.Request.Size != nil {
 		return "lower spec.size." + name
 	}
-	return fmt.Sprintf("set spec.size.%s (the plugin's --%[1]s) below the default of %s", name, show(amountOf(d.size(a), name)))
+	return fmt.Sprintf("set spec.size.%s (the plugin's --%[1]s) below the default of %s", name, formatQuantity(amountOf(d.size(a), name)))
 }
 
 // others returns the tenant's usage without the applicant.
-func (d *decider) others(a Applicant) steading.Resources { return less(d.total, countedOf(a)) }
+func (d *decider) others(a Applicant) steading.Resources { return subtract(d.total, countedOf(a)) }
 
 func (d *decider) othersSized(a Applicant) int {
 	if a.Granted != nil && a.Granted.Counts() != nil {
@@ -232,11 +232,11 @@ func (d *decider) beingDeleted(counting string) string {
 
 // notGivenBack describes how much of a resource is still reserved for other environments that were shrunk.
 func (d *decider) notGivenBack(a Applicant, name string) string {
-	q := amountOf(less(d.excess, a.Granted.excess()), name)
+	q := amountOf(subtract(d.excess, a.Granted.excess()), name)
 	if q.IsZero() {
 		return ""
 	}
-	return fmt.Sprintf(", counting %s that is still in use after a size was lowered", show(q))
+	return fmt.Sprintf(", counting %s that is still in use after a size was lowered", formatQuantity(q))
 }
 
 // countedOf returns the applicant's current part of the tenant's total.
@@ -255,7 +255,7 @@ func capsOf(a Applicant) steading.Resources {
 	return *a.Granted.Grant.Caps
 }
 
-func less(r, o steading.Resources) steading.Resources {
+func subtract(r, o steading.Resources) steading.Resources {
 	return steading.Resources{CPU: minus(r.CPU, o.CPU), Memory: minus(r.Memory, o.Memory), Storage: minus(r.Storage, o.Storage)}
 }
 
@@ -265,11 +265,11 @@ func minus(a, b resource.Quantity) resource.Quantity {
 	return d
 }
 
-// show formats a quantity in canonical form: 36864Mi becomes 36Gi.
-func show(q resource.Quantity) string { return q.String() }
+// formatQuantity formats a quantity in canonical form: 36864Mi becomes 36Gi.
+func formatQuantity(q resource.Quantity) string { return q.String() }
 
 func amounts(r steading.Resources) string {
-	return fmt.Sprintf("%s CPU, %s memory, %s storage", show(r.CPU), show(r.Memory), show(r.Storage))
+	return fmt.Sprintf("%s CPU, %s memory, %s storage", formatQuantity(r.CPU), formatQuantity(r.Memory), formatQuantity(r.Storage))
 }
 
 func amountOf(r steading.Resources, name string) resource.Quantity {

@@ -17,7 +17,7 @@ func (s *State) CompleteBuilder(a *Applicant) {
 	}
 	builds := cmp.Or(s.Builds, &steading.Builds{})
 	size := builds.SizeWithin(*s.Quota.PerEnvironment).Max(steading.Resources{Storage: capsOf(*a).Storage})
-	workspace, schedule := a.asked(), *cmp.Or(a.Request.Schedule, &v1alpha1.ScheduleRequest{})
+	workspace, schedule := a.requestedWorkspace(), *cmp.Or(a.Request.Schedule, &v1alpha1.ScheduleRequest{})
 	workspace.Home = &size.Storage
 	schedule.StopAfterIdle = builds.IdlePeriod()
 	a.Request.Size = &size
@@ -41,7 +41,7 @@ func (a Applicant) builderPending() bool {
 }
 
 // allowBuilder rejects a builder unless the operator allows builds.
-func (d *decider) allowBuilder(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) allowBuilder(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if !a.Request.Builder {
 		return nil
 	}
@@ -67,8 +67,8 @@ func (d *decider) counted(a Applicant) *int {
 	return &d.environments
 }
 
-// sort returns "builders" or "environments", for a message.
-func (a Applicant) sort() string {
+// kindName returns "builders" or "environments", for a message.
+func (a Applicant) kindName() string {
 	if a.Request.Builder {
 		return "builders"
 	}

@@ -27,7 +27,7 @@ var features = map[v1alpha1.ChartFeature]struct{ settings, since string }{
 
 // missingFeature returns a feature that the applicant needs and the configured chart does not support, or "".
 func (s *State) missingFeature(a Applicant) v1alpha1.ChartFeature {
-	if f := cmp.Or(a.asked().Feature, v1alpha1.FeatureWorkspace); a.needsWorkspace() && !slices.Contains(s.ChartFeatures, f) {
+	if f := cmp.Or(a.requestedWorkspace().Feature, v1alpha1.FeatureWorkspace); a.needsWorkspace() && !slices.Contains(s.ChartFeatures, f) {
 		return f
 	}
 	return ""
@@ -40,7 +40,7 @@ func (a Applicant) keepsChart(g v1alpha1.Grant) bool {
 }
 
 // chartFeatures rejects settings that the configured chart does not support.
-func (d *decider) chartFeatures(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) chartFeatures(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	missing, sized := d.missingFeature(a), v.grant
 	sized.Caps = new(d.size(a))
 	if missing == "" || d.Chart == nil || a.keepsChart(sized) {
@@ -56,7 +56,7 @@ func (d *decider) chartFeatures(a Applicant, v *verdict) *v1alpha1.Refusal {
 }
 
 // chart pins the runtime's version and chart in the grant.
-func (d *decider) chart(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) chart(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	chart := d.Chart
 	switch {
 	case chart == nil && d.ChartProblem == "":
@@ -82,7 +82,7 @@ func (s *State) takesNewerChart(a Applicant) bool {
 		return false
 	}
 	// The runtime's share does not change, so the new chart's docker sidecar must fit into the rest of the caps.
-	needed := g.Workspace.Share.Add(less(s.Floor(g.Docker), s.Floor(false))).Add(class.Overhead(g.Class))
+	needed := g.Workspace.Share.Add(subtract(s.Floor(g.Docker), s.Floor(false))).Add(class.Overhead(g.Class))
 	return newer(s.Chart.Version, g.Chart.Version) && g.Caps.Max(needed).Equal(*g.Caps)
 }
 

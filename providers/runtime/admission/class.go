@@ -95,7 +95,7 @@ func (s *State) needsDecision(a Applicant) bool {
 }
 
 // allowClass rejects a class that the tenant may not use, and a class change that is incompatible with the existing volumes.
-func (d *decider) allowClass(a Applicant, _ *verdict) *v1alpha1.Refusal {
+func (d *decider) allowClass(a Applicant, _ *evaluation) *v1alpha1.Refusal {
 	name, changed := d.className(a), d.choosesAnother(a)
 	wanted := d.allowedClass(name)
 	if wanted == nil && name != "" && (a.Request.Class != "" || !a.Placed() || changed) {
@@ -141,7 +141,7 @@ func (d *decider) denyClass(name string) *v1alpha1.Refusal {
 }
 
 // class grants the class on the context that was chosen.
-func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) class(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	next, changes := d.NextClass(a)
 	switch {
 	case !changes:
@@ -149,8 +149,8 @@ func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
 	case next != nil:
 		offer, known := a.Offers[v.grant.Context]
 		if offer.Lacks != "" {
-			return placing(steading.ReasonClassUnavailable, "context %q cannot run class %s (%s): %s",
-				v.grant.Context, next.Name, offer.Lacks, addWhatLacks)
+			return placementRefusal(steading.ReasonClassUnavailable, "context %q cannot run class %s (%s): %s",
+				v.grant.Context, next.Name, offer.Lacks, classUnavailableAdvice)
 		}
 		v.undecided = v.undecided || !known
 		v.grant.Class = &v1alpha1.GrantedClass{Name: next.Name, ClassSettings: next.ClassSettings}
@@ -164,7 +164,7 @@ func (d *decider) class(a Applicant, v *verdict) *v1alpha1.Refusal {
 
 // classNeedsStop rejects a class change while pods are running. It is the last rule, so that a user does not stop an environment only to
 // have the change rejected by another rule.
-func (d *decider) classNeedsStop(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) classNeedsStop(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if _, changes := d.NextClass(a); !changes || !a.Placed() || a.atRest() {
 		return nil
 	}
@@ -172,16 +172,16 @@ func (d *decider) classNeedsStop(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return refuse(steading.ReasonClassCannotChange, "the class changes only while the environment is stopped: stop it, and then start it")
 }
 
-const addWhatLacks = "ask the cluster's administrator to add that, or choose another spec.class"
+const classUnavailableAdvice = "ask the cluster's administrator to add that, or choose another spec.class"
 
 // noneOffers returns the refusal for a class that no context with free capacity can run.
 func (d *decider) noneOffers(a Applicant, lacking []Context) *v1alpha1.Refusal {
-	return placing(steading.ReasonClassUnavailable, "no context with room can run class %s: %s; %s", d.className(a),
-		list(lacking, func(c Context) string { return fmt.Sprintf("%s (%s)", c.Name, a.Offers[c.Name].Lacks) }), addWhatLacks)
+	return placementRefusal(steading.ReasonClassUnavailable, "no context with room can run class %s: %s; %s", d.className(a),
+		list(lacking, func(c Context) string { return fmt.Sprintf("%s (%s)", c.Name, a.Offers[c.Name].Lacks) }), classUnavailableAdvice)
 }
 
-// ToAsk returns the contexts to query for an [Offer] before the applicant is decided.
-func (s *State) ToAsk(a Applicant) []string {
+// ContextsToQuery returns the contexts to query for an [Offer] before the applicant is decided.
+func (s *State) ContextsToQuery(a Applicant) []string {
 	if a.Placed() {
 		return []string{a.Granted.Grant.Context}
 	}
@@ -195,8 +195,8 @@ func (s *State) ToAsk(a Applicant) []string {
 	return asked
 }
 
-// in returns a copy of the applicant with the class's per-pod overhead and minimum volume size applied.
-func (a Applicant) in(c *v1alpha1.GrantedClass) Applicant {
+// withClass returns a copy of the applicant with the class's per-pod overhead and minimum volume size applied.
+func (a Applicant) withClass(c *v1alpha1.GrantedClass) Applicant {
 	a.minVolume = minVolumeOf(c)
 	if a.overhead = class.Overhead(c); a.overhead.Equal(steading.Resources{}) {
 		return a

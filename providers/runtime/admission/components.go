@@ -32,7 +32,7 @@ func (c *Candidate) asGranted(g v1alpha1.Grant) steading.Resources {
 }
 
 // components pins the charts of components.
-func (d *decider) components(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) components(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	asked := map[string]bool{}
 	for _, c := range a.Components {
 		asked[c.Request.Name] = true

@@ -46,7 +46,7 @@ func usedBy(others iter.Seq2[Applicant, *Allocation], counted func(*Allocation) 
 	slices.SortFunc(all, func(a, b consumer) int { return cmp.Or(b.amount.Cmp(a.amount), cmp.Compare(a.name, b.name)) })
 	var named []string
 	for _, c := range all[:min(len(all), maxConsumers)] {
-		named = append(named, fmt.Sprintf("%s (%s)", c.name, show(c.amount)))
+		named = append(named, fmt.Sprintf("%s (%s)", c.name, formatQuantity(c.amount)))
 	}
 	text := ". The quota is used by " + strings.Join(named, ", ")
 	if len(all) > maxConsumers {

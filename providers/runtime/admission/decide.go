@@ -30,7 +30,7 @@ func Decide(s State) []Decision {
 			decisions[i].Undecided = true
 			continue
 		}
-		v := d.judge(s.subject(a, func(j int) *Allocation { return decisions[j].Granted }))
+		v := d.evaluate(s.subject(a, func(j int) *Allocation { return decisions[j].Granted }))
 		switch {
 		case v.undecided && a.Request.DryRun:
 			decisions[i].Undecided = true
@@ -116,7 +116,7 @@ func (d *decider) giveBack(h *Allocation) {
 		d.places[at]--
 	}
 	if counts := h.Counts(); counts != nil {
-		d.total, d.excess = less(d.total, *counts), less(d.excess, h.excess())
+		d.total, d.excess = subtract(d.total, *counts), subtract(d.excess, h.excess())
 		d.sized--
 	}
 	for name, amount := range h.Extended() {
@@ -198,8 +198,8 @@ func after(a, b bool) int {
 	}
 }
 
-// verdict is a grant or a refusal, with the steps that led to it. If undecided is set, the grant's chart or image is not resolved yet.
-type verdict struct {
+// evaluation is a grant or a refusal, with the steps that led to it. If undecided is set, the grant's chart or image is not resolved yet.
+type evaluation struct {
 	grant     v1alpha1.Grant
 	refusal   *v1alpha1.Refusal
 	undecided bool
@@ -212,39 +212,39 @@ type verdict struct {
 
 // plan formats the result for status.plan. Plugins up to v0.3.0 recognize a refusal by the prefix of its step, so the prefix must not
 // change.
-func (v *verdict) plan() []string {
+func (v *evaluation) plan() []string {
 	if v.refusal != nil {
 		return append(v.steps, fmt.Sprintf("refuse (%s): %s", v.refusal.Reason, v.refusal.Message))
 	}
 	return v.steps
 }
 
-func (v *verdict) planVerdict() *steading.PlanVerdict {
+func (v *evaluation) planVerdict() *steading.PlanVerdict {
 	if v.refusal != nil {
 		return &steading.PlanVerdict{Reason: v.refusal.Reason, Message: v.refusal.Message}
 	}
 	return &steading.PlanVerdict{Admitted: true}
 }
 
-func (v *verdict) step(format string, args ...any) {
+func (v *evaluation) step(format string, args ...any) {
 	v.steps = append(v.steps, fmt.Sprintf(format, args...))
 }
 
-// judge applies the admission rules in their documented order, and stops at the first refusal.
-func (d *decider) judge(a Applicant) verdict {
-	v := verdict{}
+// evaluate applies the admission rules in their documented order, and stops at the first refusal.
+func (d *decider) evaluate(a Applicant) evaluation {
+	v := evaluation{}
 	if v.refusal = d.closed(); v.refusal != nil {
 		return v
 	}
 	if IsRecord(a.Request) {
-		return d.judgeRecord(a, v)
+		return d.evaluateRecord(a, v)
 	}
 	if d.OnMachine(a) {
-		v.follow(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
+		v.applyRules(a, d.place, d.limit, needsCluster, d.allowImage, d.resources, container)
 		return v
 	}
-	v.follow(a, d.allowBuilder, d.allowClass, d.place, d.class)
-	v.follow(a.in(v.grant.Class),
+	v.applyRules(a, d.allowBuilder, d.allowClass, d.place, d.class)
+	v.applyRules(a.withClass(v.grant.Class),
 		d.limit, d.docker, d.chartFeatures, d.workspace, d.services, d.components, d.resources, d.extendedResources, d.defaultMemory,
 		d.share, d.chart, d.classNeedsStop)
 	if a.Request.Builder && v.refusal != nil {
@@ -253,8 +253,8 @@ func (d *decider) judge(a Applicant) verdict {
 	return v
 }
 
-// follow applies rules in order until one returns a refusal.
-func (v *verdict) follow(a Applicant, rules ...func(Applicant, *verdict) *v1alpha1.Refusal) {
+// applyRules applies rules in order until one returns a refusal.
+func (v *evaluation) applyRules(a Applicant, rules ...func(Applicant, *evaluation) *v1alpha1.Refusal) {
 	for _, rule := range rules {
 		if v.refusal != nil {
 			return
@@ -263,8 +263,8 @@ func (v *verdict) follow(a Applicant, rules ...func(Applicant, *verdict) *v1alph
 	}
 }
 
-// judgeRecord evaluates a record, which is counted against the limit but not deployed.
-func (d *decider) judgeRecord(a Applicant, v verdict) verdict {
+// evaluateRecord evaluates a record, which is counted against the limit but not deployed.
+func (d *decider) evaluateRecord(a Applicant, v evaluation) evaluation {
 	if v.refusal = d.limit(a, &v); v.refusal == nil {
 		v.step("register %s; nothing is deployed", names.Environment(d.Tenant, a.Environment))
 	}

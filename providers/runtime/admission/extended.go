@@ -27,11 +27,11 @@ func (s *State) extendedBudget(name string) int64 {
 
 // extendedResources checks the class's extended resources against the tenant's quota, and assigns to the runtime those that services and
 // components do not use.
-func (d *decider) extendedResources(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) extendedResources(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	c := v.grant.Class
 	left := map[string]int64{}
 	maps.Copy(left, c.GetExtendedResources())
-	for _, s := range a.stack().Services {
+	for _, s := range a.requestedServices().Services {
 		if r := takeForService(s, left); r != nil {
 			return r
 		}
@@ -122,11 +122,11 @@ func (d *decider) noExtendedRoom(a Applicant) string {
 
 // holdersOf names the first few environments that held an extended resource before this round of decisions.
 func (d *decider) holdersOf(name string) string {
-	return d.some(func(a Applicant) bool { return a.Granted.Extended()[name] > 0 })
+	return d.matchingNames(func(a Applicant) bool { return a.Granted.Extended()[name] > 0 })
 }
 
-// some formats the names of the first few matching environments, for a message.
-func (d *decider) some(match func(Applicant) bool) string {
+// matchingNames formats the names of the first few matching environments, for a message.
+func (d *decider) matchingNames(match func(Applicant) bool) string {
 	const most = 5
 	var all []string
 	for _, a := range d.Applicants {

@@ -11,8 +11,8 @@ import (
 )
 
 // allowImage rejects an image that the operator does not allow.
-func (t *decider) allowImage(a Applicant, v *verdict) *v1alpha1.Refusal {
-	if w := a.asked(); w.Image != "" {
+func (t *decider) allowImage(a Applicant, v *evaluation) *v1alpha1.Refusal {
+	if w := a.requestedWorkspace(); w.Image != "" {
 		if !allowed(w.Image, t.AllowedImages) {
 			name, _ := repository.Of(w.Image)
 			return refuse(steading.ReasonImageDenied,

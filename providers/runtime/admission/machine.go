@@ -18,7 +18,7 @@ func (s *State) OnMachine(a Applicant) bool {
 }
 
 // needsCluster rejects the settings that a machine does not support, and lists all of them.
-func needsCluster(a Applicant, v *verdict) *v1alpha1.Refusal {
+func needsCluster(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	var fields []string
 	if len(a.Request.Components) > 0 {
 		fields = append(fields, "spec.components")
@@ -36,15 +36,15 @@ func needsCluster(a Applicant, v *verdict) *v1alpha1.Refusal {
 // machineFloor returns the minimum resources of the applicant's container and home volume.
 func (d *decider) machineFloor(a Applicant) steading.Resources {
 	least := *steading.MustResources(leastCPU, leastMemory, "0")
-	least.Storage = *cmp.Or(a.asked().Home, &least.Storage)
-	if a.asked().Image == "" && d.MachineFloor != nil {
+	least.Storage = *cmp.Or(a.requestedWorkspace().Home, &least.Storage)
+	if a.requestedWorkspace().Image == "" && d.MachineFloor != nil {
 		return least.Max(*d.MachineFloor)
 	}
 	return least
 }
 
 // container grants the image on a machine, and assigns the environment's whole size to its container.
-func container(a Applicant, v *verdict) *v1alpha1.Refusal {
+func container(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if a.ImageProblem != "" {
 		return refuse(steading.ReasonChartNotResolved, "%s", a.ImageProblem)
 	}
@@ -52,7 +52,7 @@ func container(a Applicant, v *verdict) *v1alpha1.Refusal {
 		return nil
 	}
 	v.grant.Version, v.grant.Image = a.Request.Version, a.Image.DeepCopy()
-	v.grant.Workspace = &v1alpha1.GrantedWorkspace{Digest: a.asked().Digest, Share: *v.grant.Caps.DeepCopy()}
+	v.grant.Workspace = &v1alpha1.GrantedWorkspace{Digest: a.requestedWorkspace().Digest, Share: *v.grant.Caps.DeepCopy()}
 	v.step("start a container of %s on the machine", a.Image.Ref)
 	return nil
 }

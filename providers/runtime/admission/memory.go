@@ -13,7 +13,7 @@ var defaultMemories = []int64{2 << 30, 1 << 30, 512 << 20}
 
 // defaultMemory divides half of the environment's free memory among the components whose containers set no limit. Changing a limit restarts
 // the containers, so a component retains its limit while that fits, and gets a higher one only when the component changes anyway.
-func (d *decider) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) defaultMemory(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	free := d.freeMemory(a, v.grant)
 	var changed []Candidate
 	for _, c := range a.Components {
@@ -44,9 +44,9 @@ func (d *decider) defaultMemory(a Applicant, v *verdict) *v1alpha1.Refusal {
 
 // freeMemory returns the bytes that neither the runtime nor a component needs. A runtime that need not restart keeps its share.
 func (d *decider) freeMemory(a Applicant, g v1alpha1.Grant) int64 {
-	left := less(*g.Caps, d.sidecar(a).Add(a.servicesFloor()))
+	left := subtract(*g.Caps, d.sidecar(a).Add(a.servicesFloor()))
 	for _, c := range a.Components {
-		left = less(left, c.within(*g.Caps))
+		left = subtract(left, c.within(*g.Caps))
 	}
 	runtime := d.leastShare(a)
 	if has := a.grantedWorkspace(); has != nil && a.sameRuntime(g) && has.Share.Memory.Cmp(left.Memory) <= 0 {
@@ -71,6 +71,6 @@ func (c *Candidate) extra(g v1alpha1.Grant, limit int64) int64 {
 	if c.Needs == nil {
 		return 0
 	}
-	more := less(c.Needs.WithDefaultMemory(*g.Caps, resource.NewQuantity(limit, resource.BinarySI)), c.within(*g.Caps))
+	more := subtract(c.Needs.WithDefaultMemory(*g.Caps, resource.NewQuantity(limit, resource.BinarySI)), c.within(*g.Caps))
 	return more.Memory.Value()
 }

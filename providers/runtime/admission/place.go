@@ -13,7 +13,7 @@ import (
 )
 
 // place chooses the context. A placed environment stays on its context, regardless of the context's state.
-func (d *decider) place(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) place(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if a.Placed() {
 		return d.stay(a, v)
 	}
@@ -23,10 +23,10 @@ func (d *decider) place(a Applicant, v *verdict) *v1alpha1.Refusal {
 	return d.choose(a, v)
 }
 
-func (d *decider) stay(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) stay(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	at := a.Granted.Grant.Context
 	if want := a.Request.Context; want != "" && want != at {
-		return placing(steading.ReasonContextImmutable,
+		return placementRefusal(steading.ReasonContextImmutable,
 			"the environment runs on context %q and cannot move to %q: set spec.contextRef.name back to %q, or delete the environment and create it anew", at, want, at)
 	}
 	v.grant.Context, v.grant.Reason = at, a.Granted.Grant.Reason
@@ -35,7 +35,7 @@ func (d *decider) stay(a Applicant, v *verdict) *v1alpha1.Refusal {
 }
 
 // placeAt places the environment on the context that was requested by name.
-func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
+func (d *decider) placeAt(name string, v *evaluation) *v1alpha1.Refusal {
 	own, platform := d.contexts()
 	if name == steading.PlatformContext {
 		return d.placeOnPlatform(platform, len(own), steading.PlacementRequested, v)
@@ -44,19 +44,19 @@ func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
 	i := slices.IndexFunc(own, func(c Context) bool { return c.Name == name })
 	switch {
 	case i < 0 && len(own) == 0:
-		return placing(steading.ReasonUnknownContext,
+		return placementRefusal(steading.ReasonUnknownContext,
 			"context %q not found: tenant %s has no contexts; apply a Context of that name, or leave out spec.contextRef", name, d.Tenant)
 	case i < 0:
-		return placing(steading.ReasonUnknownContext,
+		return placementRefusal(steading.ReasonUnknownContext,
 			"context %q not found: tenant %s has %s; name one of them in spec.contextRef.name, or apply a Context of that name", name, d.Tenant, namesOf(own))
 	case own[i].Problem != "":
-		return placing(steading.ReasonContextNotRunning,
+		return placementRefusal(steading.ReasonContextNotRunning,
 			"context %q is not running (%s): see its conditions, or name another in spec.contextRef.name", name, own[i].Problem)
 	case own[i].Drain:
-		return placing(steading.ReasonContextNotRunning,
+		return placementRefusal(steading.ReasonContextNotRunning,
 			"context %q is draining and takes no more environments: set its spec.drain to false, or name another in spec.contextRef.name", name)
 	case !d.room(own[i], v):
-		return placing(steading.ReasonContextFull,
+		return placementRefusal(steading.ReasonContextFull,
 			"context %q is full: it holds %d of at most %d environments; delete one of them, raise its spec.maxEnvironments, or name another in spec.contextRef.name",
 			name, d.places[name], *own[i].Max)
 	}
@@ -66,7 +66,7 @@ func (d *decider) placeAt(name string, v *verdict) *v1alpha1.Refusal {
 
 // choose places the environment on the first context, in name order, that has capacity and supports the class. It uses the platform's
 // cluster only if the tenant has no context.
-func (d *decider) choose(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) choose(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	own, platform := d.contexts()
 	if len(own) == 0 {
 		return d.placeOnPlatform(platform, 0, steading.PlacementPlatformFallback, v)
@@ -91,30 +91,30 @@ func (d *decider) choose(a Applicant, v *verdict) *v1alpha1.Refusal {
 		return d.noneOffers(a, lacking)
 	}
 	if running == 0 {
-		return placing(steading.ReasonNoContextRunning, "none of the tenant's %d contexts takes environments: %s; see their conditions, or apply another Context",
+		return placementRefusal(steading.ReasonNoContextRunning, "none of the tenant's %d contexts takes environments: %s; see their conditions, or apply another Context",
 			len(own), problemsOf(own))
 	}
-	return placing(steading.ReasonAllContextsFull, "all %d running contexts of the tenant are full: %s; delete an environment, raise a context's spec.maxEnvironments, or apply another Context",
+	return placementRefusal(steading.ReasonAllContextsFull, "all %d running contexts of the tenant are full: %s; delete an environment, raise a context's spec.maxEnvironments, or apply another Context",
 		running, d.fillOf(own))
 }
 
 // placeOnPlatform places the environment on the platform's cluster, if the tenant may use it.
-func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.PlacementReason, v *verdict) *v1alpha1.Refusal {
+func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.PlacementReason, v *evaluation) *v1alpha1.Refusal {
 	const raise = "ask the operator to set the Tenant's spec.platformCluster to Allowed"
 	switch {
 	case d.Platform == steading.PlatformClusterDenied && own == 0 && len(d.Machines) > 0:
-		return placing(steading.ReasonPlatformDenied, "tenant %s has only machines (%s), which are used only by name: set spec.contextRef.name, or %s", d.Tenant, namesOf(d.Machines), raise)
+		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s has only machines (%s), which are used only by name: set spec.contextRef.name, or %s", d.Tenant, namesOf(d.Machines), raise)
 	case d.Platform == steading.PlatformClusterDenied && own == 0:
-		return placing(steading.ReasonPlatformDenied, "tenant %s has no context and may not use the platform's own cluster: apply a Context, or %s", d.Tenant, raise)
+		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s has no context and may not use the platform's own cluster: apply a Context, or %s", d.Tenant, raise)
 	case d.Platform == steading.PlatformClusterDenied:
-		return placing(steading.ReasonPlatformDenied, "tenant %s may not use the platform's own cluster: name another context in spec.contextRef.name, or %s", d.Tenant, raise)
+		return placementRefusal(steading.ReasonPlatformDenied, "tenant %s may not use the platform's own cluster: name another context in spec.contextRef.name, or %s", d.Tenant, raise)
 	case d.Platform != steading.PlatformClusterAllowed && own > 0:
-		return placing(steading.ReasonPlatformDenied,
+		return placementRefusal(steading.ReasonPlatformDenied,
 			"tenant %s may use the platform's own cluster only while it has no context, and it has %d: leave out spec.contextRef, or %s", d.Tenant, own, raise)
 	case platform == nil:
-		return placing(steading.ReasonPlatformDenied, "the platform's own cluster takes no environments: apply a Context")
+		return placementRefusal(steading.ReasonPlatformDenied, "the platform's own cluster takes no environments: apply a Context")
 	case !d.room(*platform, v):
-		return placing(steading.ReasonContextFull,
+		return placementRefusal(steading.ReasonContextFull,
 			"the platform's own cluster is full for tenant %s: it holds %d of at most %d environments; delete one of them, apply a Context, or ask the operator to raise platformCluster.maxEnvironments",
 			d.Tenant, d.places[platform.Name], *platform.Max)
 	}
@@ -122,7 +122,7 @@ func (d *decider) placeOnPlatform(platform *Context, own int, reason steading.Pl
 	return nil
 }
 
-func (d *decider) put(c Context, reason steading.PlacementReason, v *verdict) {
+func (d *decider) put(c Context, reason steading.PlacementReason, v *evaluation) {
 	v.grant.Context, v.grant.Reason = c.Name, reason
 	if c.Max == nil {
 		v.step("place on context %q (%s), environment %d there", c.Name, reason, d.places[c.Name]+1)
@@ -131,7 +131,7 @@ func (d *decider) put(c Context, reason steading.PlacementReason, v *verdict) {
 	v.step("place on context %q (%s), environment %d of %d there", c.Name, reason, d.places[c.Name]+1, *c.Max)
 }
 
-func (d *decider) room(c Context, v *verdict) bool {
+func (d *decider) room(c Context, v *evaluation) bool {
 	return c.Max == nil || d.places[c.Name] < int(*c.Max) || v.grant.Builder != nil && *c.Max > 0
 }
 
@@ -148,7 +148,7 @@ func (d *decider) contexts() (own []Context, platform *Context) {
 	return own, platform
 }
 
-func placing(reason xpv2.ConditionReason, format string, args ...any) *v1alpha1.Refusal {
+func placementRefusal(reason xpv2.ConditionReason, format string, args ...any) *v1alpha1.Refusal {
 	return &v1alpha1.Refusal{Reason: string(reason), Message: fmt.Sprintf(format, args...), Placing: true}
 }
 

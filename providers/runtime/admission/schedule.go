@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/window"
 )
 
-// notice is the minimum warning before an expiry.
-const notice = 24 * time.Hour
+// expiryNotice is the minimum warning before an expiry.
+const expiryNotice = 24 * time.Hour
 
 const howToWake = "to start it now, run kubectl steading start, or set the annotation " + names.AnnotationAwakeUntil +
 	" to the time until which you need it"
@@ -48,7 +48,7 @@ func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
 	case s.Is(steading.ScheduleExpired):
 		return s, next
 	case !t.Request.DryRun: // A dry run changes nothing, not even an announced expiry.
-		s, next = t.power()
+		s, next = t.runState()
 	}
 	if s == nil || s.ExpiresAt == nil {
 		return s, next
@@ -60,8 +60,8 @@ func (t *Timetable) Decide() (*steading.ScheduleStatus, time.Time) {
 			Message: "expired at " + end.UTC().Format(time.RFC3339) + "; for a new, empty environment, delete the claim and apply it again",
 		}, time.Time{}
 	}
-	if s.Expiring = end.Sub(t.Now) <= notice; !s.Expiring {
-		end = end.Add(-notice)
+	if s.Expiring = end.Sub(t.Now) <= expiryNotice; !s.Expiring {
+		end = end.Add(-expiryNotice)
 	}
 	return s, Earliest(next, end)
 }
@@ -88,8 +88,8 @@ func atMost(p, limit steading.Period) steading.Period {
 	return p
 }
 
-// power computes whether the environment runs or is stopped, and when that changes next. It ignores whether the environment has expired.
-func (t *Timetable) power() (*steading.ScheduleStatus, time.Time) {
+// runState computes whether the environment runs or is stopped, and when that changes next. It ignores whether the environment has expired.
+func (t *Timetable) runState() (*steading.ScheduleStatus, time.Time) {
 	asked := t.schedule()
 	s := &steading.ScheduleStatus{State: steading.ScheduleAwake, StopAfterIdle: asked.StopAfterIdle, ExpiresAt: t.expiry(asked)}
 	if len(asked.Hours) == 0 && s.StopAfterIdle == "" && s.ExpiresAt == nil {
@@ -112,9 +112,9 @@ func (t *Timetable) power() (*steading.ScheduleStatus, time.Time) {
 		s.Visited, next = true, Earliest(next, visitEnds)
 	case outside:
 		s.State, s.Message = steading.ScheduleOutsideHours, "stopped outside its hours, until "+opens.Format(time.RFC3339)+"; "+wakesBy(t.Gate.WakeOutsideHours)
-	case t.Request.Builder && t.sleeps(hours): // The idle period may have been shortened, so the message omits it.
+	case t.Request.Builder && t.stoppedForIdle(hours): // The idle period may have been shortened, so the message omits it.
 		s.State, s.Message = steading.ScheduleIdle, "stopped because it was idle; the next build starts it"
-	case s.StopAfterIdle != "" && t.sleeps(hours):
+	case s.StopAfterIdle != "" && t.stoppedForIdle(hours):
 		s.State, s.Message = steading.ScheduleIdle, fmt.Sprintf("stopped after %s without use; %s", s.StopAfterIdle, wakesBy(t.Gate.Wake))
 	}
 	if t.Request.Stopped {
@@ -146,9 +146,9 @@ func wakesBy(request bool) string {
 	return howToWake
 }
 
-// sleeps reports whether the environment is stopped for being idle. It stays stopped until the request changes or its scheduled hours next
+// stoppedForIdle reports whether the environment is stopped for being idle. It stays stopped until the request changes or its scheduled hours next
 // begin.
-func (t *Timetable) sleeps(hours []window.Window) bool {
+func (t *Timetable) stoppedForIdle(hours []window.Window) bool {
 	switch {
 	case t.Changed, t.Request.Stopped:
 		return false
@@ -171,7 +171,7 @@ func (t *Timetable) expiry(s v1alpha1.ScheduleRequest) *metav1.Time {
 	if due.IsZero() {
 		return nil
 	}
-	soonest := t.Now.Add(notice)
+	soonest := t.Now.Add(expiryNotice)
 	if t.Before != nil && t.Before.ExpiresAt != nil {
 		soonest = Earliest(soonest, t.Before.ExpiresAt.Time)
 	}

@@ -17,9 +17,9 @@ import (
 // weights maps each share to its weight. A runtime with spec.runtime has the weight of a large service.
 var weights = map[steading.ServiceShare]int64{steading.ShareSmall: 1, steading.ShareMedium: 4, steading.ShareLarge: 8}
 
-// receiverWish is the preferred size of the pod that receives files: one CPU for its single thread. The pod is mostly idle, so it gets this
+// receiverPreferredSize is the preferred size of the pod that receives files: one CPU for its single thread. The pod is mostly idle, so it gets this
 // only from resources that no service uses.
-var receiverWish = *steading.MustResources("1", "0", "0")
+var receiverPreferredSize = *steading.MustResources("1", "0", "0")
 
 // A measure is CPU or memory, in the units in which it is split.
 type measure struct {
@@ -34,18 +34,18 @@ var (
 	memory = measure{func(r steading.Resources) int64 { return r.Memory.Value() }, 16 << 20, 512 << 20}
 )
 
-// stack returns the applicant's request for services, or the zero value if it has none.
-func (a Applicant) stack() v1alpha1.ServicesRequest {
-	return *cmp.Or(a.asked().Services, &v1alpha1.ServicesRequest{})
+// requestedServices returns the applicant's request for services, or the zero value if it has none.
+func (a Applicant) requestedServices() v1alpha1.ServicesRequest {
+	return *cmp.Or(a.requestedWorkspace().Services, &v1alpha1.ServicesRequest{})
 }
 
 // services rejects invalid services and disallowed images. It lists all disallowed images in one message.
-func (d *decider) services(a Applicant, _ *verdict) *v1alpha1.Refusal {
-	if problem := a.stack().Problem; problem != "" {
+func (d *decider) services(a Applicant, _ *evaluation) *v1alpha1.Refusal {
+	if problem := a.requestedServices().Problem; problem != "" {
 		return refuse(steading.ReasonServicesInvalid, "%s", problem)
 	}
 	var denied []string
-	for _, s := range a.stack().Services {
+	for _, s := range a.requestedServices().Services {
 		if s.Name != names.SyncService && !allowed(s.Image, d.AllowedImages) {
 			name, _ := repository.Of(s.Image)
 			denied = append(denied, fmt.Sprintf("%s of service %s", cmp.Or(name, s.Image), s.Name))
@@ -65,10 +65,10 @@ func leastOf(s v1alpha1.ServiceRequest) steading.Resources {
 	return steading.MustResources(leastCPU, leastMemory, "0").Max(steading.Resources{CPU: *cmp.Or(s.CPU, none), Memory: *cmp.Or(s.Memory, none)})
 }
 
-// besideServices returns the resources that the services need in addition to their own containers: volumes, links, and the class's
+// servicesOverhead returns the resources that the services need in addition to their own containers: volumes, links, and the class's
 // overhead.
-func (a Applicant) besideServices() steading.Resources {
-	stack := a.stack()
+func (a Applicant) servicesOverhead() steading.Resources {
+	stack := a.requestedServices()
 	all := steading.Resources{Storage: a.volumesStorage()}
 	if stack.RuntimeLinked {
 		all = all.Add(v1alpha1.LinkLimits())
@@ -83,15 +83,15 @@ func (a Applicant) besideServices() steading.Resources {
 
 // servicesFloor returns the minimum resources of the services and their volumes.
 func (a Applicant) servicesFloor() steading.Resources {
-	all := a.besideServices()
-	for _, s := range a.stack().Services {
+	all := a.servicesOverhead()
+	for _, s := range a.requestedServices().Services {
 		all = all.Add(leastOf(s))
 	}
 	return all
 }
 
-// A taker is a service or the runtime, as a participant in the division of CPU or memory.
-type taker struct {
+// A participant is a service or the runtime, as a participant in the division of CPU or memory.
+type participant struct {
 	least, weight int64
 	// greedy is true for the participant that also gets half of what remains after the division.
 	greedy bool
@@ -103,10 +103,10 @@ type taker struct {
 
 // split divides the resources that the components do not use among the services and the runtime. Previously granted parts are retained if
 // possible, since changing a limit restarts the pod.
-func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
-	w, stack := v.grant.Workspace, a.stack()
-	left = less(left, a.besideServices())
-	left = withoutReserve(left, a.Components).Max(less(a.servicesFloor(), a.besideServices()).Add(w.Share))
+func (d *decider) split(a Applicant, v *evaluation, left steading.Resources) {
+	w, stack := v.grant.Workspace, a.requestedServices()
+	left = subtract(left, a.servicesOverhead())
+	left = withoutReserve(left, a.Components).Max(subtract(a.servicesFloor(), a.servicesOverhead()).Add(w.Share))
 	had := a.grantedWorkspace()
 	if had == nil || had.Services == nil || !sameSize(a.Granted.Grant.Caps, v.grant.Caps) {
 		had = &v1alpha1.GrantedWorkspace{}
@@ -116,14 +116,14 @@ func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
 		granted[i] = v1alpha1.GrantedService{Name: s.Name, Asked: fmt.Sprintf("%s/%s/%s", s.Share, s.CPU, s.Memory)}
 	}
 	parts := func(m measure, fixed func(v1alpha1.ServiceRequest) bool) []int64 {
-		var takers []taker
+		var takers []participant
 		for i, s := range stack.Services {
-			t := taker{least: m.of(leastOf(s))}
+			t := participant{least: m.of(leastOf(s))}
 			if !fixed(s) {
 				t.weight = weights[s.Share]
 			}
 			if s.Name == names.SyncService {
-				t.wish = m.of(receiverWish)
+				t.wish = m.of(receiverPreferredSize)
 			}
 			for _, g := range had.GetServices() {
 				if g.Name == s.Name && g.Asked == granted[i].Asked {
@@ -132,7 +132,7 @@ func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
 			}
 			takers = append(takers, t)
 		}
-		return m.split(m.of(left), append(takers, a.runtimeTaker(m.of(w.Share), m.of(had.Share))))
+		return m.split(m.of(left), append(takers, a.runtimeParticipant(m.of(w.Share), m.of(had.Share))))
 	}
 	cpus := parts(cpu, func(s v1alpha1.ServiceRequest) bool { return s.CPU != nil })
 	memories := parts(memory, func(s v1alpha1.ServiceRequest) bool { return s.Memory != nil })
@@ -152,26 +152,26 @@ func (d *decider) split(a Applicant, v *verdict, left steading.Resources) {
 	}
 }
 
-// runtimeTaker returns the participant for the runtime. Without a runtime, it represents the pod that maintains the repository clone, or is
+// runtimeParticipant returns the participant for the runtime. Without a runtime, it represents the pod that maintains the repository clone, or is
 // a placeholder.
-func (a Applicant) runtimeTaker(least, had int64) taker {
-	switch stack := a.stack(); {
+func (a Applicant) runtimeParticipant(least, had int64) participant {
+	switch stack := a.requestedServices(); {
 	case stack.Alone && stack.Clones:
-		return taker{least: least, weight: weights[steading.ShareMedium], had: had}
-	case stack.Alone, !a.asked().Sized:
-		return taker{least: least}
+		return participant{least: least, weight: weights[steading.ShareMedium], had: had}
+	case stack.Alone, !a.requestedWorkspace().Sized:
+		return participant{least: least}
 	default:
-		return taker{least: least, weight: weights[steading.ShareLarge], greedy: true, had: had}
+		return participant{least: least, weight: weights[steading.ShareLarge], greedy: true, had: had}
 	}
 }
 
 // split divides room among the takers. It retains previously granted parts, unless a new participant would then get less than half of its
 // weighted share.
-func (m measure) split(room int64, takers []taker) []int64 {
+func (m measure) split(room int64, takers []participant) []int64 {
 	due, settled := m.byWeight(room, takers), slices.Clone(takers)
 	for i, t := range takers {
 		if t.had >= t.least && t.had > 0 && t.weight > 0 {
-			settled[i] = taker{least: t.had}
+			settled[i] = participant{least: t.had}
 		}
 	}
 	kept, sum := m.byWeight(room, settled), int64(0)
@@ -183,7 +183,7 @@ func (m measure) split(room int64, takers []taker) []int64 {
 	return kept
 }
 
-func (m measure) byWeight(room int64, takers []taker) []int64 {
+func (m measure) byWeight(room int64, takers []participant) []int64 {
 	free, total := room, int64(0)
 	for _, t := range takers {
 		free, total = free-t.least, total+t.weight
@@ -199,7 +199,7 @@ func (m measure) byWeight(room int64, takers []taker) []int64 {
 		parts[i] += more
 		room -= more
 	}
-	if i := slices.IndexFunc(takers, func(t taker) bool { return t.greedy }); i >= 0 && room > 0 {
+	if i := slices.IndexFunc(takers, func(t participant) bool { return t.greedy }); i >= 0 && room > 0 {
 		parts[i] += room / 2 / m.step * m.step
 	}
 	return parts

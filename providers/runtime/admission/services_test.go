@@ -67,9 +67,9 @@ func TestTheSplitOfTheSize(t *testing.T) {
 func TestNoSplitExceedsTheRoom(t *testing.T) {
 	r := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
-		takers, room := make([]taker, 1+r.IntN(8)), r.Int64N(8000)
+		takers, room := make([]participant, 1+r.IntN(8)), r.Int64N(8000)
 		for i := range takers {
-			takers[i] = taker{least: 50 + r.Int64N(3)*333, weight: r.Int64N(9), had: r.Int64N(2) * r.Int64N(3000), greedy: i == 0, wish: r.Int64N(2) * 1000}
+			takers[i] = participant{least: 50 + r.Int64N(3)*333, weight: r.Int64N(9), had: r.Int64N(2) * r.Int64N(3000), greedy: i == 0, wish: r.Int64N(2) * 1000}
 			room += takers[i].least
 		}
 		left := room

@@ -151,7 +151,7 @@ func (h *Allocation) excess() steading.Resources {
 	if h == nil || h.Reserved == nil {
 		return *steading.MustResources("0", "0", "0")
 	}
-	return less(*h.full(), *h.Grant.Caps)
+	return subtract(*h.full(), *h.Grant.Caps)
 }
 
 // Reserve sets the reservation to cover r, or clears it if the caps already cover r.

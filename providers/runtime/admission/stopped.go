@@ -76,7 +76,7 @@ func (d *decider) noRoom(a Applicant) string {
 	for _, name := range []string{"cpu", "memory"} {
 		needs, budget, used := amountOf(*a.Granted.full(), name), amountOf(*d.Quota.Total, name), amountOf(d.total, name)
 		if needs.Cmp(minus(budget, used)) > 0 {
-			return fmt.Sprintf("it needs %s %s, and %s of the tenant's %s are held by %s", name, show(needs), show(used), show(budget), d.holders())
+			return fmt.Sprintf("it needs %s %s, and %s of the tenant's %s are held by %s", name, formatQuantity(needs), formatQuantity(used), formatQuantity(budget), d.holders())
 		}
 	}
 	return ""
@@ -84,5 +84,5 @@ func (d *decider) noRoom(a Applicant) string {
 
 // holders names the first few environments that hold CPU and memory.
 func (d *decider) holders() string {
-	return d.some(func(a Applicant) bool { return a.Placed() && !a.givenBack() })
+	return d.matchingNames(func(a Applicant) bool { return a.Placed() && !a.givenBack() })
 }

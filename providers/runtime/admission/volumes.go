@@ -24,8 +24,8 @@ func (a Applicant) volumeSize(asked resource.Quantity) resource.Quantity {
 // volumesStorage returns the total storage of spec.volumes. It starts from the precomputed sum, since a request written by an earlier
 // release contains only that sum.
 func (a Applicant) volumesStorage() resource.Quantity {
-	sum := a.stack().Storage.DeepCopy()
-	for _, size := range a.stack().VolumeSizes {
+	sum := a.requestedServices().Storage.DeepCopy()
+	for _, size := range a.requestedServices().VolumeSizes {
 		if asked := size.Quantity(); asked != nil {
 			sum.Add(minus(a.volumeSize(*asked), *asked))
 		}

@@ -24,8 +24,8 @@ func lowerOf(q resource.Quantity, limit string) resource.Quantity {
 	return q
 }
 
-// asked returns the requested workspace, or the zero value if there is none.
-func (a Applicant) asked() v1alpha1.WorkspaceRequest {
+// requestedWorkspace returns the requested workspace, or the zero value if there is none.
+func (a Applicant) requestedWorkspace() v1alpha1.WorkspaceRequest {
 	return *cmp.Or(a.Request.Workspace, &v1alpha1.WorkspaceRequest{})
 }
 
@@ -46,12 +46,12 @@ func (a Applicant) needsWorkspace() bool {
 // workspacePending reports whether the needed workspace differs from the granted one.
 func (a Applicant) workspacePending() bool {
 	w := a.grantedWorkspace()
-	return a.needsWorkspace() && (w == nil || w.Digest != a.asked().Digest)
+	return a.needsWorkspace() && (w == nil || w.Digest != a.requestedWorkspace().Digest)
 }
 
 // workspace rejects a disallowed image and a request to shrink the home volume.
-func (d *decider) workspace(a Applicant, v *verdict) *v1alpha1.Refusal {
-	w := a.asked()
+func (d *decider) workspace(a Applicant, v *evaluation) *v1alpha1.Refusal {
+	w := a.requestedWorkspace()
 	if r := d.allowImage(a, v); r != nil {
 		return r
 	}
@@ -79,22 +79,22 @@ func (d *decider) homeVolume(a Applicant) *resource.Quantity {
 // leastShare returns the minimum resources of the runtime's own container and home volume.
 func (d *decider) leastShare(a Applicant) steading.Resources {
 	least := d.Floor(false)
-	switch stack := a.stack(); {
+	switch stack := a.requestedServices(); {
 	case stack.Alone && !stack.Clones:
 		least.CPU, least.Memory = resource.Quantity{}, resource.Quantity{}
-	case stack.Alone, a.asked().Image != "":
+	case stack.Alone, a.requestedWorkspace().Image != "":
 		least.CPU, least.Memory = resource.MustParse(leastCPU), resource.MustParse(leastMemory)
-	case a.asked().Sized:
+	case a.requestedWorkspace().Sized:
 		least.CPU, least.Memory = lowerOf(least.CPU, leastDefaultCPU), lowerOf(least.Memory, leastDefaultMemory)
 	}
-	least.Storage = a.volumeSize(*cmp.Or(a.asked().Home, d.homeVolume(a), &least.Storage))
+	least.Storage = a.volumeSize(*cmp.Or(a.requestedWorkspace().Home, d.homeVolume(a), &least.Storage))
 	return least
 }
 
 // sidecar returns the resources that the runtime's pod needs in addition to its main container: the docker sidecar, and the overhead of its
 // class.
 func (d *decider) sidecar(a Applicant) steading.Resources {
-	return less(d.Floor(a.Request.Docker), d.Floor(false)).Add(a.overhead)
+	return subtract(d.Floor(a.Request.Docker), d.Floor(false)).Add(a.overhead)
 }
 
 // runtimeFloor returns the minimum resources of the runtime, including its sidecar.
@@ -106,21 +106,21 @@ func (d *decider) runtimeFloor(a Applicant) steading.Resources {
 }
 
 // share grants the runtime its part of the caps. An earlier rule has checked that the caps cover the minimum.
-func (d *decider) share(a Applicant, v *verdict) *v1alpha1.Refusal {
+func (d *decider) share(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if !a.needsWorkspace() {
 		return nil
 	}
-	w := &v1alpha1.GrantedWorkspace{Digest: a.asked().Digest, Share: d.leastShare(a)}
+	w := &v1alpha1.GrantedWorkspace{Digest: a.requestedWorkspace().Digest, Share: d.leastShare(a)}
 	v.grant.Workspace = w
-	left := less(*v.grant.Caps, d.sidecar(a))
+	left := subtract(*v.grant.Caps, d.sidecar(a))
 	for _, c := range a.Components {
-		left = less(left, c.asGranted(v.grant))
+		left = subtract(left, c.asGranted(v.grant))
 	}
-	if a.asked().Services != nil {
+	if a.requestedWorkspace().Services != nil {
 		d.split(a, v, left)
 		return nil
 	}
-	if !a.asked().Sized {
+	if !a.requestedWorkspace().Sized {
 		return nil
 	}
 	w.Share = w.Share.Max(withoutReserve(left, a.Components))

@@ -26,20 +26,20 @@ func (d *decider) withoutBuilders() *decider {
 	for _, a := range d.Applicants {
 		if d.canYield(a) {
 			counts := d.held[a.UID].Counts()
-			after.total = less(after.total, steading.Resources{CPU: counts.CPU, Memory: counts.Memory})
+			after.total = subtract(after.total, steading.Resources{CPU: counts.CPU, Memory: counts.Memory})
 		}
 	}
 	return &after
 }
 
 // totalOrBuilders is [decider.tenantTotal], except that an environment waits for the builders to stop if that frees enough quota.
-func (d *decider) totalOrBuilders(a Applicant, want steading.Resources, v *verdict) *v1alpha1.Refusal {
+func (d *decider) totalOrBuilders(a Applicant, want steading.Resources, v *evaluation) *v1alpha1.Refusal {
 	refusal := d.tenantTotal(a, want)
 	if refusal == nil || a.Request.Builder || d.withoutBuilders().tenantTotal(a, want) != nil {
 		return refusal
 	}
 	if a.Request.DryRun {
-		v.step("stop %s when no build is running, to free quota", d.some(d.canYield))
+		v.step("stop %s when no build is running, to free quota", d.matchingNames(d.canYield))
 		return nil
 	}
 	v.awaitsBuilders = true
@@ -47,7 +47,7 @@ func (d *decider) totalOrBuilders(a Applicant, want steading.Resources, v *verdi
 }
 
 func (d *decider) buildersStop() string {
-	return fmt.Sprintf("the quota that this environment needs is used by %s; a builder stops when it has had no build for %s", d.some(d.canYield), yieldAfter)
+	return fmt.Sprintf("the quota that this environment needs is used by %s; a builder stops when it has had no build for %s", d.matchingNames(d.canYield), yieldAfter)
 }
 
 // shortenIdlePeriods returns a schedule with a shortened idle period for each builder that can yield. These schedules apply while an

@@ -18,9 +18,9 @@ import (
 // maxObjects limits how many remaining objects a finding names.
 const maxObjects = 3
 
-// Patience is how long a deletion may take before it counts as blocked. It allows for the default grace period of pods, and for the
+// Timeout is how long a deletion may take before it counts as blocked. It allows for the default grace period of pods, and for the
 // deletion of their volumes afterwards.
-const Patience = time.Minute
+const Timeout = time.Minute
 
 // transient lists the finalizers that Kubernetes adds and removes by itself.
 var transient = []string{
@@ -43,9 +43,9 @@ type ResourceMapper interface {
 type Finding struct {
 	// Lines are the namespace's conditions, verbatim, and objects with their finalizers.
 	Lines []string
-	// Blocked is true if a non-transient finalizer remains or [Patience] has elapsed.
+	// Blocked is true if a non-transient finalizer remains or [Timeout] has elapsed.
 	Blocked bool
-	// Settled is the time until [Patience] elapses, or zero if no recheck is needed.
+	// Settled is the time until [Timeout] elapses, or zero if no recheck is needed.
 	Settled time.Duration
 }
 
@@ -82,9 +82,9 @@ func Find(ctx context.Context, ns *corev1.Namespace, m metadata.Interface, mappe
 		return f
 	}
 	age := now.Sub(ns.DeletionTimestamp.Time)
-	f.Blocked = foreign || age >= Patience
+	f.Blocked = foreign || age >= Timeout
 	if !f.Blocked {
-		f.Settled = Patience - age
+		f.Settled = Timeout - age
 	}
 	return f
 }

@@ -70,7 +70,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 	mg.Status.Roster = cmp.Or(mg.Status.Roster, revocation.FirstRoster(mg.Spec.ForProvider))
 	e.observeKept(ctx, mg)
 	e.observeSidecars(ctx, mg)
-	if e.justMade(ctx, mg) {
+	if e.newAndUpToDate(ctx, mg) {
 		return kit.Current, nil
 	}
 	ns, err := e.find(ctx, mg.Spec.ForProvider.Namespace)
@@ -94,15 +94,15 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.Stat
 	return e.observeContents(ctx, mg)
 }
 
-// fresh is how long a new namespace takes to be populated. During that time each new object changes the quota's status, which enqueues the
+// newNamespacePeriod is how long a new namespace takes to be populated. During that time each new object changes the quota's status, which enqueues the
 // Boundary.
-const fresh = 2 * time.Minute
+const newNamespacePeriod = 2 * time.Minute
 
-// justMade reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It is
+// newAndUpToDate reports whether a new Boundary is ready and the cache shows no drift, in which case Observe needs no API request. It is
 // false with a pull Secret, which is not cached.
-func (e *external) justMade(ctx context.Context, mg *v1alpha1.Boundary) bool {
+func (e *external) newAndUpToDate(ctx context.Context, mg *v1alpha1.Boundary) bool {
 	p, q := mg.Spec.ForProvider, mg.Status.AtProvider.Quota
-	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < fresh
+	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < newNamespacePeriod
 	if !young || e.hasTask || mg.Status.Sidecars != nil || p.PullSecretRef != nil || !kit.IsReady(mg) || q == nil || q.InUse != nil {
 		return false
 	}
@@ -192,9 +192,9 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	}
 	counted := equality.Semantic.DeepEqual(q.Spec.Hard, q.Status.Hard)
 	lasting := quota(mg.Spec.ForProvider)
-	e.makeRoomForSidecars(lasting)
+	e.raiseQuotaForSidecars(lasting)
 	if counted && equality.Semantic.DeepEqual(q.Spec.Hard, lasting.Spec.Hard) {
-		mg.Status.AtProvider.Quota = &v1alpha1.CountedQuota{Generation: mg.GetGeneration(), InUse: beyond(q)}
+		mg.Status.AtProvider.Quota = &v1alpha1.CountedQuota{Generation: mg.GetGeneration(), InUse: usageOverQuota(q)}
 	}
 	if !counted && !kit.IsReady(mg) {
 		mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
@@ -207,8 +207,8 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	return nil
 }
 
-// beyond returns the usage of the resources that exceed the quota, or nil. Lowering a quota evicts nothing.
-func beyond(q *corev1.ResourceQuota) *steading.Resources {
+// usageOverQuota returns the usage of the resources that exceed the quota, or nil. Lowering a quota evicts nothing.
+func usageOverQuota(q *corev1.ResourceQuota) *steading.Resources {
 	use, found := steading.MustResources("0", "0", "0"), false
 	for name, to := range map[corev1.ResourceName]*resource.Quantity{
 		corev1.ResourceLimitsCPU: &use.CPU, corev1.ResourceLimitsMemory: &use.Memory, corev1.ResourceRequestsStorage: &use.Storage,
@@ -251,7 +251,7 @@ func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]k
 		todo = append(todo, keep.Change{Want: ns, Have: e.namespace})
 	}
 	for _, want := range append(contents(p, e.pull, e.o.APIServerPorts), forOpenShift(p, e.namespace)...) {
-		e.makeRoom(want, p.Class)
+		e.raiseQuota(want, p.Class)
 		changes, err := keep.Diff(ctx, e.readerOf(want), want)
 		if err != nil {
 			return nil, err
@@ -297,15 +297,15 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if e.namespace != nil {
 		return errors.Join(keep.Force(ctx, e.client, fieldManager, e.todo...), e.purge(ctx, mg))
 	}
-	if err := e.make(ctx, mg.Spec.ForProvider); err != nil {
+	if err := e.create(ctx, mg.Spec.ForProvider); err != nil {
 		return err
 	}
 	// The quota controller has usually set the status by now. Read the quota uncached, because the cache lags.
 	return e.markReady(ctx, mg, e.client)
 }
 
-// make creates the namespace and its contents.
-func (e *external) make(ctx context.Context, p v1alpha1.BoundaryParameters) error {
+// create creates the namespace and its contents.
+func (e *external) create(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	ns := e.wantedNamespace(p, nil)
 	// Server-side apply would adopt a namespace that somebody else created since Observe.
 	if err := e.client.Create(ctx, ns, client.FieldOwner(fieldManager)); err != nil {

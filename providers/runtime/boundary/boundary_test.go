@@ -563,7 +563,7 @@ func TestANewBoundaryIsComparedWithTheCache(t *testing.T) {
 		want error
 	}{
 		"AsMade":  {func(*world, *v1alpha1.Boundary) {}, nil},
-		"Older":   {func(w *world, _ *v1alpha1.Boundary) { w.clock.Step(fresh) }, asked},
+		"Older":   {func(w *world, _ *v1alpha1.Boundary) { w.clock.Step(newNamespacePeriod) }, asked},
 		"Changed": {func(_ *world, b *v1alpha1.Boundary) { b.Generation++ }, asked},
 		"Drifted": {func(w *world, b *v1alpha1.Boundary) { _ = w.Delete(t.Context(), quota(b.Spec.ForProvider)) }, asked},
 	} {

@@ -28,7 +28,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	}
 	if ns == nil {
 		mg.Status.AtProvider.Blockers = nil
-		return kit.Missing, e.goesOn(ctx, mg)
+		return kit.Missing, e.clearDeletionBlocked(ctx, mg)
 	}
 	if err := e.o.Claims.Ours(ctx, ns, p.Identity, claim); err != nil {
 		if errors.As(err, new(*kit.NotOursError)) {
@@ -53,7 +53,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	mg.Status.AtProvider.Blockers = f.Lines
 	e.requeueFor(f)
 	if !f.Blocked {
-		return kit.Current, e.goesOn(ctx, mg)
+		return kit.Current, e.clearDeletionBlocked(ctx, mg)
 	}
 	e.RequeueAfter(e.o.Deletion.Next(ns.DeletionTimestamp.Time, e.o.Clock.Now()))
 	return kit.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonNamespaceBlocked, f.Message(ns.Name))
@@ -99,9 +99,9 @@ func (e *external) requeueFor(f blockers.Finding) {
 	e.RequeueAfter(after)
 }
 
-// goesOn clears DeletionBlocked and updates the claim.
-func (e *external) goesOn(ctx context.Context, mg *v1alpha1.Boundary) error {
-	if !kit.MarkDeletionGoesOn(mg) {
+// clearDeletionBlocked clears DeletionBlocked and updates the claim.
+func (e *external) clearDeletionBlocked(ctx context.Context, mg *v1alpha1.Boundary) error {
+	if !kit.MarkDeletionUnblocked(mg) {
 		return nil
 	}
 	return e.o.Claims.Deleting(ctx, claimOf(mg))

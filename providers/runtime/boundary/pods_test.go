@@ -32,12 +32,12 @@ func TestATaskHasRoomForItsOverheadAndMayRunItsImage(t *testing.T) {
 	p.Caps.CPU, p.AllowedImages = resource.MustParse("2"), []string{"docker.io/library"}
 	p.Class = &v1alpha1.GrantedClass{RuntimeClassEffects: v1alpha1.RuntimeClassEffects{OverheadCPU: new(resource.MustParse("250m"))}}
 	q := quota(p)
-	e.makeRoom(q, p.Class)
+	e.raiseQuota(q, p.Class)
 	if cpu := q.Spec.Hard[corev1.ResourceLimitsCPU]; cpu.String() != "3250m" {
 		t.Errorf("the quota has %s CPU", &cpu)
 	}
 	q, e.beside = quota(p), 2
-	e.makeRoom(q, p.Class)
+	e.raiseQuota(q, p.Class)
 	if cpu := q.Spec.Hard[corev1.ResourceLimitsCPU]; cpu.String() != "5750m" {
 		t.Errorf("with three steps the quota has %s CPU", &cpu)
 	}

@@ -49,7 +49,7 @@ var overQuota = regexp.MustCompile(`exceeded quota: ` + names.Quota + `, request
 func showsSidecars(_ string, obj client.Object) []reconcile.Request {
 	pod, isPod := obj.(*corev1.Pod)
 	rs, isReplicaSet := obj.(*appsv1.ReplicaSet)
-	if isOwn(obj) && (isPod && len(strangers(*pod)) > 0 || isReplicaSet && refusalOf(*rs) != "") {
+	if isOwn(obj) && (isPod && len(injectedContainers(*pod)) > 0 || isReplicaSet && refusalOf(*rs) != "") {
 		return kit.Requests(obj.GetNamespace())
 	}
 	return nil
@@ -61,8 +61,8 @@ func isOwn(obj client.Object) bool {
 	return obj.GetLabels()[labelInstance] == names.Release(tenant)
 }
 
-// strangers returns the names of the pod's containers that Steading did not define. It reads the status, because cached pods have no spec.
-func strangers(pod corev1.Pod) []string {
+// injectedContainers returns the names of the pod's containers that Steading did not define. It reads the status, because cached pods have no spec.
+func injectedContainers(pod corev1.Pod) []string {
 	var all []string
 	for _, c := range pod.Status.InitContainerStatuses {
 		if c.State.Running != nil && pod.Status.Phase == corev1.PodRunning {
@@ -99,7 +99,7 @@ func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
 	}
 	mg.Status.Sidecars, e.pods = &found, e.countPods(ctx, p)
 	if known == nil || !slices.Equal(known.Containers, found.Containers) || !limitsOf(*known).Equal(limitsOf(found)) {
-		e.o.Claims.Event(ctx, kit.EnvironmentClaim(p.Claim), announce(found))
+		e.o.Claims.Event(ctx, kit.EnvironmentClaim(p.Claim), sidecarEvent(found))
 	}
 }
 
@@ -111,12 +111,12 @@ func (e *external) findSidecars(ctx context.Context, p v1alpha1.BoundaryParamete
 		return known, err
 	}
 	step := task.Limits()
-	grow(&known, unexplained(e.taskMessage, corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: step}}}}, p.Class))
+	grow(&known, injectedFromQuotaError(e.taskMessage, corev1.PodSpec{Containers: []corev1.Container{{Resources: corev1.ResourceRequirements{Limits: step}}}}, p.Class))
 	refused := slices.ContainsFunc(sets, func(rs appsv1.ReplicaSet) bool { return refusalOf(rs) != "" })
 	var seen []string
 	started := len(running) > 0
 	for _, pod := range running {
-		seen, started = append(seen, strangers(pod)...), started && pod.Status.Phase == corev1.PodRunning
+		seen, started = append(seen, injectedContainers(pod)...), started && pod.Status.Phase == corev1.PodRunning
 	}
 	switch {
 	case refused, slices.ContainsFunc(seen, func(name string) bool { return !slices.Contains(known.Containers, name) }):
@@ -133,7 +133,7 @@ func (e *external) measureSidecars(ctx context.Context, p v1alpha1.BoundaryParam
 	running, sets, err := ownPods(ctx, e.client, p)
 	for _, rs := range sets {
 		template := rs.Spec.Template.Spec
-		grow(into, unexplained(refusalOf(rs), template, p.Class))
+		grow(into, injectedFromQuotaError(refusalOf(rs), template, p.Class))
 		for _, pod := range running {
 			if added := pods.Injected(pod.Spec, template); len(added) > 0 && metav1.IsControlledBy(&pod, &rs) {
 				grow(into, excess(podLimits(pod.Spec), podLimits(template)))
@@ -154,8 +154,8 @@ func ownPods(ctx context.Context, from client.Reader, p v1alpha1.BoundaryParamet
 	return running.Items, sets.Items, nil
 }
 
-// unexplained returns the resources that a pod rejected by the quota requested beyond its template. It returns zero for any other message.
-func unexplained(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedClass) steading.Resources {
+// injectedFromQuotaError returns the resources that a pod rejected by the quota requested beyond its template. It returns zero for any other message.
+func injectedFromQuotaError(refusal string, template corev1.PodSpec, c *v1alpha1.GrantedClass) steading.Resources {
 	m := overQuota.FindStringSubmatch(refusal)
 	if m == nil {
 		return steading.Resources{}
@@ -212,7 +212,7 @@ func (e *external) countPods(ctx context.Context, p v1alpha1.BoundaryParameters)
 	return min(count, v1alpha1.MostPods(p.Caps))
 }
 
-func announce(s v1alpha1.Sidecars) event.Event {
+func sidecarEvent(s v1alpha1.Sidecars) event.Event {
 	what := "a container"
 	if len(s.Containers) > 0 {
 		what = "container " + strings.Join(s.Containers, " and ")

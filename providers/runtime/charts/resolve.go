@@ -44,7 +44,7 @@ func (f *Finder) Resolve(ctx context.Context, tenant string, s Source) (Resolved
 	if err != nil {
 		return Resolved{}, err
 	}
-	if err := CheckOldest(archive); err != nil {
+	if err := CheckMinVersion(archive); err != nil {
 		return Resolved{}, err
 	}
 	if s.Values != "" {

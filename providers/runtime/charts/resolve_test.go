@@ -113,7 +113,7 @@ func TestAChartNamesTheOldestSteading(t *testing.T) {
 		source, _ := pushedWith(t, deployment, map[string]string{v1alpha1.AnnotationMinVersion: oldest})
 		for _, source.Values = range []string{"", "{}"} {
 			_, err := c.Resolve(t.Context(), "acme", source)
-			if unfit := errors.As(err, new(*UnfitError)); want == "" && err != nil || want != "" && (!unfit || !strings.Contains(err.Error(), want)) {
+			if unfit := errors.As(err, new(*IncompatibleError)); want == "" && err != nil || want != "" && (!unfit || !strings.Contains(err.Error(), want)) {
 				t.Errorf("%s, with values %q: got %v, want %q", oldest, source.Values, err, want)
 			}
 		}

@@ -45,7 +45,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 		return kit.Unknown, err
 	}
 	if meta.WasDeleted(mg) {
-		return e.observeLeaving(ctx, mg)
+		return e.observeDeletion(ctx, mg)
 	}
 	if err := e.use(ctx, mg); err != nil {
 		return kit.Unknown, err
@@ -66,7 +66,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State
 		e.proof = &e.stored.offer
 		return kit.Differs, nil
 	}
-	wrong, err = e.judge(ctx, mg, of, wrong)
+	wrong, err = e.evaluateOffer(ctx, mg, of, wrong)
 	if err != nil {
 		return kit.Unknown, err
 	}
@@ -79,7 +79,7 @@ func (e *external) use(ctx context.Context, mg *v1alpha1.Cluster) error {
 		return nil
 	}
 	e.monitors.add(ctx, mg.Name, e.stored.endpoint)
-	e.seen = e.monitors.to(mg.Name, e.stored.endpoint).state()
+	e.seen = e.monitors.get(mg.Name, e.stored.endpoint).state()
 	if e.seen.up() && e.stored.isOther(e.seen.cluster) {
 		e.seen.problem = e.stored.replaced()
 	}
@@ -156,13 +156,13 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 
 // try returns the monitor's result for an offer, and records the cluster's UID in the offer.
 func (e *external) try(mg *v1alpha1.Cluster, of *offer) state {
-	s := e.monitors.to(mg.Name, of.endpoint).state()
+	s := e.monitors.get(mg.Name, of.endpoint).state()
 	of.cluster = s.cluster
 	return s
 }
 
-// judge sets e.proof if the offered endpoint should replace the stored one. It returns the offer's problem, if any.
-func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (*UnreachedError, error) {
+// evaluateOffer sets e.proof if the offered endpoint should replace the stored one. It returns the offer's problem, if any.
+func (e *external) evaluateOffer(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (*UnreachedError, error) {
 	if of == nil {
 		return wrong, nil
 	}
@@ -172,7 +172,7 @@ func (e *external) judge(ctx context.Context, mg *v1alpha1.Cluster, of *offer, w
 		if p, err := e.refuseMove(ctx, mg, of); p != nil || err != nil {
 			return p, err
 		}
-	case of.endpoint.reaches(e.stored.endpoint):
+	case of.endpoint.sameConnection(e.stored.endpoint):
 		if e.stored.secret.DeletionTimestamp != nil {
 			e.proof = of // Recreate the Secret.
 		}
@@ -261,7 +261,7 @@ func (e *external) observeGuard(ctx context.Context, mg *v1alpha1.Cluster) error
 	if !e.seen.up() {
 		return nil
 	}
-	l := e.monitors.to(mg.Name, e.stored.endpoint)
+	l := e.monitors.get(mg.Name, e.stored.endpoint)
 	var err error
 	if e.guard, err = guardOf(mg, l); err != nil {
 		return err
@@ -292,7 +292,7 @@ func (e *external) reportGuard(mg *v1alpha1.Cluster) error {
 // Apply stores a verified credential, or repairs the roles and policies.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if e.stored == nil {
-		return e.keepProof(ctx, mg)
+		return e.storeVerified(ctx, mg)
 	}
 	if e.proof != nil {
 		return e.renew(ctx, mg)
@@ -311,7 +311,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Cluster) error {
 // retryGuard requeues after a failure to read or install policies, unless they are forbidden or not served.
 func (e *external) retryGuard() {
 	if _, never := refused(e.faults.policies); e.faults.policies != nil && !never {
-		e.RequeueAfter(soon)
+		e.RequeueAfter(retryInterval)
 	}
 }
 
@@ -323,7 +323,7 @@ func (e *external) renew(ctx context.Context, mg *v1alpha1.Cluster) error {
 	} else if err := e.removeGuard(ctx, mg); kerrors.IsConflict(err) {
 		return err
 	} else if err != nil {
-		e.left(ctx, mg, err.Error())
+		e.warnLeftovers(ctx, mg, err.Error())
 	}
-	return e.keepProof(ctx, mg)
+	return e.storeVerified(ctx, mg)
 }

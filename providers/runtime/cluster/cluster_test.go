@@ -336,7 +336,7 @@ func TestAGuardThatCannotBeReadIsLookedAtSoon(t *testing.T) {
 		}
 		w.server.usual(rw, r)
 	})
-	if next := w.next(); next != soon || w.get().Status.AtProvider.Guarded {
+	if next := w.next(); next != retryInterval || w.get().Status.AtProvider.Guarded {
 		t.Errorf("it is looked at after %s, %+v", next, w.get().Status.AtProvider)
 	}
 	w.server.answerWith(nil)

@@ -19,9 +19,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/gating"
 )
 
-// observeLeaving is Observe during deletion. The stored credential stays in use, because the environments need it for their own
+// observeDeletion is Observe during deletion. The stored credential stays in use, because the environments need it for their own
 // deletion.
-func (e *external) observeLeaving(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
 	if e.stored != nil {
 		if err := e.use(ctx, mg); err != nil {
 			return kit.Current, err
@@ -40,7 +40,7 @@ func (e *external) observeLeaving(ctx context.Context, mg *v1alpha1.Cluster) (ki
 	if len(standing.names) > 0 || reads {
 		return kit.Current, nil
 	}
-	e.letGo(ctx, mg)
+	e.releaseResources(ctx, mg)
 	return kit.Missing, nil
 }
 
@@ -49,7 +49,7 @@ func (e *external) observeRenewal(ctx context.Context, mg *v1alpha1.Cluster) {
 	of, err := e.offered(ctx, mg)
 	_, e.unread = split(err)
 	e.hold(ctx, mg, of)
-	if of == nil || of.endpoint.reaches(e.stored.endpoint) {
+	if of == nil || of.endpoint.sameConnection(e.stored.endpoint) {
 		return
 	}
 	if e.try(mg, of).up() && !e.stored.moves(of) {
@@ -64,7 +64,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Cluster) error {
 	}
 	again := e.o.Deletion.Next(mg.DeletionTimestamp.Time, e.o.Clock.Now())
 	if e.unread != nil {
-		again = soon
+		again = retryInterval
 	}
 	e.RequeueAfter(again)
 	standing, err := e.dependents(ctx, mg)
@@ -97,7 +97,7 @@ func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 // wait reports the remaining environments. The deletion counts as blocked if any of them is not being deleted.
 func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing dependents) error {
 	if len(standing.staying) == 0 {
-		kit.MarkDeletionGoesOn(mg)
+		kit.MarkDeletionUnblocked(mg)
 		return e.o.Claims.WaitingFor(ctx, claimOf(mg), fmt.Sprintf("waiting for the deletion of the environments on it: %s", standing.leaving))
 	}
 	return e.blocked(ctx, mg, steading.ReasonWaitingForDependents, fmt.Sprintf(
@@ -114,7 +114,7 @@ func (e *external) unguard(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 		return err == nil, err
 	}
 	if why, may := refused(err); may {
-		e.left(ctx, mg, why)
+		e.warnLeftovers(ctx, mg, why)
 		return true, nil
 	}
 	given, aerr := e.abandoned(ctx, mg, err)
@@ -128,7 +128,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	if e.seen.problem != nil {
 		return e.seen.problem
 	}
-	g, err := guardOf(mg, e.monitors.to(mg.Name, e.stored.endpoint))
+	g, err := guardOf(mg, e.monitors.get(mg.Name, e.stored.endpoint))
 	if err != nil {
 		return err
 	}
@@ -149,15 +149,15 @@ func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why erro
 		return false, err
 	}
 	if given {
-		e.left(ctx, mg, "the cluster was given up: "+why.Error())
+		e.warnLeftovers(ctx, mg, "the cluster was given up: "+why.Error())
 		return true, nil
 	}
 	return false, e.blocked(ctx, mg, clusterclient.ReasonOf(why), fmt.Sprintf(
 		"the admission policies and roles cannot be removed from the cluster: %s. If that cannot be repaired, an operator sets the annotation %s: %s on the Context", why, names.AnnotationAbandon, f.Identity.UID))
 }
 
-// left warns that roles and policies may remain on the cluster.
-func (e *external) left(ctx context.Context, mg *v1alpha1.Cluster, why string) {
+// warnLeftovers warns that roles and policies may remain on the cluster.
+func (e *external) warnLeftovers(ctx context.Context, mg *v1alpha1.Cluster, why string) {
 	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("Abandoned", errors.Errorf(
 		"roles and admission policies with the label %s=%s may be left on %s: %s", names.LabelManagedBy, names.ManagedBy, e.stored.endpoint.Server, why)))
 }
@@ -170,7 +170,7 @@ func (e *external) clear(ctx context.Context, mg *v1alpha1.Cluster) error {
 	if err := e.offers.Unrequest(ctx, claimed(mg)); err != nil {
 		return err
 	}
-	if err := e.rights().Take(ctx, reader(p)); err != nil {
+	if err := e.readAccess().Revoke(ctx, reader(p)); err != nil {
 		return err
 	}
 	if e.stored != nil {
@@ -179,7 +179,7 @@ func (e *external) clear(ctx context.Context, mg *v1alpha1.Cluster) error {
 		}
 	}
 	e.RequeueNow()
-	return e.goesOn(ctx, mg)
+	return e.clearDeletionBlocked(ctx, mg)
 }
 
 // mayRead reports whether the RoleBinding that lets the provider read the tenant's Secrets still exists.
@@ -197,8 +197,8 @@ func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 	return b.DeletionTimestamp == nil && kit.Ours(b, p.Identity, "") == nil, nil
 }
 
-// letGo releases the Cluster's monitors, watches and clients.
-func (e *external) letGo(ctx context.Context, mg *v1alpha1.Cluster) {
+// releaseResources releases the Cluster's monitors, watches and clients.
+func (e *external) releaseResources(ctx context.Context, mg *v1alpha1.Cluster) {
 	e.monitors.drop(mg.Name)
 	e.informed.Of(ctx, mg.Name)
 	e.registered.forget(mg.Name)
@@ -209,8 +209,8 @@ func (e *external) blocked(ctx context.Context, mg *v1alpha1.Cluster, reason xpv
 	return e.o.Claims.DeletionBlocked(ctx, mg, claimOf(mg), reason, message)
 }
 
-// goesOn clears DeletionBlocked and updates the claim.
-func (e *external) goesOn(ctx context.Context, mg *v1alpha1.Cluster) error {
-	kit.MarkDeletionGoesOn(mg)
+// clearDeletionBlocked clears DeletionBlocked and updates the claim.
+func (e *external) clearDeletionBlocked(ctx context.Context, mg *v1alpha1.Cluster) error {
+	kit.MarkDeletionUnblocked(mg)
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }

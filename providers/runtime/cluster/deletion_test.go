@@ -212,7 +212,7 @@ func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 	w := newWorld(t, on("edge")[1], tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	w.delete()
-	if next := w.next(); next <= soon {
+	if next := w.next(); next <= retryInterval {
 		t.Errorf("it is looked at after %s", next)
 	}
 	w.c.offers.Reader = interceptor.NewClient(w.kube.(client.WithWatch), interceptor.Funcs{ //nolint:forcetypeassert // It is one.
@@ -220,7 +220,7 @@ func TestARenewedCredentialIsReadAgainSoon(t *testing.T) {
 			return errors.New("etcd has no leader")
 		},
 	})
-	if next := w.next(); next != soon {
+	if next := w.next(); next != retryInterval {
 		t.Errorf("after an error it is looked at after %s", next)
 	}
 }

@@ -25,8 +25,8 @@ const (
 	dialTimeout    = 10 * time.Second
 	requestTimeout = 10 * time.Second
 	// A connection that has been idle for the duration silence is pinged, and closed if no reply arrives within pingTimeout.
-	silence     = 5 * time.Second
-	pingTimeout = 5 * time.Second
+	pingAfterIdle = 5 * time.Second
+	pingTimeout   = 5 * time.Second
 )
 
 // An Endpoint holds everything needed to connect to a cluster.
@@ -68,8 +68,8 @@ func roots(bundle []byte) (*x509.CertPool, error) {
 	return pool, nil
 }
 
-// reaches reports whether both endpoints have the same server, CA and credential.
-func (e Endpoint) reaches(o Endpoint) bool {
+// sameConnection reports whether both endpoints have the same server, CA and credential.
+func (e Endpoint) sameConnection(o Endpoint) bool {
 	return e.Server == o.Server && bytes.Equal(e.CA, o.CA) && e.Credential.equal(o.Credential)
 }
 
@@ -122,7 +122,7 @@ func (e Endpoint) client() (*http.Client, error) {
 		TLSHandshakeTimeout:   dialTimeout,
 		ResponseHeaderTimeout: requestTimeout,
 		ForceAttemptHTTP2:     true,
-		HTTP2:                 &http.HTTP2Config{SendPingTimeout: silence, PingTimeout: pingTimeout},
+		HTTP2:                 &http.HTTP2Config{SendPingTimeout: pingAfterIdle, PingTimeout: pingTimeout},
 		MaxConnsPerHost:       2,
 	}
 	return &http.Client{Transport: clusterclient.RefuseRedirects(t)}, nil

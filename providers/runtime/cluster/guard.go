@@ -129,7 +129,7 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 // created it, for example.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	for _, part := range []string{"spec", "rules"} {
-		if !keep.Within(want.Object[part], have.Object[part]) && !stillServes(have, want) {
+		if !keep.Within(want.Object[part], have.Object[part]) && !matchesEarlierRole(have, want) {
 			return errors.Errorf("%s %s exists on the cluster, was not made by Steading and says something else: delete or rename it there", want.GetKind(), want.GetName())
 		}
 	}
@@ -154,7 +154,7 @@ func (g guard) install(ctx context.Context, stale []*unstructured.Unstructured, 
 			return true
 		}
 		if kerrors.IsForbidden(err) {
-			if have, err := g.read(ctx, u); err == nil && stillServes(have, u) {
+			if have, err := g.read(ctx, u); err == nil && matchesEarlierRole(have, u) {
 				continue
 			}
 		}

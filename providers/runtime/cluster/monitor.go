@@ -32,8 +32,8 @@ func (s state) same(o state) bool {
 	return s.problem == nil || *s.problem == *o.problem
 }
 
-// pace holds a monitor's probe intervals.
-type pace struct {
+// probeIntervals holds a monitor's probe intervals.
+type probeIntervals struct {
 	// first and most bound the backoff for an unreachable endpoint, which only the monitor retries.
 	first, most time.Duration
 	// blind is the probe interval if the credential does not have permission to watch.
@@ -43,12 +43,12 @@ type pace struct {
 	proof time.Duration
 }
 
-var usual = pace{first: time.Second, most: 10 * time.Second, blind: 30 * time.Second, proof: 30 * time.Second}
+var defaultIntervals = probeIntervals{first: time.Second, most: 10 * time.Second, blind: 30 * time.Second, proof: 30 * time.Second}
 
 // A monitor probes one endpoint and then watches it, to detect broken connections, server upgrades and changed admission policies.
 type monitor struct {
 	endpoint Endpoint
-	pace     pace
+	pace     probeIntervals
 	enqueue  func()
 	cancel   context.CancelFunc
 	reprobes chan struct{}
@@ -157,8 +157,8 @@ func (l *monitor) reprobe() {
 	}
 }
 
-// prove probes periodically and on request, until a probe fails or ctx is done.
-func (l *monitor) prove(ctx context.Context, c *http.Client) {
+// probePeriodically probes periodically and on request, until a probe fails or ctx is done.
+func (l *monitor) probePeriodically(ctx context.Context, c *http.Client) {
 	for {
 		t := time.NewTimer(jittered(l.pace.proof))
 		select {
@@ -181,7 +181,7 @@ func (l *monitor) watch(ctx context.Context, c *http.Client) {
 	defer cancel()
 	go func() {
 		defer cancel()
-		l.prove(ctx, c)
+		l.probePeriodically(ctx, c)
 	}()
 	for i, path := range watched {
 		res, err := l.open(ctx, c, path)

@@ -12,7 +12,7 @@ import (
 )
 
 // quick contains short probe intervals for tests.
-var quick = pace{first: 10 * time.Millisecond, most: 50 * time.Millisecond, blind: 20 * time.Millisecond, proof: time.Hour}
+var quick = probeIntervals{first: 10 * time.Millisecond, most: 50 * time.Millisecond, blind: 20 * time.Millisecond, proof: time.Hour}
 
 // within waits up to ten seconds for a condition.
 func within(t *testing.T, what string, so func() bool) {
@@ -31,7 +31,7 @@ func TestALineSeesThatAServerGoesAndComesBack(t *testing.T) {
 	t.Cleanup(func() { ls.drop("acme-edge") })
 	e := s.endpoint()
 	ls.hold(t.Context(), "acme-edge", e)
-	l := ls.to("acme-edge", e)
+	l := ls.get("acme-edge", e)
 	within(t, "up", func() bool { return l.state().up() && s.watched() == 1 })
 	if a := l.state().answer; a.version != "v1.35.4" {
 		t.Errorf("answer %+v", a)
@@ -56,7 +56,7 @@ func TestARevokedCredentialIsNoticed(t *testing.T) {
 	often := quick
 	often.proof = 20 * time.Millisecond
 	for name, tc := range map[string]struct {
-		pace    pace
+		pace    probeIntervals
 		reprobe func(l *monitor)
 	}{
 		"InTime": {often, func(*monitor) {}},
@@ -68,7 +68,7 @@ func TestARevokedCredentialIsNoticed(t *testing.T) {
 			ls := newMonitors(tc.pace)
 			t.Cleanup(func() { ls.drop("acme-edge") })
 			ls.hold(t.Context(), "acme-edge", s.endpoint())
-			l := ls.to("acme-edge", s.endpoint())
+			l := ls.get("acme-edge", s.endpoint())
 			within(t, "up", func() bool { return l.state().up() && s.watched() == 1 })
 			s.answerWith(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusUnauthorized) })
 			tc.reprobe(l)
@@ -109,13 +109,13 @@ func TestLinesAreHeldToWhatMattersOnly(t *testing.T) {
 	a, b := s.endpoint(), s.endpoint()
 	b.Credential = Credential{token: "other"}
 	ls.hold(t.Context(), "acme-edge", a, b, a)
-	first := ls.to("acme-edge", a)
-	if first == nil || ls.to("acme-edge", b) == nil || len(ls.byCluster["acme-edge"]) != 2 {
+	first := ls.get("acme-edge", a)
+	if first == nil || ls.get("acme-edge", b) == nil || len(ls.byCluster["acme-edge"]) != 2 {
 		t.Fatalf("lines %v", ls.byCluster)
 	}
 	within(t, "a watch", func() bool { return s.watched() == 1 })
 	ls.hold(t.Context(), "acme-edge", a)
-	if ls.to("acme-edge", a) != first || ls.byCluster["acme-edge"][b.key()] != nil {
+	if ls.get("acme-edge", a) != first || ls.byCluster["acme-edge"][b.key()] != nil {
 		t.Error("the line that is kept was made anew, or the other was kept")
 	}
 	ls.drop("acme-edge")
@@ -133,7 +133,7 @@ func TestAReconcileDuringShutdownGetsALine(t *testing.T) {
 		t.Fatal(err)
 	}
 	ls.add(ctx, "acme-edge", e)
-	if s := ls.to("acme-edge", e).state(); s.tried {
+	if s := ls.get("acme-edge", e).state(); s.tried {
 		t.Errorf("got %+v, want nothing seen", s)
 	}
 }

@@ -9,7 +9,7 @@ import (
 
 // monitors holds the monitors of all Clusters. The manager stops them on shutdown.
 type monitors struct {
-	pace    pace
+	pace    probeIntervals
 	trigger kit.Trigger
 
 	mu        sync.Mutex
@@ -17,7 +17,7 @@ type monitors struct {
 	byCluster map[string]map[string]*monitor
 }
 
-func newMonitors(p pace) *monitors {
+func newMonitors(p probeIntervals) *monitors {
 	return &monitors{pace: p, byCluster: map[string]map[string]*monitor{}}
 }
 
@@ -70,8 +70,8 @@ func (l *monitors) start(ctx context.Context, cluster string, e Endpoint) *monit
 	return n
 }
 
-// to returns the endpoint's monitor. A reconcile that is still running after shutdown may get an idle one without a result.
-func (l *monitors) to(cluster string, e Endpoint) *monitor {
+// get returns the endpoint's monitor. A reconcile that is still running after shutdown may get an idle one without a result.
+func (l *monitors) get(cluster string, e Endpoint) *monitor {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if held := l.byCluster[cluster][e.key()]; held != nil {

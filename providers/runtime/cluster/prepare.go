@@ -20,7 +20,7 @@ func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 		}
 	}
 	if p.Credentials.Age == "" {
-		if err := e.rights().Give(ctx, reader(p), p.Identity, kit.ContextClaim(p.Claim)); err != nil {
+		if err := e.readAccess().Grant(ctx, reader(p), p.Identity, kit.ContextClaim(p.Claim)); err != nil {
 			return err
 		}
 	}
@@ -29,9 +29,9 @@ func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 	return err
 }
 
-// rights returns the helper that grants the provider read access to a tenant's namespace while a Context exists there.
-func (e *external) rights() tenantrefs.Rights {
-	return tenantrefs.Rights{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
+// readAccess returns the helper that grants the provider read access to a tenant's namespace while a Context exists there.
+func (e *external) readAccess() tenantrefs.Permissions {
+	return tenantrefs.Permissions{Provider: names.ProviderRuntime, Client: e.client, Reader: e.reader, Uncached: e.reader, Claims: e.o.Claims}
 }
 
 // unrequestOld deletes the ExternalSecret of a claim that no longer specifies one.
@@ -44,7 +44,7 @@ func (e *external) unrequestOld(ctx context.Context, mg *v1alpha1.Cluster) error
 
 // reader returns the RoleBinding that lets the provider read a context's credential.
 func reader(p v1alpha1.ClusterParameters) *rbacv1.RoleBinding {
-	b := tenantrefs.Right(names.ProviderRuntime, p.Claim.Namespace, names.ContextReader(p.Context), names.ContextCredentialReader, p.Identity)
+	b := tenantrefs.Binding(names.ProviderRuntime, p.Claim.Namespace, names.ContextReader(p.Context), names.ContextCredentialReader, p.Identity)
 	b.Labels[names.LabelContext] = p.Context
 	return b
 }

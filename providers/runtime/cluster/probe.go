@@ -27,8 +27,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// longestAnswer limits a response body, in bytes.
-const longestAnswer = 1 << 20
+// maxResponseBytes limits a response body, in bytes.
+const maxResponseBytes = 1 << 20
 
 const anonymous = "system:anonymous"
 
@@ -50,7 +50,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 	if err != nil {
 		return answer{}, err
 	}
-	if err := e.ask(ctx, c, http.MethodPost, "/apis/authentication.k8s.io/v1/selfsubjectreviews", body, review); err != nil {
+	if err := e.requestJSON(ctx, c, http.MethodPost, "/apis/authentication.k8s.io/v1/selfsubjectreviews", body, review); err != nil {
 		return answer{}, err
 	}
 	user := review.Status.UserInfo.Username
@@ -61,7 +61,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 		return answer{}, problem(steading.ReasonCredentialRefused, "the API server does not recognize the %s and treats it as anonymous (%s): provide a valid credential", e.Credential, anonymous)
 	}
 	v := &version.Info{}
-	if err := e.ask(ctx, c, http.MethodGet, "/version", nil, v); err != nil {
+	if err := e.requestJSON(ctx, c, http.MethodGet, "/version", nil, v); err != nil {
 		return answer{}, err
 	}
 	if v.GitVersion == "" {
@@ -74,7 +74,7 @@ func (e Endpoint) probe(ctx context.Context, c *http.Client) (answer, error) {
 // identify returns the UID of kube-system, or "" if the credential may not read it.
 func (e Endpoint) identify(ctx context.Context, c *http.Client) (types.UID, error) {
 	ns := &metav1.PartialObjectMetadata{}
-	err := e.ask(ctx, c, http.MethodGet, "/api/v1/namespaces/"+metav1.NamespaceSystem, nil, ns)
+	err := e.requestJSON(ctx, c, http.MethodGet, "/api/v1/namespaces/"+metav1.NamespaceSystem, nil, ns)
 	if err != nil && problemOf(err).Reason == steading.ReasonTargetUnreachable {
 		return "", err
 	}
@@ -97,18 +97,18 @@ func (e Endpoint) request(ctx context.Context, method, path string, body []byte)
 	return req, nil
 }
 
-// ask sends a request and decodes the JSON response.
-func (e Endpoint) ask(ctx context.Context, c *http.Client, method, path string, body []byte, into any) error {
+// requestJSON sends a request and decodes the JSON response.
+func (e Endpoint) requestJSON(ctx context.Context, c *http.Client, method, path string, body []byte, into any) error {
 	res, err := e.do(ctx, c, method, path, body)
 	if err != nil {
 		return e.failed(err)
 	}
 	defer res.Body.Close() //nolint:errcheck // It was read, or is not wanted.
-	b, err := io.ReadAll(io.LimitReader(res.Body, longestAnswer))
+	b, err := io.ReadAll(io.LimitReader(res.Body, maxResponseBytes))
 	if err != nil {
 		return e.failed(err)
 	}
-	if err := e.judge(res, b); err != nil {
+	if err := e.checkResponse(res, b); err != nil {
 		return err
 	}
 	if err := json.Unmarshal(b, into); err != nil {
@@ -139,8 +139,8 @@ func brokenOff(err error) bool {
 		(err != nil && strings.Contains(err.Error(), "http2: client conn could not be established"))
 }
 
-// judge maps an unexpected status or content type to an UnreachedError.
-func (e Endpoint) judge(res *http.Response, body []byte) error {
+// checkResponse maps an unexpected status or content type to an UnreachedError.
+func (e Endpoint) checkResponse(res *http.Response, body []byte) error {
 	said := struct {
 		Message string `json:"message"`
 	}{}

@@ -9,9 +9,9 @@ import (
 	"github.com/steading-dev/steading/providers/internal/keep"
 )
 
-// stillServes reports whether a role on a cluster has the rules of an earlier release. That is acceptable because a credential may be
+// matchesEarlierRole reports whether a role on a cluster has the rules of an earlier release. That is acceptable because a credential may be
 // unable to add the newer permissions, and the features of that release do not need them.
-func stillServes(have, want *unstructured.Unstructured) bool {
+func matchesEarlierRole(have, want *unstructured.Unstructured) bool {
 	switch name := want.GetName(); {
 	case have == nil, name != names.EnvironmentDeployerRole && name != names.EnvironmentOwnerRole:
 		return false

@@ -23,8 +23,8 @@ import (
 
 const (
 	fieldOwner = names.ProviderRuntime
-	// soon is the retry interval for failures whose recovery triggers no watch event.
-	soon = time.Minute
+	// retryInterval is the retry interval for failures whose recovery triggers no watch event.
+	retryInterval = time.Minute
 )
 
 // Setup adds the Cluster controller to the manager. It registers each cluster in clusterSet under [clusterclient.NameOf].
@@ -33,7 +33,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) er
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that watches credentials")
 	}
-	held := newMonitors(usual)
+	held := newMonitors(defaultIntervals)
 	credentialWatches := tenantrefs.NewWatches(watcher, held.trigger.Enqueue)
 	for _, r := range []manager.Runnable{held, credentialWatches} {
 		if err := mgr.Add(r); err != nil {

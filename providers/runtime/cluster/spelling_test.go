@@ -36,7 +36,7 @@ func TestAnotherSpellingOfTheServerIsNoMove(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	// Earlier releases stored the URL with the port 443.
 	e := &external{connector: w.c, proof: &offer{endpoint: Endpoint{Server: "https://edge.example:443"}}}
-	if err := e.keepProof(t.Context(), w.get()); err != nil {
+	if err := e.storeVerified(t.Context(), w.get()); err != nil {
 		t.Fatal(err)
 	}
 	k, err := e.readStored(t.Context(), w.get())

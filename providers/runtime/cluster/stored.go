@@ -79,8 +79,8 @@ func (e *external) readStored(ctx context.Context, mg *v1alpha1.Cluster) (*store
 	return &storedOffer{secret: s, offer: offer{endpoint: at, source: s.Annotations[credential.AnnotationSource], cluster: types.UID(s.Data[keyCluster])}}, nil
 }
 
-// keepProof stores the verified offer.
-func (e *external) keepProof(ctx context.Context, mg *v1alpha1.Cluster) error {
+// storeVerified stores the verified offer.
+func (e *external) storeVerified(ctx context.Context, mg *v1alpha1.Cluster) error {
 	at := e.proof.endpoint
 	data := at.Credential.data()
 	data[keyServer], data[keyCA], data[keyCluster] = []byte(at.Server), at.CA, []byte(e.proof.cluster)

@@ -25,8 +25,8 @@ const (
 	maxKept = 64 << 20
 )
 
-// holdings tracks the memory used for all of a tenant's clusters.
-type holdings struct {
+// tenantMemory tracks the memory used for all of a tenant's clusters.
+type tenantMemory struct {
 	answers          budget
 	stored, gathered atomic.Int64
 }
@@ -54,8 +54,8 @@ func excess(what string, most int) *ExcessError {
 // size it can estimate. Anything else fails with an [ExcessError].
 func Bounded(rt http.RoundTripper) http.RoundTripper { return (&budget{}).bound(nil)(rt) }
 
-// errCrowded rejects a response that exceeds the limit only because of concurrent responses. The caller retries.
-var errCrowded = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", maxAnswers>>20)}
+// errConcurrentLimit rejects a response that exceeds the limit only because of concurrent responses. The caller retries.
+var errConcurrentLimit = &ExcessError{fmt.Sprintf("the API servers of the tenant's contexts give answers that together would take more than %d MiB of memory here; it is asked again", maxAnswers>>20)}
 
 // A budget counts the memory of the responses being read.
 type budget struct{ used atomic.Int64 }
@@ -169,7 +169,7 @@ func (a *answerBody) count(p []byte) *ExcessError {
 	case held > maxAnswers:
 		a.over = a.exceeded(excess("gives answers that", maxAnswers))
 	case a.hold(held) > maxAnswers:
-		a.over = errCrowded
+		a.over = errConcurrentLimit
 	}
 	return a.over
 }

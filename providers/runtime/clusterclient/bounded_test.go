@@ -248,7 +248,7 @@ func TestWhoAsksATenantsServerIsTold(t *testing.T) {
 				hostile[name].answer(w, r)
 			}))
 			t.Cleanup(s.Close)
-			cl, err := newCluster("acme-edge", Context, trusting(s), &holdings{}, nil)
+			cl, err := newCluster("acme-edge", Context, trusting(s), &tenantMemory{}, nil)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -63,7 +63,7 @@ type Cluster struct {
 	informers cache.Cache
 	dispatch  func(string, client.Object)
 	tokens    tokens
-	holdings  *holdings       // shared by the tenant's clusters; nil for the platform's, which has no limits
+	holdings  *tenantMemory   // shared by the tenant's clusters; nil for the platform's, which has no limits
 	memory    *informerMemory // nil for the platform's cluster
 	// excess is the exceeded limit that stopped the watches, or nil.
 	excess atomic.Pointer[ExcessError]
@@ -82,7 +82,7 @@ type Cluster struct {
 	checked      time.Time
 }
 
-func newCluster(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch func(string, client.Object)) (*Cluster, error) {
+func newCluster(name string, kind Kind, cfg *rest.Config, h *tenantMemory, dispatch func(string, client.Object)) (*Cluster, error) {
 	c := &Cluster{Name: name, breaker: newBreaker(name, kind), dispatch: dispatch, exceeded: make(chan struct{})}
 	wrap, watched := c.bounds(kind, h)
 	anonymous, err := anonymously(cfg, transport.Wrappers(c.breaker.follow, wrap))
@@ -133,7 +133,7 @@ func newCluster(name string, kind Kind, cfg *rest.Config, h *holdings, dispatch 
 }
 
 // bounds returns the transport wrappers that enforce memory limits on a tenant's cluster.
-func (c *Cluster) bounds(kind Kind, h *holdings) (requests, watches transport.WrapperFunc) {
+func (c *Cluster) bounds(kind Kind, h *tenantMemory) (requests, watches transport.WrapperFunc) {
 	if kind != Context {
 		none := func(rt http.RoundTripper) http.RoundTripper { return rt }
 		return none, none
@@ -167,7 +167,7 @@ func (c *Cluster) synced(ctx context.Context) error {
 
 // syncError explains an unsynced cache. It returns ErrNotYet while the first sync may still be in progress.
 func (c *Cluster) syncError() error {
-	if since := c.watched.Load(); !c.breaker.open() && (since == nil || c.Mapper.clock.Since(*since) < registering) {
+	if since := c.watched.Load(); !c.breaker.open() && (since == nil || c.Mapper.clock.Since(*since) < startupGracePeriod) {
 		return ErrNotYet
 	}
 	if c.memory != nil {

@@ -288,7 +288,7 @@ func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string
 	t.Helper()
 	cfg := trusting(s)
 	cfg.Dial, cfg.Proxy = dial, http.ProxyURL(nil)
-	cl, err := newCluster("acme-edge", Context, cfg, &holdings{}, nil)
+	cl, err := newCluster("acme-edge", Context, cfg, &tenantMemory{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -29,11 +29,11 @@ type informerMemory struct {
 
 // A refusal is the error of an informer's list request.
 type refusal struct {
-	of  *gathering
+	of  *listAccountant
 	err error
 }
 
-func newInformerMemory(h *holdings, onExcess func(*ExcessError)) *informerMemory {
+func newInformerMemory(h *tenantMemory, onExcess func(*ExcessError)) *informerMemory {
 	return &informerMemory{onExcess: onExcess, stored: part{all: &h.stored}, gathered: part{all: &h.gathered}, turn: make(chan struct{}, 1)}
 }
 
@@ -89,21 +89,21 @@ func weight(obj any) int64 {
 // newInformer returns an informer that accounts for its lists. The event handler accounts for cached objects.
 func (k *informerMemory) newInformer(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 	if k != nil {
-		g := &gathering{informerMemory: k, from: toolscache.ToListerWatcherWithContext(lw)}
+		g := &listAccountant{informerMemory: k, from: toolscache.ToListerWatcherWithContext(lw)}
 		lw = &toolscache.ListWatch{ListWithContextFunc: g.list, WatchFuncWithContext: g.watch}
 	}
 	return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)
 }
 
-// gathering accounts for an informer's unfinished list: its pages, or a watch's initial events. A server could send either without
+// listAccountant accounts for an informer's unfinished list: its pages, or a watch's initial events. A server could send either without
 // end.
-type gathering struct {
+type listAccountant struct {
 	*informerMemory
 	from toolscache.ListerWatcherWithContext
 	sum  atomic.Int64
 }
 
-func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+func (g *listAccountant) list(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 	select {
 	case <-ctx.Done():
 		return nil, ctx.Err()
@@ -117,7 +117,7 @@ func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Obj
 		o.ResourceVersion = "" // With "0", the server's watch cache returns everything in one page.
 	}
 	page, err := g.from.ListWithContext(ctx, o)
-	g.judge(err)
+	g.recordListError(err)
 	if err != nil {
 		return nil, err //nolint:wrapcheck // The informer inspects the error's type.
 	}
@@ -130,8 +130,8 @@ func (g *gathering) list(ctx context.Context, o metav1.ListOptions) (runtime.Obj
 	return page, nil
 }
 
-// judge records the first rejected list request, and clears it once that informer's requests are no longer rejected.
-func (g *gathering) judge(err error) {
+// recordListError records the first rejected list request, and clears it once that informer's requests are no longer rejected.
+func (g *listAccountant) recordListError(err error) {
 	if first := g.refused.Load(); first != nil && first.of != g {
 		return
 	}
@@ -143,7 +143,7 @@ func (g *gathering) judge(err error) {
 }
 
 // watch starts a watch and accounts for its initial events, if any were requested.
-func (g *gathering) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+func (g *listAccountant) watch(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
 	g.done()
 	w, err := g.from.WatchWithContext(ctx, o)
 	if err != nil || o.SendInitialEvents == nil || !*o.SendInitialEvents {
@@ -165,7 +165,7 @@ func (g *gathering) watch(ctx context.Context, o metav1.ListOptions) (watch.Inte
 	}), nil
 }
 
-func (g *gathering) gather(obj runtime.Object) error {
+func (g *listAccountant) gather(obj runtime.Object) error {
 	w := weight(obj)
 	g.sum.Add(w)
 	if over := g.note(&g.gathered, w); over != nil {
@@ -175,4 +175,4 @@ func (g *gathering) gather(obj runtime.Object) error {
 }
 
 // done releases the charge for the list.
-func (g *gathering) done() { g.gathered.add(-g.sum.Swap(0)) }
+func (g *listAccountant) done() { g.gathered.add(-g.sum.Swap(0)) }

@@ -19,14 +19,14 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 	const fits = maxKept/(1<<20) - 1 // Each object has a small overhead beyond its annotation.
 	cases := map[string]func(t *testing.T, k *informerMemory) (more func()){
 		"Pages": func(t *testing.T, k *informerMemory) func() {
-			g := &gathering{informerMemory: k, from: &toolscache.ListWatch{ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
+			g := &listAccountant{informerMemory: k, from: &toolscache.ListWatch{ListWithContextFunc: func(context.Context, metav1.ListOptions) (runtime.Object, error) {
 				return &metav1.PartialObjectMetadataList{ListMeta: metav1.ListMeta{Continue: "more"}, Items: []metav1.PartialObjectMetadata{*large}}, nil
 			}}}
 			return func() { _, _ = g.list(t.Context(), metav1.ListOptions{Continue: "more"}) }
 		},
 		"FirstEvents": func(t *testing.T, k *informerMemory) func() {
 			from := watch.NewFake()
-			g := &gathering{informerMemory: k, from: &toolscache.ListWatch{WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return from, nil }}}
+			g := &listAccountant{informerMemory: k, from: &toolscache.ListWatch{WatchFuncWithContext: func(context.Context, metav1.ListOptions) (watch.Interface, error) { return from, nil }}}
 			w, err := g.watch(t.Context(), metav1.ListOptions{SendInitialEvents: new(true)})
 			if err != nil {
 				t.Fatal(err)
@@ -44,7 +44,7 @@ func TestWhatIsWatchedHasACap(t *testing.T) {
 	for name, from := range cases {
 		t.Run(name, func(t *testing.T) {
 			onExcess := make(chan string, 10)
-			more := from(t, newInformerMemory(&holdings{}, func(over *ExcessError) { onExcess <- over.Error() }))
+			more := from(t, newInformerMemory(&tenantMemory{}, func(over *ExcessError) { onExcess <- over.Error() }))
 			for range fits {
 				more()
 			}
@@ -106,7 +106,7 @@ func TestATenantsContextsShareWhatTheyMayTake(t *testing.T) {
 	if over != nil {
 		t.Error(over)
 	}
-	if _, over = reading(b, maxAnswers/3*2); over != errCrowded {
+	if _, over = reading(b, maxAnswers/3*2); over != errConcurrentLimit {
 		t.Errorf("two answers together: %v", over)
 	}
 	if _, over = reading(other, maxAnswers/3*2); over != nil {

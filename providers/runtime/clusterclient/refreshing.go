@@ -57,8 +57,8 @@ func (m *Mapper) refresh(asked time.Time) bool {
 	return !m.refreshed.Before(asked)
 }
 
-// twice calls find, and retries after a refresh if there is no match.
-func twice[T any](m *Mapper, find func() (T, error)) (T, error) {
+// retryAfterRefresh calls find, and retries after a refresh if there is no match.
+func retryAfterRefresh[T any](m *Mapper, find func() (T, error)) (T, error) {
 	asked := m.clock.Now()
 	found, err := find()
 	if !meta.IsNoMatchError(err) || !m.refresh(asked) {
@@ -69,30 +69,30 @@ func twice[T any](m *Mapper, find func() (T, error)) (T, error) {
 
 // KindFor implements meta.RESTMapper.
 func (m *Mapper) KindFor(r schema.GroupVersionResource) (schema.GroupVersionKind, error) {
-	return twice(m, func() (schema.GroupVersionKind, error) { return m.DeferredDiscoveryRESTMapper.KindFor(r) })
+	return retryAfterRefresh(m, func() (schema.GroupVersionKind, error) { return m.DeferredDiscoveryRESTMapper.KindFor(r) })
 }
 
 // KindsFor implements meta.RESTMapper.
 func (m *Mapper) KindsFor(r schema.GroupVersionResource) ([]schema.GroupVersionKind, error) {
-	return twice(m, func() ([]schema.GroupVersionKind, error) { return m.DeferredDiscoveryRESTMapper.KindsFor(r) })
+	return retryAfterRefresh(m, func() ([]schema.GroupVersionKind, error) { return m.DeferredDiscoveryRESTMapper.KindsFor(r) })
 }
 
 // ResourceFor implements meta.RESTMapper.
 func (m *Mapper) ResourceFor(r schema.GroupVersionResource) (schema.GroupVersionResource, error) {
-	return twice(m, func() (schema.GroupVersionResource, error) { return m.DeferredDiscoveryRESTMapper.ResourceFor(r) })
+	return retryAfterRefresh(m, func() (schema.GroupVersionResource, error) { return m.DeferredDiscoveryRESTMapper.ResourceFor(r) })
 }
 
 // ResourcesFor implements meta.RESTMapper.
 func (m *Mapper) ResourcesFor(r schema.GroupVersionResource) ([]schema.GroupVersionResource, error) {
-	return twice(m, func() ([]schema.GroupVersionResource, error) { return m.DeferredDiscoveryRESTMapper.ResourcesFor(r) })
+	return retryAfterRefresh(m, func() ([]schema.GroupVersionResource, error) { return m.DeferredDiscoveryRESTMapper.ResourcesFor(r) })
 }
 
 // RESTMapping implements meta.RESTMapper.
 func (m *Mapper) RESTMapping(k schema.GroupKind, versions ...string) (*meta.RESTMapping, error) {
-	return twice(m, func() (*meta.RESTMapping, error) { return m.DeferredDiscoveryRESTMapper.RESTMapping(k, versions...) })
+	return retryAfterRefresh(m, func() (*meta.RESTMapping, error) { return m.DeferredDiscoveryRESTMapper.RESTMapping(k, versions...) })
 }
 
 // RESTMappings implements meta.RESTMapper.
 func (m *Mapper) RESTMappings(k schema.GroupKind, versions ...string) ([]*meta.RESTMapping, error) {
-	return twice(m, func() ([]*meta.RESTMapping, error) { return m.DeferredDiscoveryRESTMapper.RESTMappings(k, versions...) })
+	return retryAfterRefresh(m, func() ([]*meta.RESTMapping, error) { return m.DeferredDiscoveryRESTMapper.RESTMappings(k, versions...) })
 }

@@ -71,7 +71,7 @@ func serving(t *testing.T) (*Cluster, *growing, *clocktesting.FakePassiveClock) 
 	g.install("apps/v1", "Deployment", "deployments")
 	s := httptest.NewServer(g)
 	t.Cleanup(s.Close)
-	cl, err := newCluster("acme-edge", Context, &rest.Config{Host: s.URL}, &holdings{}, nil)
+	cl, err := newCluster("acme-edge", Context, &rest.Config{Host: s.URL}, &tenantMemory{}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -65,14 +65,14 @@ func (s *Set) Add(name string, kind Kind, cfg *rest.Config) error {
 }
 
 // holdingsOf returns the memory counters that the cluster shares with its tenant's other clusters.
-func (s *Set) holdingsOf(name string) *holdings {
+func (s *Set) holdingsOf(name string) *tenantMemory {
 	tenant, _ := tenantOf(name)
 	for other, r := range s.byName {
 		if of, _ := tenantOf(other); of == tenant && r.holdings != nil {
 			return r.holdings
 		}
 	}
-	return &holdings{}
+	return &tenantMemory{}
 }
 
 // Remove unregisters a cluster and stops its watches.
@@ -108,14 +108,14 @@ func (s *Set) Explain(name string, why Cause) {
 	}
 }
 
-// registering is the grace period for registering all clusters after a start, and for a cluster's first cache sync.
-const registering = 30 * time.Second
+// startupGracePeriod is the grace period for registering all clusters after a start, and for a cluster's first cache sync.
+const startupGracePeriod = 30 * time.Second
 
 // unknown returns the error for an unregistered cluster.
 func (s *Set) unknown() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.run == nil || time.Since(s.started) < registering {
+	if s.run == nil || time.Since(s.started) < startupGracePeriod {
 		return ErrNotYet
 	}
 	return errUnknownContext
@@ -142,8 +142,8 @@ func (s *Set) start(r *running) {
 	go s.watch(ctx, r)
 }
 
-// resting is how long a cluster stays unwatched after exceeding a memory limit.
-const resting = 5 * time.Minute
+// excessPause is how long a cluster stays unwatched after exceeding a memory limit.
+const excessPause = 5 * time.Minute
 
 // watch watches a cluster until ctx is done. If it exceeds a memory limit, its caches are dropped and the watches restart after a
 // pause.
@@ -160,7 +160,7 @@ func (s *Set) watch(ctx context.Context, r *running) {
 func pause(ctx context.Context) {
 	select {
 	case <-ctx.Done():
-	case <-time.After(resting):
+	case <-time.After(excessPause):
 	}
 }
 
@@ -228,9 +228,9 @@ func (s *Set) stop(name string) {
 	}
 }
 
-// settling delays enqueuing, so that a burst of events causes one reconcile. A starting workload sends about a dozen, milliseconds
+// debounceDelay delays enqueuing, so that a burst of events causes one reconcile. A starting workload sends about a dozen, milliseconds
 // apart.
-const settling = 50 * time.Millisecond
+const debounceDelay = 50 * time.Millisecond
 
 // Subscribe returns a source that enqueues the result of mapped for each event of a kind on any cluster. Except for Namespaces, only
 // objects with an environment label are watched.
@@ -240,7 +240,7 @@ func (s *Set) Subscribe(kind client.Object, mapped func(name string, obj client.
 		defer s.mu.Unlock()
 		s.subscribers = append(s.subscribers, subscriber{kind: typeName(kind), notify: func(name string, obj client.Object) {
 			for _, r := range mapped(name, obj) {
-				queue.AddAfter(r, settling)
+				queue.AddAfter(r, debounceDelay)
 			}
 		}})
 		return nil

@@ -26,7 +26,7 @@ func TestUnknownContexts(t *testing.T) {
 	}{
 		"NotStarted":  {-1, ErrNotYet},
 		"JustStarted": {0, ErrNotYet},
-		"LongStarted": {registering, errUnknownContext},
+		"LongStarted": {startupGracePeriod, errUnknownContext},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ts := New()
@@ -58,7 +58,7 @@ func TestASlowStartSaysNothing(t *testing.T) {
 	if _, err := clusterSet.Get(ctx, "acme-edge"); !errors.Is(err, ErrNotYet) {
 		t.Errorf("while it is read: %v", err)
 	}
-	clusterSet.byName["acme-edge"].watched.Store(new(time.Now().Add(-registering)))
+	clusterSet.byName["acme-edge"].watched.Store(new(time.Now().Add(-startupGracePeriod)))
 	if _, err := clusterSet.Get(ctx, "acme-edge"); errors.Is(err, ErrNotYet) || ReasonOf(err) != steading.ReasonTargetUnreachable {
 		t.Errorf("half a minute later: %v", err)
 	}
@@ -87,7 +87,7 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 	for edge.memory.refused.Load() == nil && ctx.Err() == nil {
 		time.Sleep(time.Millisecond)
 	}
-	edge.watched.Store(new(time.Now().Add(-registering)))
+	edge.watched.Store(new(time.Now().Add(-startupGracePeriod)))
 	if _, err := clusterSet.Get(ctx, "acme-edge"); ReasonOf(err) != steading.ReasonCredentialRefused || !strings.Contains(err.Error(), "cannot list ingresses") {
 		t.Errorf("%s: %v", ReasonOf(err), err)
 	}

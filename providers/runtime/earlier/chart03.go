@@ -55,7 +55,7 @@ func to03(d *stack.Draft, asked string, started []string) {
 func byKubelet(check steading.ReadyCheck, byAgent []string) corev1.ProbeHandler {
 	switch {
 	case len(check.Command) > 0:
-		return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: slices.Concat([]string{agent.Program, "check"}, byAgent[2:])}}
+		return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: slices.Concat([]string{agent.Path, "check"}, byAgent[2:])}}
 	case check.Path != "":
 		return corev1.ProbeHandler{HTTPGet: &corev1.HTTPGetAction{Port: intstr.FromInt32(check.Port), Path: check.Path}}
 	default:
@@ -73,7 +73,7 @@ func SkipOneOff(deployment *unstructured.Unstructured) error {
 	}
 	for _, item := range containers {
 		if container, ok := item.(map[string]any); ok && container["name"] == names.ServiceContainer {
-			container["command"] = []any{agent.Program, "check", "--"}
+			container["command"] = []any{agent.Path, "check", "--"}
 			delete(container, "args")
 		}
 	}

@@ -103,7 +103,7 @@ func valuesOf02(in stack.Input) (v templateValues) {
 	}
 	r := cmp.Or(in.Workspace.Runtime, &steading.Runtime{})
 	if in.Workspace.GetStack().Alone { // The placeholder pod only maintains the clone. The chart requires an image but does not use it.
-		r = &steading.Runtime{Command: []string{agent.Program, service.RestCommand}}
+		r = &steading.Runtime{Command: []string{agent.Path, service.RestCommand}}
 		v.Image = "none:none"
 	}
 	v.Workspace = &workspace{

@@ -36,8 +36,8 @@ var definitions = map[string]schema.GroupVersionKind{
 
 var definitionKind = schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"}
 
-// unserved is the retry interval for watching a kind whose CRD is new.
-const unserved = time.Second
+// crdRetryInterval is the retry interval for watching a kind whose CRD is new.
+const crdRetryInterval = time.Second
 
 // addons watches the CRDs of external-dns and cert-manager and, while they exist, their objects in steading-edge. Both are
 // optional, and installing them later needs no restart.
@@ -160,7 +160,7 @@ func (a *addons) watch(ctx context.Context, obj client.Object) {
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(unserved):
+		case <-time.After(crdRetryInterval):
 		}
 	}
 	<-ctx.Done()

@@ -58,7 +58,7 @@ func (b backend) servedBy(r v1alpha1.ReleaseParameters) bool {
 
 // observeBackends finds each service's port and plans the network policies that open it. A host without a Service keeps its route, so that
 // no other environment can claim the host.
-func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []v1alpha1.ExposedService, in *inside) ([]backend, error) {
+func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, services []v1alpha1.ExposedService, in *namespaceState) ([]backend, error) {
 	all := &corev1.ServiceList{}
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
 		return nil, errors.Wrapf(err, "cannot list the Services in namespace %s", p.Namespace)
@@ -86,7 +86,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 			missing = append(missing, b.lack.Error())
 		case (service.Labels[names.LabelComponent]+service.Labels[names.LabelService] != "" || p.Gate.NeedsLogin()) && len(service.Spec.Selector) > 0:
 			// If no sign-in is required, the runtime chart opens its own ports.
-			policies = append(policies, opening(p, b.key(), service.Spec.Selector, b.port))
+			policies = append(policies, ingressPolicyFor(p, b.key(), service.Spec.Selector, b.port))
 		}
 	}
 	switch {
@@ -163,9 +163,9 @@ func (e *external) releases(ctx context.Context, id v1alpha1.Identity) ([]v1alph
 	return l.Items, errors.Wrap(err, "cannot list the environment's Releases")
 }
 
-// opening returns a network policy that opens one port of a Service's pods. If sign-in is required, it allows only the gate. Otherwise it
+// ingressPolicyFor returns a network policy that opens one port of a Service's pods. If sign-in is required, it allows only the gate. Otherwise it
 // allows all sources, since the ingress controller may run anywhere.
-func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, port corev1.ServicePort) *networkingv1.NetworkPolicy {
+func ingressPolicyFor(p v1alpha1.EdgeParameters, service string, pods map[string]string, port corev1.ServicePort) *networkingv1.NetworkPolicy {
 	policy := &networkingv1.NetworkPolicy{
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.RouteOf(p.Identity.Tenant, service)},
 		Spec: networkingv1.NetworkPolicySpec{
@@ -181,7 +181,7 @@ func opening(p v1alpha1.EdgeParameters, service string, pods map[string]string, 
 	return policy
 }
 
-func observePolicies(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, wanted []*networkingv1.NetworkPolicy, in *inside) error {
+func observePolicies(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, wanted []*networkingv1.NetworkPolicy, in *namespaceState) error {
 	own := &networkingv1.NetworkPolicyList{}
 	if err := pl.deployer.List(ctx, own, client.InNamespace(p.Namespace), madeInside(p.Identity)); err != nil {
 		return errors.Wrapf(err, "cannot list the network policies in namespace %s", p.Namespace)

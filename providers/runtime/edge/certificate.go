@@ -22,8 +22,8 @@ import (
 
 var requestKind = schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "CertificateRequest"}
 
-// An issue is the observed state of an Edge's certificate on the control plane.
-type issue struct {
+// An certificateState is the observed state of an Edge's certificate on the control plane.
+type certificateState struct {
 	todo    []change
 	problem *problem
 	// source is the Secret with the certificate, nil while there is none.
@@ -34,12 +34,12 @@ type issue struct {
 
 // observeCertificate plans changes to the Certificate and reports the progress of issuance. An existing Certificate stays if the issuer
 // is unset, because issuers limit reissuing. None is requested for a domain that is taken.
-func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService, taken *problem) (*issue, error) {
+func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, services []v1alpha1.ExposedService, taken *problem) (*certificateState, error) {
 	p := mg.Spec.ForProvider
 	if p.Exposure.Flat() {
 		return e.observeShared(ctx, p)
 	}
-	is := &issue{}
+	is := &certificateState{}
 	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
@@ -76,8 +76,8 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, se
 
 // observeShared handles hosts that use the ingress controller's certificate, which Steading never reads. It plans to delete any Certificate
 // left from an earlier zone.
-func (e *external) observeShared(ctx context.Context, p v1alpha1.EdgeParameters) (*issue, error) {
-	is := &issue{asked: true}
+func (e *external) observeShared(ctx context.Context, p v1alpha1.EdgeParameters) (*certificateState, error) {
+	is := &certificateState{asked: true}
 	installed, err := e.addons.Installed(ctx, certificateKind)
 	if err == nil && installed {
 		is.todo, err = e.dropOutside(ctx, p, certificateKind)
@@ -86,7 +86,7 @@ func (e *external) observeShared(ctx context.Context, p v1alpha1.EdgeParameters)
 }
 
 // findSource finds the Secret that cert-manager wrote.
-func (e *external) findSource(ctx context.Context, p v1alpha1.EdgeParameters, is *issue) error {
+func (e *external) findSource(ctx context.Context, p v1alpha1.EdgeParameters, is *certificateState) error {
 	s, exists, err := keep.Find(ctx, e.system, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.EdgeNamespace, Name: p.CertificateSecret}})
 	if err != nil || !exists {
 		return err
@@ -102,7 +102,7 @@ func (e *external) findSource(ctx context.Context, p v1alpha1.EdgeParameters, is
 	return nil
 }
 
-func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParameters, want *unstructured.Unstructured, is *issue) error {
+func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParameters, want *unstructured.Unstructured, is *certificateState) error {
 	have, exists, err := keep.Find(ctx, e.system, want)
 	if err != nil {
 		return err
@@ -128,12 +128,12 @@ func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParame
 		is.problem = issuing
 		return nil
 	}
-	is.problem, err = e.judge(ctx, p, have, is.source != nil)
+	is.problem, err = e.certificateProblem(ctx, p, have, is.source != nil)
 	return err
 }
 
-// judge derives a problem from the Certificate's status. It returns nil once the certificate is issued.
-func (e *external) judge(ctx context.Context, p v1alpha1.EdgeParameters, have *unstructured.Unstructured, issued bool) (*problem, error) {
+// certificateProblem derives a problem from the Certificate's status. It returns nil once the certificate is issued.
+func (e *external) certificateProblem(ctx context.Context, p v1alpha1.EdgeParameters, have *unstructured.Unstructured, issued bool) (*problem, error) {
 	var ready, ongoing condition
 	status, _, _ := unstructured.NestedMap(have.Object, "status")
 	for _, c := range conditionsOf(map[string]any{"conditions": status["conditions"]}) {
@@ -148,7 +148,7 @@ func (e *external) judge(ctx context.Context, p v1alpha1.EdgeParameters, have *u
 		return nil, nil //nolint:nilnil // There is no problem.
 	}
 	if attempts, _, _ := unstructured.NestedInt64(have.Object, "status", "failedIssuanceAttempts"); attempts > 0 && ongoing.status != "True" {
-		return problemf(steading.ReasonIssueFailed, "cert-manager could not have the certificate issued, and tries again: %s", ongoing.words()), nil
+		return problemf(steading.ReasonIssueFailed, "cert-manager could not have the certificate issued, and tries again: %s", ongoing.text()), nil
 	}
 	if e.fresh(have) {
 		return issuing, nil
@@ -161,7 +161,7 @@ func (e *external) judge(ctx context.Context, p v1alpha1.EdgeParameters, have *u
 		return nil, err
 	}
 	message := "cert-manager is having the certificate issued"
-	if why = append([]string{ready.words()}, why...); strings.Join(why, "") != "" {
+	if why = append([]string{ready.text()}, why...); strings.Join(why, "") != "" {
 		message += ": " + strings.Join(why, "; ")
 	}
 	return &problem{steading.ReasonIssuing, message}, nil
@@ -187,7 +187,7 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 		status, _, _ := unstructured.NestedMap(latest.Object, "status")
 		for _, c := range conditionsOf(status) {
 			if c.kind == "Ready" && c.status == "False" {
-				out = append(out, c.words())
+				out = append(out, c.text())
 			}
 		}
 	}
@@ -236,7 +236,7 @@ type condition struct {
 	generation                    int64
 }
 
-func (c condition) words() string {
+func (c condition) text() string {
 	if c.message != "" {
 		return c.message
 	}

@@ -24,7 +24,7 @@ type cleaner struct {
 	control client.Client
 	system  client.Reader // uncached
 	// reach is nil if the environment's cluster was abandoned.
-	reach reach
+	reach namespaceLookup
 }
 
 // leftovers are the remaining objects of a deleted Edge.
@@ -35,14 +35,14 @@ type leftovers struct {
 }
 
 func (l *leftovers) add(as client.Client, obj client.Object) {
-	l.say(obj)
+	l.describe(obj)
 	if obj.GetDeletionTimestamp() == nil {
 		l.deletable = append(l.deletable, change{as: as, have: obj})
 	}
 }
 
-// say lists an object without scheduling its deletion.
-func (l *leftovers) say(obj client.Object) {
+// describe lists an object without scheduling its deletion.
+func (l *leftovers) describe(obj client.Object) {
 	word := keep.Describe(obj)
 	if fs := obj.GetFinalizers(); len(fs) > 0 {
 		word += " (finalizers: " + strings.Join(fs, ", ") + ")"
@@ -131,7 +131,7 @@ func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec,
 	}
 	return list(ctx, c.system, secretKind, names.EdgeNamespace, mine, func(o client.Object) {
 		if certificates > 0 {
-			l.say(o)
+			l.describe(o)
 			return
 		}
 		l.add(c.control, o)
@@ -147,7 +147,7 @@ func (c *cleaner) findChallenges(ctx context.Context, domain string, l *leftover
 		if challenge := &challenges[i]; metav1.GetControllerOf(challenge) == nil {
 			l.add(c.control, challenge)
 		} else {
-			l.say(challenge)
+			l.describe(challenge)
 		}
 	}
 	return err
@@ -175,7 +175,7 @@ func list(ctx context.Context, from client.Reader, kind schema.GroupVersionKind,
 func (c *cleaner) remove(ctx context.Context, l *leftovers) error {
 	var errs []error
 	for _, d := range l.deletable {
-		errs = append(errs, d.make(ctx))
+		errs = append(errs, d.apply(ctx))
 	}
 	return errors.Join(errs...)
 }

@@ -36,7 +36,7 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (kit.
 		}
 	}
 	if len(l.words) > 0 {
-		return kit.Missing, e.leave(ctx, mg, l)
+		return kit.Missing, e.createRemainder(ctx, mg, l)
 	}
 	cleanups.WithLabelValues("clean").Inc()
 	return kit.Missing, nil
@@ -55,7 +55,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Edge) error {
 	if len(l.words) == 0 {
 		e.RequeueNow()
 	} else {
-		e.RequeueAfter(max(time.Millisecond, min(settling, e.timeLeft(mg))))
+		e.RequeueAfter(max(time.Millisecond, min(recheckDelay, e.timeLeft(mg))))
 	}
 	return nil
 }
@@ -64,8 +64,8 @@ func (e *external) cleaner() *cleaner {
 	return &cleaner{control: e.control, system: e.system, reach: e.reach}
 }
 
-// leave creates an EdgeRemainder for the leftovers.
-func (e *external) leave(ctx context.Context, mg *v1alpha1.Edge, l *leftovers) error {
+// createRemainder creates an EdgeRemainder for the leftovers.
+func (e *external) createRemainder(ctx context.Context, mg *v1alpha1.Edge, l *leftovers) error {
 	p := mg.Spec.ForProvider
 	r := &v1alpha1.EdgeRemainder{
 		ObjectMeta: metav1.ObjectMeta{

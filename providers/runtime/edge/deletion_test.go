@@ -263,8 +263,8 @@ func TestDeletionSeenLate(t *testing.T) {
 	}
 }
 
-func newTidier(w *world) *tidier {
-	return &tidier{
+func newTidier(w *world) *remainderReconciler {
+	return &remainderReconciler{
 		cleaner: cleaner{control: w, system: w, reach: w.reach}, cache: w, clock: w.clock, log: logging.NewNopLogger(),
 		claims: kit.NewClaimReporter(w, w, w.events),
 	}

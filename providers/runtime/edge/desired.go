@@ -172,7 +172,7 @@ func ingress(p v1alpha1.EdgeParameters, services []backend, encrypted bool) *net
 	for _, s := range services {
 		hosts = append(hosts, s.Host)
 		rule := &networkingv1.HTTPIngressRuleValue{}
-		for _, b := range s.ways() {
+		for _, b := range s.withPaths() {
 			rule.Paths = append(rule.Paths, networkingv1.HTTPIngressPath{
 				Path:     b.prefix(),
 				PathType: ptr.To(networkingv1.PathTypePrefix),
@@ -199,7 +199,7 @@ func httpRoute(p v1alpha1.EdgeParameters, s backend) *unstructured.Unstructured 
 		u.SetName(names.GateRouteOf(p.Identity.Tenant, p.Identity.Environment, s.Name))
 	}
 	var rules []any
-	for _, b := range s.ways() {
+	for _, b := range s.withPaths() {
 		rules = append(rules, map[string]any{
 			"matches":     []any{map[string]any{"path": map[string]any{"type": "PathPrefix", "value": b.prefix()}}},
 			"backendRefs": []any{map[string]any{"name": b.Service, "port": int64(b.number)}},

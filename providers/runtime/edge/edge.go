@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// settling is the delay between a write and the reconcile that checks it.
-const settling = time.Second
+// recheckDelay is the delay between a write and the reconcile that checks it.
+const recheckDelay = time.Second
 
 // An installer reports whether the control plane serves a kind of cert-manager or external-dns.
 type installer interface {
@@ -31,7 +31,7 @@ type external struct {
 	system  client.Reader // uncached
 	cache   client.Reader
 	addons  installer
-	reach   reach
+	reach   namespaceLookup
 
 	// todo holds the changes that Observe planned for Apply.
 	todo []change
@@ -108,10 +108,10 @@ func (e *external) ours(ctx context.Context, obj client.Object, p v1alpha1.EdgeP
 // Apply writes the changes that Observe planned.
 func (e *external) Apply(ctx context.Context, _ *v1alpha1.Edge) error {
 	for _, c := range e.todo {
-		if err := c.make(ctx); err != nil {
+		if err := c.apply(ctx); err != nil {
 			return err
 		}
 	}
-	e.RequeueAfter(settling)
+	e.RequeueAfter(recheckDelay)
 	return nil
 }

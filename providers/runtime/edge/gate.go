@@ -22,8 +22,8 @@ const gateStart = 2 * time.Minute
 
 var gateStarting = &problem{steading.ReasonExposing, "the gate is starting"}
 
-// A passage describes how an Edge uses its cluster's gate.
-type passage struct {
+// A gateUsage describes how an Edge uses its cluster's gate.
+type gateUsage struct {
 	// wanted is true if the claim or a restore needs the gate.
 	wanted bool
 	// installed is true if the gate runs on the cluster, or is about to.
@@ -36,14 +36,14 @@ type passage struct {
 	task     v1alpha1.Task
 }
 
-// takes reports whether the routes point to the gate. Routes that do not require sign-in bypass a gate that is down.
-func (g *passage) takes(p v1alpha1.EdgeParameters) bool {
+// routesThroughGate reports whether the routes point to the gate. Routes that do not require sign-in bypass a gate that is down.
+func (g *gateUsage) routesThroughGate(p v1alpha1.EdgeParameters) bool {
 	return g.installed && (g.problem == nil || p.Gate.NeedsLogin())
 }
 
 // observeGate determines whether the Edge needs a gate, and plans its installation.
-func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, in *inside) (*passage, error) {
-	p, g := mg.Spec.ForProvider, &passage{}
+func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, in *namespaceState) (*gateUsage, error) {
+	p, g := mg.Spec.ForProvider, &gateUsage{}
 	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &g.task); client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
@@ -74,7 +74,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *place
 	gate, err := gating.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
 	if err == nil && !gate.Ready && len(gate.Changes) > 0 {
 		// Use a dry run, so that a missing permission is reported in the status.
-		if tried := installing(client.NewDryRunClient(pl.provider), gate.Changes[0]).make(ctx); kerrors.IsForbidden(tried) {
+		if tried := installing(client.NewDryRunClient(pl.provider), gate.Changes[0]).apply(ctx); kerrors.IsForbidden(tried) {
 			err = tried
 		}
 	}
@@ -110,7 +110,7 @@ func installing(as client.Client, c keep.Change) change {
 
 // atGate returns the Edge's parameters and clients adjusted for the gate's namespace, where the provider writes with its own account. The
 // routes live there because an Ingress cannot reference a Service in another namespace, and because no chart can change them there.
-func atGate(p v1alpha1.EdgeParameters, pl *place) (v1alpha1.EdgeParameters, *place) {
+func atGate(p v1alpha1.EdgeParameters, pl *targetNamespace) (v1alpha1.EdgeParameters, *targetNamespace) {
 	there := *pl
 	p.Namespace, there.deployer = names.GateNamespace, pl.provider
 	return p, &there
@@ -129,16 +129,16 @@ func toGate(services []backend) []backend {
 	return out
 }
 
-// observeWays plans the routes. They point to the gate or directly to the services, and there are none if sign-in is required but no gate
+// observeRouting plans the routes. They point to the gate or directly to the services, and there are none if sign-in is required but no gate
 // is installed. Routes that move are deleted first, because ingress-nginx rejects a second route for the same host.
-func (e *external) observeWays(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []backend, in *inside) error {
+func (e *external) observeRouting(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, services []backend, in *namespaceState) error {
 	p := mg.Spec.ForProvider
 	g, err := e.observeGate(ctx, mg, pl, in)
 	if err != nil {
 		return err
 	}
 	switch {
-	case g.takes(p):
+	case g.routesThroughGate(p):
 		err = e.throughGate(ctx, mg, pl, g, services, in)
 	case p.Gate.NeedsLogin():
 		err = stderrors.Join(dropRoutes(ctx, p, pl, in), leaveGate(ctx, mg, pl, in))
@@ -149,7 +149,7 @@ func (e *external) observeWays(ctx context.Context, mg *v1alpha1.Edge, pl *place
 		return err
 	}
 	if p.Gate.NeedsLogin() {
-		open, err := e.sideDoor(ctx, p, pl)
+		open, err := e.findLoginBypass(ctx, p, pl)
 		if err != nil {
 			return err
 		}
@@ -160,7 +160,7 @@ func (e *external) observeWays(ctx context.Context, mg *v1alpha1.Edge, pl *place
 	return nil
 }
 
-func (e *external) throughGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, g *passage, services []backend, in *inside) error {
+func (e *external) throughGate(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, g *gateUsage, services []backend, in *namespaceState) error {
 	p := mg.Spec.ForProvider
 	if err := e.observeTable(ctx, mg, pl, g, services, in); err != nil {
 		return err
@@ -170,7 +170,7 @@ func (e *external) throughGate(ctx context.Context, mg *v1alpha1.Edge, pl *place
 	}
 	there, gate := atGate(p, pl)
 	if p.Exposure.Ingress.GatewayRef == nil {
-		second := &inside{}
+		second := &namespaceState{}
 		if err := e.observeCopy(ctx, there, gate, in.certificate, second); err != nil {
 			return err
 		}
@@ -182,7 +182,7 @@ func (e *external) throughGate(ctx context.Context, mg *v1alpha1.Edge, pl *place
 }
 
 // dropRoutes plans to delete the Edge's routes in its namespace.
-func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, in *inside) error {
+func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, in *namespaceState) error {
 	standing, err := routesOf(ctx, pl, p)
 	for i := range standing.items {
 		in.todo = append(in.todo, change{as: pl.deployer, have: &standing.items[i]})
@@ -191,7 +191,7 @@ func dropRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, in *i
 }
 
 // leaveGate plans to delete the Edge's objects in the gate's namespace. The status keeps its gate entry until all of them are gone.
-func leaveGate(ctx context.Context, mg *v1alpha1.Edge, pl *place, in *inside) error {
+func leaveGate(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, in *namespaceState) error {
 	if mg.Status.AtProvider.Gate == nil {
 		return nil
 	}

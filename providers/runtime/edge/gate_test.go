@@ -122,7 +122,7 @@ func TestWakingAloneAvoidsAGateThatIsDown(t *testing.T) {
 func TestACredentialWithoutTheGatesRightsLosesOnlyTheGate(t *testing.T) {
 	w, mg := newWorld(t, environment()...), edge(wildcard)
 	w.turnGateOn()
-	w.e.reach = func(ctx context.Context, cluster, namespace string) (*place, error) {
+	w.e.reach = func(ctx context.Context, cluster, namespace string) (*targetNamespace, error) {
 		pl, err := w.reach(ctx, cluster, namespace)
 		pl.provider = interceptor.NewClient(w, interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error {
 			return kerrors.NewForbidden(corev1.Resource("namespaces"), names.GateNamespace, errors.New("no right"))

@@ -46,7 +46,7 @@ type secretReference struct {
 
 // observeGateway reports the first host that the Gateway has no certificate for. It inspects only the listeners, because the provider may
 // not read their Secrets.
-func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
+func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace) (*problem, error) {
 	ref := p.Exposure.Ingress.GatewayRef
 	u, _, err := keep.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
 	if kerrors.IsForbidden(err) {

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// An inside is the observed state of an Edge in the environment's namespace.
-type inside struct {
+// An namespaceState is the observed state of an Edge in the environment's namespace.
+type namespaceState struct {
 	todo []change
 	// problem concerns the namespace or a route.
 	problem *problem
@@ -43,8 +43,8 @@ type inside struct {
 }
 
 // unchanged returns the state that the status retains while the namespace cannot be observed.
-func unchanged(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) *inside {
-	in := &inside{hosts: held(mg, services), gate: mg.Status.AtProvider.Gate}
+func unchanged(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) *namespaceState {
+	in := &namespaceState{hosts: held(mg, services), gate: mg.Status.AtProvider.Gate}
 	if mg.Spec.ForProvider.Gate != nil {
 		in.visit = mg.Status.AtProvider.LastVisit
 	}
@@ -53,7 +53,7 @@ func unchanged(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) *inside {
 
 // observeInside plans the changes in the environment's namespace. Source is the certificate's Secret; if it is nil, an existing copy is
 // kept.
-func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *place, services []v1alpha1.ExposedService, source *corev1.Secret) (*inside, error) {
+func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, services []v1alpha1.ExposedService, source *corev1.Secret) (*namespaceState, error) {
 	p := mg.Spec.ForProvider
 	in := unchanged(mg, services)
 	in.certificate = source
@@ -78,7 +78,7 @@ func (e *external) observeInside(ctx context.Context, mg *v1alpha1.Edge, pl *pla
 	if err != nil {
 		return nil, err
 	}
-	return in, e.observeWays(ctx, mg, pl, backends, in)
+	return in, e.observeRouting(ctx, mg, pl, backends, in)
 }
 
 // held returns the services' hosts that the status lists as routed. The Edge keeps them while its routes are unreadable or being
@@ -94,7 +94,7 @@ func held(mg *v1alpha1.Edge, services []v1alpha1.ExposedService) []string {
 }
 
 // refusePlace returns why the namespace is unusable, or nil.
-func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, pl *place) (*problem, error) {
+func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace) (*problem, error) {
 	if pl.namespace == nil {
 		return problemf(steading.ReasonExposing, "namespace %s is not ready yet", p.Namespace), nil
 	}
@@ -115,7 +115,7 @@ func (e *external) refusePlace(ctx context.Context, p v1alpha1.EdgeParameters, p
 }
 
 // annotate returns a patch that sets the namespace's host suffix, or removes it if suffix is empty.
-func annotate(pl *place, suffix string) change {
+func annotate(pl *targetNamespace, suffix string) change {
 	var value *string
 	if suffix != "" {
 		value = &suffix
@@ -127,7 +127,7 @@ func annotate(pl *place, suffix string) change {
 	return change{as: pl.provider, have: pl.namespace, patch: client.RawPatch(types.MergePatchType, raw)}
 }
 
-func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, source *corev1.Secret, in *inside) error {
+func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, source *corev1.Secret, in *namespaceState) error {
 	shape := source
 	if shape == nil {
 		shape = &corev1.Secret{}
@@ -160,7 +160,7 @@ func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, p
 }
 
 // observeRoutes plans changes to the routes and records the routed hosts. A Gateway may reject even an up-to-date route.
-func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend, in *inside) error {
+func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, services []backend, in *namespaceState) error {
 	wanted, err := routes(p, services, in.copied || p.Exposure.Flat())
 	if err != nil {
 		return errors.Wrap(err, "cannot write the routes")
@@ -177,7 +177,7 @@ func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters,
 	stays, held := map[string]bool{}, in.hosts
 	in.hosts = nil
 	for _, want := range wanted {
-		tune(want, p.Exposure.Ingress)
+		applyIngressSettings(want, p.Exposure.Ingress)
 		stays[keep.Describe(want)] = true
 		pr, err := e.observeRoute(ctx, p, pl, want, in)
 		if err != nil {
@@ -199,7 +199,7 @@ func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters,
 	return nil
 }
 
-func (e *external) observeRoute(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, want *unstructured.Unstructured, in *inside) (*problem, error) {
+func (e *external) observeRoute(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, want *unstructured.Unstructured, in *namespaceState) (*problem, error) {
 	have, exists, err := keep.Find(ctx, pl.deployer, want)
 	if err != nil {
 		return nil, err
@@ -271,7 +271,7 @@ type ownRoutes struct {
 	gateways bool
 }
 
-func routesOf(ctx context.Context, pl *place, p v1alpha1.EdgeParameters) (ownRoutes, error) {
+func routesOf(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgeParameters) (ownRoutes, error) {
 	out := ownRoutes{}
 	for _, kind := range []schema.GroupVersionKind{ingressKind, httpRouteKind} {
 		l := &unstructured.UnstructuredList{}

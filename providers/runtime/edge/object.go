@@ -25,7 +25,7 @@ type change struct {
 	shared bool
 }
 
-func (c change) make(ctx context.Context) error {
+func (c change) apply(ctx context.Context) error {
 	err := c.write(ctx)
 	if c.shared && (kerrors.IsAlreadyExists(err) || kerrors.IsConflict(err)) {
 		return nil

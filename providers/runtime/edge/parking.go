@@ -14,10 +14,10 @@ import (
 // annotationPolicy on a DNSEndpoint is the operator's dnsPolicy. A cleanup needs it when the provider config may be gone.
 const annotationPolicy = "steading.dev/dns-policy"
 
-// nowhere maps record types to reserved targets (RFC 5737, 6666 and 2606). With the policy upsert-only, external-dns never deletes a
+// parkingTargets maps record types to reserved targets (RFC 5737, 6666 and 2606). With the policy upsert-only, external-dns never deletes a
 // record. Unused names are therefore parked, that is, pointed at these targets, so that they do not resolve to the next owner of the
 // ingress's IP address.
-var nowhere = map[any]string{"A": "192.0.2.1", "AAAA": "100::1", "CNAME": "gone.invalid"}
+var parkingTargets = map[any]string{"A": "192.0.2.1", "AAAA": "100::1", "CNAME": "gone.invalid"}
 
 // park keeps removed names in want, with reserved targets, until external-dns has processed them.
 func park(want, have *unstructured.Unstructured) {
@@ -29,8 +29,8 @@ func park(want, have *unstructured.Unstructured) {
 			continue
 		}
 		parked := maps.Clone(record)
-		parked["targets"] = []any{nowhere[record["recordType"]]}
-		if !keep.Within(parked, record) || !takenUp(have) {
+		parked["targets"] = []any{parkingTargets[record["recordType"]]}
+		if !keep.Within(parked, record) || !observedByExternalDNS(have) {
 			all = append(all, parked)
 		}
 	}

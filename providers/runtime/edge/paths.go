@@ -26,8 +26,8 @@ func (b backend) key() string {
 	return b.Name + "." + cmp.Or(b.Port, "0")
 }
 
-// ways returns the backends of a host: its own for /, and then those of its paths.
-func (b backend) ways() []backend { return append([]backend{b}, b.paths...) }
+// withPaths returns the backends of a host: its own for /, and then those of its paths.
+func (b backend) withPaths() []backend { return append([]backend{b}, b.paths...) }
 
 // prefix returns the backend's path prefix.
 func (b backend) prefix() string { return cmp.Or(b.path, steading.RootPath) }
@@ -35,7 +35,7 @@ func (b backend) prefix() string { return cmp.Or(b.path, steading.RootPath) }
 // everyBackend returns the backends of all hosts and paths, each once.
 func everyBackend(hosts []backend) (all []backend) {
 	for _, host := range hosts {
-		for _, b := range host.ways() {
+		for _, b := range host.withPaths() {
 			if !slices.ContainsFunc(all, func(other backend) bool { return other.key() == b.key() }) {
 				all = append(all, b)
 			}

@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// A place is an environment's namespace, with clients for its cluster.
-type place struct {
+// A targetNamespace is an environment's namespace, with clients for its cluster.
+type targetNamespace struct {
 	// namespace is nil if it does not exist.
 	namespace *corev1.Namespace
 	// provider reads the cluster, and annotates the namespace.
@@ -28,16 +28,16 @@ type place struct {
 	watchGate func()
 }
 
-// A reach looks up a namespace on the cluster named by [clusterclient.NameOf]. It returns a [clusterclient.UnreachableError] if the cluster is down.
-type reach func(ctx context.Context, cluster, namespace string) (*place, error)
+// A namespaceLookup looks up a namespace on the cluster named by [clusterclient.NameOf]. It returns a [clusterclient.UnreachableError] if the cluster is down.
+type namespaceLookup func(ctx context.Context, cluster, namespace string) (*targetNamespace, error)
 
-func reachBy(clusterSet *clusterclient.Set) reach {
-	return func(ctx context.Context, cluster, namespace string) (*place, error) {
+func newNamespaceLookup(clusterSet *clusterclient.Set) namespaceLookup {
+	return func(ctx context.Context, cluster, namespace string) (*targetNamespace, error) {
 		t, err := clusterSet.Get(ctx, cluster)
 		if err != nil {
 			return nil, err
 		}
-		p := &place{provider: t.Client, refresh: t.Refresh, watchGate: t.WatchGate}
+		p := &targetNamespace{provider: t.Client, refresh: t.Refresh, watchGate: t.WatchGate}
 		ns, exists, err := keep.Find(ctx, t.Client, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 		if err != nil || !exists {
 			return p, err

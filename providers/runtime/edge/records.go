@@ -68,7 +68,7 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 	case keep.Differs(want, have):
 		return []change{{as: e.control, want: want, have: have}}, exposing, nil
 	}
-	if !takenUp(have) {
+	if !observedByExternalDNS(have) {
 		if e.before(lastChange(have).Add(dnsGrace)) {
 			return nil, exposing, nil
 		}
@@ -87,8 +87,8 @@ func (e *external) dropOutside(ctx context.Context, p v1alpha1.EdgeParameters, k
 	return todo, err
 }
 
-// takenUp reports whether external-dns has observed the DNSEndpoint's current generation.
-func takenUp(u *unstructured.Unstructured) bool {
+// observedByExternalDNS reports whether external-dns has observed the DNSEndpoint's current generation.
+func observedByExternalDNS(u *unstructured.Unstructured) bool {
 	seen, _, _ := unstructured.NestedInt64(u.Object, "status", "observedGeneration")
 	return seen == u.GetGeneration()
 }

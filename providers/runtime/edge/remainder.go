@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A tidier reconciles EdgeRemainders. It retries their cleanup without a deadline.
-type tidier struct {
+// A remainderReconciler reconciles EdgeRemainders. It retries their cleanup without a deadline.
+type remainderReconciler struct {
 	cleaner cleaner
 	cache   client.Reader
 	claims  *kit.ClaimReporter
@@ -31,7 +31,7 @@ type tidier struct {
 }
 
 // Reconcile sweeps a remainder's leftovers, and deletes it when none remain.
-func (t *tidier) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
+func (t *remainderReconciler) Reconcile(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 	defer t.count(ctx)
 	r := &v1alpha1.EdgeRemainder{}
 	if err := t.cleaner.system.Get(ctx, req.NamespacedName, r); err != nil {
@@ -41,9 +41,9 @@ func (t *tidier) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 		return reconcile.Result{}, nil
 	}
 	if superseded, err := t.superseded(ctx, r); superseded || err != nil {
-		return reconcile.Result{}, errors.Join(err, t.end(ctx, r, superseded, "superseded"))
+		return reconcile.Result{}, errors.Join(err, t.finish(ctx, r, superseded, "superseded"))
 	}
-	c, err := t.within(ctx, r)
+	c, err := t.cleanerFor(ctx, r)
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -55,13 +55,13 @@ func (t *tidier) Reconcile(ctx context.Context, req reconcile.Request) (reconcil
 		t.claims.Event(ctx, kit.EnvironmentClaim(r.Spec.Claim), xpevent.Event{
 			Type: xpevent.TypeNormal, Reason: v1alpha1.EdgeRemainderKind, Message: "what exposed the environment is cleaned up",
 		})
-		return reconcile.Result{}, t.end(ctx, r, true, "cleaned")
+		return reconcile.Result{}, t.finish(ctx, r, true, "cleaned")
 	}
 	return reconcile.Result{RequeueAfter: t.backoff.Next(r.CreationTimestamp.Time, t.clock.Now())}, t.report(ctx, r, l, failed)
 }
 
 // superseded reports whether the environment has a new Edge, which then owns the leftovers.
-func (t *tidier) superseded(ctx context.Context, r *v1alpha1.EdgeRemainder) (bool, error) {
+func (t *remainderReconciler) superseded(ctx context.Context, r *v1alpha1.EdgeRemainder) (bool, error) {
 	e := &v1alpha1.Edge{}
 	key := types.NamespacedName{Namespace: names.SystemNamespace, Name: names.Environment(r.Spec.Identity.Tenant, r.Spec.Identity.Environment)}
 	if err := t.cleaner.system.Get(ctx, key, e); err != nil {
@@ -70,8 +70,8 @@ func (t *tidier) superseded(ctx context.Context, r *v1alpha1.EdgeRemainder) (boo
 	return e.Spec.ForProvider.Identity == r.Spec.Identity && e.DeletionTimestamp == nil, nil
 }
 
-// within returns the remainder's cleaner, which skips a cluster that was abandoned or whose Context is gone.
-func (t *tidier) within(ctx context.Context, r *v1alpha1.EdgeRemainder) (*cleaner, error) {
+// cleanerFor returns the remainder's cleaner, which skips a cluster that was abandoned or whose Context is gone.
+func (t *remainderReconciler) cleanerFor(ctx context.Context, r *v1alpha1.EdgeRemainder) (*cleaner, error) {
 	c := t.cleaner
 	abandoned, err := t.claims.Abandoned(ctx, kit.EnvironmentClaim(r.Spec.Claim), r.Spec.Identity.UID)
 	if err != nil {
@@ -100,7 +100,7 @@ func withName(m *metav1.PartialObjectMetadata, name string) *metav1.PartialObjec
 }
 
 // report writes the leftovers to the status if they changed.
-func (t *tidier) report(ctx context.Context, r *v1alpha1.EdgeRemainder, l *leftovers, failed error) error {
+func (t *remainderReconciler) report(ctx context.Context, r *v1alpha1.EdgeRemainder, l *leftovers, failed error) error {
 	left := l.words
 	if failed != nil {
 		left = append(left, kit.CleanMessage(failed.Error()))
@@ -112,7 +112,7 @@ func (t *tidier) report(ctx context.Context, r *v1alpha1.EdgeRemainder, l *lefto
 	return errors.Wrap(client.IgnoreNotFound(t.cleaner.control.Status().Update(ctx, r)), "cannot write what is left")
 }
 
-func (t *tidier) end(ctx context.Context, r *v1alpha1.EdgeRemainder, really bool, outcome string) error {
+func (t *remainderReconciler) finish(ctx context.Context, r *v1alpha1.EdgeRemainder, really bool, outcome string) error {
 	if !really {
 		return nil
 	}
@@ -125,7 +125,7 @@ func (t *tidier) end(ctx context.Context, r *v1alpha1.EdgeRemainder, really bool
 }
 
 // count updates the EdgeRemainder gauge from the cache.
-func (t *tidier) count(ctx context.Context) {
+func (t *remainderReconciler) count(ctx context.Context) {
 	l := &v1alpha1.EdgeRemainderList{}
 	if err := t.cache.List(ctx, l, client.InNamespace(names.SystemNamespace)); err == nil {
 		remainders.Set(float64(len(l.Items)))

@@ -39,7 +39,7 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) er
 func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
 	// connect does not contact the environment's cluster, so that Observe can report an outage in the status.
 	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
-		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), addons: addonWatch, reach: reachBy(clusterSet)}, nil
+		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), addons: addonWatch, reach: newNamespaceLookup(clusterSet)}, nil
 	}
 	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{
@@ -64,8 +64,8 @@ func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Se
 
 func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
 	const name = "edgeremainder"
-	t := &tidier{
-		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: reachBy(clusterSet)},
+	t := &remainderReconciler{
+		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: newNamespaceLookup(clusterSet)},
 		cache:   mgr.GetCache(),
 		claims:  o.Claims,
 		clock:   o.Clock,
@@ -128,7 +128,7 @@ func (w enqueuer) rivals(ctx context.Context, obj client.Object) []reconcile.Req
 	if !ok {
 		return nil
 	}
-	edges, err := sharing(ctx, w.cache, around(e))
+	edges, err := sharing(ctx, w.cache, conflictKeys(e))
 	if err != nil {
 		return nil
 	}

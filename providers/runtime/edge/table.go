@@ -36,7 +36,7 @@ func table(namespace string) *corev1.ConfigMap {
 }
 
 // observeTable plans the gate's configuration for the environment, and reads the annotations that the gate has written.
-func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *place, g *passage, services []backend, in *inside) error {
+func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *targetNamespace, g *gateUsage, services []backend, in *namespaceState) error {
 	p, want := mg.Spec.ForProvider, table(mg.Spec.ForProvider.Namespace)
 	r, err := e.describe(ctx, mg, g, services)
 	if err != nil {
@@ -77,7 +77,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *plac
 }
 
 // describe builds the gate's route configuration, except for its hosts.
-func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, services []backend) (route.Route, error) {
+func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *gateUsage, services []backend) (route.Route, error) {
 	p := mg.Spec.ForProvider
 	env := gating.Environment{Gate: p.Gate, Invited: p.Invited, Task: g.task}
 	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &env.Placement); client.IgnoreNotFound(err) != nil {
@@ -101,7 +101,7 @@ func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *passage, 
 
 // observeHosts returns the hosts with the IP address and port of their backends, and plans the backend Services that provide these
 // addresses.
-func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, services []backend) ([]route.Host, []change, error) {
+func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, services []backend) ([]route.Host, []change, error) {
 	own := &unstructured.UnstructuredList{}
 	own.SetGroupVersionKind(serviceKind)
 	if err := pl.deployer.List(ctx, own, client.InNamespace(p.Namespace)); err != nil {
@@ -150,7 +150,7 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *place, ser
 
 // findAtGate lists the objects that an Edge created for the gate. The table ConfigMap is deleted last, because the other objects are only
 // searched for while it exists.
-func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *place, l *leftovers) error {
+func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *targetNamespace, l *leftovers) error {
 	have, exists, err := keep.Find(ctx, pl.provider, table(r.Namespace))
 	if kerrors.IsForbidden(err) {
 		return nil // A credential without this permission created nothing there.
@@ -170,7 +170,7 @@ func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *place, l 
 		}
 	}
 	if len(l.words) > before {
-		l.say(have)
+		l.describe(have)
 	} else {
 		l.add(pl.provider, have)
 	}

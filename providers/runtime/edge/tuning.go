@@ -15,8 +15,8 @@ import (
 // controllers add.
 const annotationGiven = "steading.dev/given-annotations"
 
-// tune applies the context's ingress annotations and request timeout to a route.
-func tune(route *unstructured.Unstructured, ingress steading.ContextIngress) {
+// applyIngressSettings applies the context's ingress annotations and request timeout to a route.
+func applyIngressSettings(route *unstructured.Unstructured, ingress steading.ContextIngress) {
 	if len(ingress.Annotations) > 0 {
 		all := labels.Merge(ingress.Annotations, route.GetAnnotations())
 		all[annotationGiven] = strings.Join(slices.Sorted(maps.Keys(ingress.Annotations)), " ")

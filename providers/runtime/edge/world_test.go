@@ -128,14 +128,14 @@ func (w *world) Installed(_ context.Context, kind schema.GroupVersionKind) (bool
 	return !w.absent[kind], nil
 }
 
-func (w *world) reach(ctx context.Context, name, namespace string) (*place, error) {
+func (w *world) reach(ctx context.Context, name, namespace string) (*targetNamespace, error) {
 	if w.notYet {
 		return nil, &clusterclient.UnreachableError{Context: name, Err: clusterclient.ErrNotYet}
 	}
 	if w.unreachable {
 		return nil, &clusterclient.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("its API server does not answer"))}
 	}
-	p := &place{provider: w, refresh: func() {}, watchGate: func() {}}
+	p := &targetNamespace{provider: w, refresh: func() {}, watchGate: func() {}}
 	ns, exists, err := keep.Find(ctx, w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 	if err != nil || !exists {
 		return p, err

@@ -61,7 +61,7 @@ func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, er
 		return kit.Unknown, err
 	}
 	if meta.WasDeleted(h) {
-		return e.observeLeaving(ctx, h)
+		return e.observeDeletion(ctx, h)
 	}
 	if e.ns == nil {
 		h.Status.AtProvider.Namespace = ""

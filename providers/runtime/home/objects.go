@@ -50,9 +50,9 @@ func partsOf(h *v1alpha1.Home, u unadmitted) []client.Object {
 	return parts
 }
 
-// rightsOf returns the RBAC objects to delete with the Home, so that former owners keep no access. If the namespace is deleted too,
+// rbacObjectsOf returns the RBAC objects to delete with the Home, so that former owners keep no access. If the namespace is deleted too,
 // their binding in it stays until the end, so that they can remove blockers.
-func rightsOf(h *v1alpha1.Home) []client.Object {
+func rbacObjectsOf(h *v1alpha1.Home) []client.Object {
 	team, _ := teamOf(h)
 	parts := append(systemPartsOf(h), team...)
 	if !deletes(h) {
@@ -117,7 +117,7 @@ func quotaOf(h *v1alpha1.Home, u unadmitted) *corev1.ResourceQuota {
 	}
 	hard := corev1.ResourceList{}
 	for name, most := range map[corev1.ResourceName]int64{
-		quotaOfEnvironments: claims + backstop + u.room(),
+		quotaOfEnvironments: claims + backstop + u.extraQuota(),
 		quotaOfContexts:     20,
 		quotaOfRunnerPools:  50,
 		quotaOfRequests:     200,

@@ -51,8 +51,8 @@ func unadmittedChanged() predicate.Predicate {
 	return kit.Changed(func(before, now *v1alpha1.Placement) bool { return unadmittedPerson(before) != unadmittedPerson(now) })
 }
 
-// room returns the amount by which the unadmitted claims raise the quota.
-func (u unadmitted) room() int64 {
+// extraQuota returns the amount by which the unadmitted claims raise the quota.
+func (u unadmitted) extraQuota() int64 {
 	var sum int64
 	for _, n := range u {
 		sum += int64(n)

@@ -61,8 +61,8 @@ func (f Facts) With(found []string) Facts {
 
 // Check returns an error if the image declares more volumes than can be persisted.
 func (f Facts) Check() error {
-	if len(f.Volumes) > volumes.Most {
-		return fmt.Errorf("image %s declares %d volumes, and at most %d can be kept: build it with fewer", f.Image, len(f.Volumes), volumes.Most)
+	if len(f.Volumes) > volumes.MaxVolumes {
+		return fmt.Errorf("image %s declares %d volumes, and at most %d can be kept: build it with fewer", f.Image, len(f.Volumes), volumes.MaxVolumes)
 	}
 	return nil
 }

@@ -17,10 +17,10 @@ const (
 	timeout = 5 * time.Second
 	// configTimeout is how long a start then waits for an image's configuration, which takes several requests.
 	configTimeout = 30 * time.Second
-	// silence is how long a registry is skipped after two consecutive timeouts.
-	silence = 5 * time.Minute
-	// memory is how long an image's configuration is cached.
-	memory = 24 * time.Hour
+	// skipPeriod is how long a registry is skipped after two consecutive timeouts.
+	skipPeriod = 5 * time.Minute
+	// cacheTTL is how long an image's configuration is cached.
+	cacheTTL = 24 * time.Hour
 	// longestCommand is the maximum size of a stored command, in bytes.
 	longestCommand = 1024
 )
@@ -53,7 +53,7 @@ func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Fac
 	read, err := r.read(ctx, registry, image, known)
 	if err != nil {
 		if time.Since(began) >= timeout && ctx.Err() == nil {
-			r.miss(host, began)
+			r.recordTimeout(host, began)
 		}
 		return known
 	}
@@ -63,13 +63,13 @@ func (r *Reader) Update(ctx context.Context, registry Registry, known Facts) Fac
 	return read.With(known.Volumes)
 }
 
-// miss records that a request to a registry timed out. Concurrent requests count as one.
-func (r *Reader) miss(host string, asked time.Time) {
+// recordTimeout records that a request to a registry timed out. Concurrent requests count as one.
+func (r *Reader) recordTimeout(host string, asked time.Time) {
 	stored, _ := r.missed.Get(host)
 	if last, found := stored.(time.Time); found && last.Before(asked) {
-		r.silent.Set(host, true, silence)
+		r.silent.Set(host, true, skipPeriod)
 	}
-	r.missed.Set(host, time.Now(), memory)
+	r.missed.Set(host, time.Now(), cacheTTL)
 }
 
 func (r *Reader) read(ctx context.Context, registry Registry, image reference.Named, known Facts) (Facts, error) {
@@ -93,7 +93,7 @@ func (r *Reader) read(ctx context.Context, registry Registry, image reference.Na
 		f.Entrypoint, f.Cmd = config.Entrypoint, config.Cmd
 	}
 	if f.Check() == nil {
-		r.configs.Set(key, f, memory)
+		r.configs.Set(key, f, cacheTTL)
 	}
 	return f, nil
 }

@@ -111,7 +111,7 @@ func chartLayer(m *manifest) (v1.Descriptor, error) {
 	}
 	parsed, err := v1.ParseManifest(bytes.NewReader(m.body))
 	if err != nil {
-		return v1.Descriptor{}, errNonsense
+		return v1.Descriptor{}, errInvalidManifest
 	}
 	if parsed.Config.MediaType != chartConfigType {
 		return v1.Descriptor{}, fmt.Errorf("it is not a Helm chart: its config is of type %q", parsed.Config.MediaType)

@@ -82,7 +82,7 @@ var acceptManifests = strings.Join([]string{
 	string(types.DockerManifestList), string(types.DockerManifestSchema2),
 }, ",")
 
-func (s *session) askManifest(ctx context.Context, method string, repo name.Repository, reference string) (*http.Response, error) {
+func (s *session) requestManifest(ctx context.Context, method string, repo name.Repository, reference string) (*http.Response, error) {
 	req, err := http.NewRequestWithContext(ctx, method, s.base+"/v2/"+repo.RepositoryStr()+"/manifests/"+reference, nil)
 	if err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func (s *session) askManifest(ctx context.Context, method string, repo name.Repo
 
 // manifest reads the manifest of a tag or digest.
 func (s *session) manifest(ctx context.Context, repo name.Repository, reference string) (*manifest, error) {
-	res, err := s.askManifest(ctx, http.MethodGet, repo, reference)
+	res, err := s.requestManifest(ctx, http.MethodGet, repo, reference)
 	if err != nil {
 		return nil, err
 	}
@@ -149,22 +149,22 @@ func (s *session) notFound(res *http.Response) error {
 	return ErrAbsent
 }
 
-var errNonsense = errors.New("the registry's answer is not an image manifest")
+var errInvalidManifest = errors.New("the registry's answer is not an image manifest")
 
 // check verifies the manifest's format and digest.
 func (m *manifest) check(reference, header string) error {
 	if !m.mediaType.IsImage() && !m.mediaType.IsIndex() {
-		return fmt.Errorf("%w but %q", errNonsense, m.mediaType)
+		return fmt.Errorf("%w but %q", errInvalidManifest, m.mediaType)
 	}
 	var head struct {
 		SchemaVersion int            `json:"schemaVersion"`
 		Config        *v1.Descriptor `json:"config"`
 	}
 	if err := json.Unmarshal(m.body, &head); err != nil || head.SchemaVersion != 2 {
-		return errNonsense
+		return errInvalidManifest
 	}
 	if m.mediaType.IsImage() && head.Config == nil {
-		return errNonsense
+		return errInvalidManifest
 	}
 	if strings.HasPrefix(reference, "sha256:") && reference != m.digest.String() {
 		return fmt.Errorf("the registry served %s for %s", m.digest, reference)

@@ -51,11 +51,11 @@ func (c Client) probe(ctx context.Context, control, image string) Finding {
 	if controlRepo.RegistryStr() != repo.RegistryStr() {
 		return inconclusive("cannot tell whether %s is published: it is on another registry than the platform's image %s, by which answers are checked", image, control)
 	}
-	proven, err := c.ask(ctx, controlRepo, controlTag)
+	proven, err := c.readManifest(ctx, controlRepo, controlTag)
 	if err != nil {
 		return inconclusive("cannot tell whether %s is published: the platform's image %s, by which answers are checked, cannot be read: %s", image, control, reason(err))
 	}
-	_, err = c.ask(ctx, repo, tag)
+	_, err = c.readManifest(ctx, repo, tag)
 	switch {
 	case err == nil:
 		return Finding{Answer: Present, Message: fmt.Sprintf("%s is published", image)}
@@ -68,8 +68,8 @@ func (c Client) probe(ctx context.Context, control, image string) Finding {
 	}
 }
 
-// ask reads an image's manifest. The result proven is true if a credential was sent or none is required.
-func (c Client) ask(ctx context.Context, repo name.Repository, tag string) (proven bool, err error) {
+// readManifest reads an image's manifest. The result proven is true if a credential was sent or none is required.
+func (c Client) readManifest(ctx context.Context, repo name.Repository, tag string) (proven bool, err error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout())
 	defer cancel()
 	err = c.read(ctx, repo, maxManifest, func(s *session) error {
@@ -90,7 +90,7 @@ func (c Client) Digest(ctx context.Context, image string) (string, error) {
 	}
 	var digest v1.Hash
 	err = c.read(ctx, repo, maxManifest, func(s *session) error {
-		res, err := s.askManifest(ctx, http.MethodHead, repo, tag)
+		res, err := s.requestManifest(ctx, http.MethodHead, repo, tag)
 		if err != nil {
 			return err
 		}

@@ -71,7 +71,7 @@ func (p *reconciliation) contextArchitectures() []steading.ContextArchitectures 
 			continue
 		}
 		var found []string
-		err := errAsking
+		err := errLookupPending
 		if c.Problem == "" {
 			found, err = p.architectures.Resolve(p.tenant, clusterclient.NameOf(p.tenant, c.Name))
 		}

@@ -51,12 +51,12 @@ func (p *reconciliation) offersFor(a admission.Applicant) map[string]admission.O
 		return nil // Strings and numbers always encode.
 	}
 	all := map[string]admission.Offer{}
-	for _, name := range p.state.ToAsk(a) {
+	for _, name := range p.state.ContextsToQuery(a) {
 		query := offerQuery{cluster: clusterclient.NameOf(p.tenant, name), class: string(class)}
 		switch effects, err := p.offers.Resolve(p.tenant, query); {
 		case err == nil:
 			all[name] = admission.Offer{Effects: effects}
-		case !errors.Is(err, errAsking) && !errors.Is(err, clusterclient.ErrNotYet):
+		case !errors.Is(err, errLookupPending) && !errors.Is(err, clusterclient.ErrNotYet):
 			all[name] = admission.Offer{Lacks: kit.CleanMessage(err.Error())}
 		}
 	}

@@ -46,14 +46,14 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 		chart, err := p.charts.Resolve(p.tenant, s)
 		var absent *charts.AbsentError
 		switch {
-		case errors.Is(err, errAsking):
+		case errors.Is(err, errLookupPending):
 			return c
 		case errors.As(err, &absent):
 			if absent.Hidden {
 				private = "; if " + s.Repository + " is private, its pullSecretRef needs an entry that can read it"
 			}
 			continue
-		case errors.As(err, new(*charts.UnfitError)):
+		case errors.As(err, new(*charts.IncompatibleError)):
 			c.Refuse(steading.ReasonComponentRefused, "%s", kit.CleanMessage(err.Error()))
 			return c
 		case err != nil:

@@ -53,7 +53,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 		"Nowhere": {reason: "All that were asked are named.", asked: db,
 			refusal: "ComponentRefused: component db: chart postgres version 1.0.0 is in none of the repositories that the operator allows (a/postgres, b/postgres)"},
 		"Unclear":     {reason: "One that cannot say is not passed over: the next may have something else under that name.", asked: db, answers: map[string]any{"a/postgres": errors.New("401"), "b/postgres": found}, refusal: "ChartNotResolved: component db: 401"},
-		"Asking":      {reason: "It is waited for.", asked: db, answers: map[string]any{"a/postgres": errAsking, "b/postgres": found}},
+		"Asking":      {reason: "It is waited for.", asked: db, answers: map[string]any{"a/postgres": errLookupPending, "b/postgres": found}},
 		"Pinned":      {reason: "What was pinned stays where it is, whatever the tag means by now.", asked: db, pin: &v1alpha1.Chart{Repository: "b/postgres", Version: "1.0.0", Digest: "sha256:old"}, answers: map[string]any{"a/postgres": found, "b/postgres": found}, chart: "b/postgres sha256:old"},
 		"NotAllowed":  {reason: "Unless the operator does not allow its repository any more.", asked: db, pin: &v1alpha1.Chart{Repository: "c/postgres", Version: "1.0.0", Digest: "sha256:old"}, answers: map[string]any{"a/postgres": found, "c/postgres": found}, chart: "a/postgres sha256:found"},
 		"Needs":       {reason: "What a chart needs has to be told.", asked: db, answers: map[string]any{"a/postgres": unclear}, refusal: "ComponentRefused: component db: cannot tell what Deployment acme-db needs"},
@@ -105,10 +105,10 @@ func TestResolverForgetsComponents(t *testing.T) {
 	source := func(values string) charts.Source { return charts.Source{Values: values} }
 	for i := range 3 {
 		s := source(strconv.Itoa(i))
-		if _, err := r.Resolve("acme", s); !errors.Is(err, errAsking) {
+		if _, err := r.Resolve("acme", s); !errors.Is(err, errLookupPending) {
 			t.Fatal(err)
 		}
-		r.learn(s, charts.Resolved{Digest: "sha256:a"}, nil)
+		r.store(s, charts.Resolved{Digest: "sha256:a"}, nil)
 	}
 	clock.Step(keepBriefly + 1)
 	_, _ = r.Resolve("acme", source("3"))

@@ -69,7 +69,7 @@ func (p *reconciliation) image(a admission.Applicant) (_ *steading.ChosenImage, 
 		q.prefix, q.pullSecret = r.Prefix, cmp.Or(r.PullSecretRef, &steading.LocalSecretReference{}).Name
 	}
 	image, err := p.images.Resolve(p.tenant, q)
-	if err != nil && !errors.Is(err, errAsking) {
+	if err != nil && !errors.Is(err, errLookupPending) {
 		return nil, kit.CleanMessage(err.Error())
 	}
 	return image, ""

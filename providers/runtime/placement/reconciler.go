@@ -26,8 +26,8 @@ import (
 // tries limits the attempts after write conflicts before the tenant is requeued.
 const tries = 5
 
-// soon is the requeue delay after a conflict.
-const soon = 100 * time.Millisecond
+// requeueDelay is the requeue delay after a conflict.
+const requeueDelay = 100 * time.Millisecond
 
 // dependentKinds must be gone before a Placement's finalizer is removed.
 var dependentKinds = []schema.GroupVersionKind{
@@ -43,10 +43,10 @@ type Reconciler struct {
 	log           logging.Logger
 	clock         clock.WithTicker
 	poll          kit.Poll
-	charts        answers[charts.Source, charts.Resolved]
-	images        answers[imageQuery, *steading.ChosenImage]
-	offers        answers[offerQuery, v1alpha1.RuntimeClassEffects]
-	architectures answers[string, []string]
+	charts        lookupCache[charts.Source, charts.Resolved]
+	images        lookupCache[imageQuery, *steading.ChosenImage]
+	offers        lookupCache[offerQuery, v1alpha1.RuntimeClassEffects]
+	architectures lookupCache[string, []string]
 	floor         func(docker bool) steading.Resources
 	usage         usage.Log
 	dependents    kit.Dependents
@@ -67,14 +67,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 			return reconcile.Result{}, err
 		}
 		err = p.decide(ctx)
-		if lost(err) {
+		if isWriteConflict(err) {
 			continue
 		}
 		if err != nil {
 			return reconcile.Result{}, err
 		}
 		err = p.writeLedger(ctx)
-		if lost(err) {
+		if isWriteConflict(err) {
 			conflicts.Inc()
 			r.log.Debug("Another writer changed the ledger; deciding again", "tenant", tenant)
 			continue
@@ -84,7 +84,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		}
 		return r.finish(ctx, p)
 	}
-	return reconcile.Result{RequeueAfter: soon}, nil
+	return reconcile.Result{RequeueAfter: requeueDelay}, nil
 }
 
 // finish publishes the decisions after the Ledger is written, and schedules the next reconcile.
@@ -94,7 +94,7 @@ func (r *Reconciler) finish(ctx context.Context, p *reconciliation) (reconcile.R
 		return reconcile.Result{}, err
 	}
 	if !settled {
-		return reconcile.Result{RequeueAfter: soon}, nil
+		return reconcile.Result{RequeueAfter: requeueDelay}, nil
 	}
 	wait, err := p.report(ctx)
 	if err != nil || wait > 0 {
@@ -104,17 +104,17 @@ func (r *Reconciler) finish(ctx context.Context, p *reconciliation) (reconcile.R
 		return reconcile.Result{}, nil
 	}
 	if p.reservedAnew() {
-		return reconcile.Result{RequeueAfter: soon}, nil
+		return reconcile.Result{RequeueAfter: requeueDelay}, nil
 	}
 	after := r.poll.After(true)
 	if !p.next.IsZero() {
-		after = min(after, max(p.next.Sub(r.clock.Now()), soon))
+		after = min(after, max(p.next.Sub(r.clock.Now()), requeueDelay))
 	}
 	return reconcile.Result{RequeueAfter: after}, nil
 }
 
-// lost reports whether a write failed because of a concurrent writer.
-func lost(err error) bool { return kerrors.IsConflict(err) || kerrors.IsAlreadyExists(err) }
+// isWriteConflict reports whether a write failed because of a concurrent writer.
+func isWriteConflict(err error) bool { return kerrors.IsConflict(err) || kerrors.IsAlreadyExists(err) }
 
 // reconciliation holds the state of one reconcile of a tenant.
 type reconciliation struct {

@@ -142,7 +142,7 @@ func TestConflictIsDecidedAgain(t *testing.T) {
 			if granted := w.placement("dev").Status.AtProvider.Grant != nil; granted != tc.granted {
 				t.Errorf("%s: granted %t, result %+v", tc.reason, granted, res)
 			}
-			if !tc.granted && res.RequeueAfter != soon {
+			if !tc.granted && res.RequeueAfter != requeueDelay {
 				t.Errorf("%s: result %+v", tc.reason, res)
 			}
 		})
@@ -161,7 +161,7 @@ func TestAChangedPlacementIsDecidedOnAgain(t *testing.T) {
 			return c.SubResource(sub).Update(ctx, o, opts...)
 		},
 	})
-	if res := w.reconcile(); res.RequeueAfter != soon {
+	if res := w.reconcile(); res.RequeueAfter != requeueDelay {
 		t.Errorf("result %+v", res)
 	}
 	w.reconcile()
@@ -275,7 +275,7 @@ func TestTheFloorIsTheCharts(t *testing.T) {
 
 func TestAnUndecidedPlacementIsToldNothing(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev"))
-	w.charts.err = errAsking
+	w.charts.err = errLookupPending
 	w.reconcile()
 	if s := w.placement("dev").Status; len(w.ledger().Entries) != 0 || s.AtProvider.DecidedGeneration != 0 || len(s.Conditions) != 0 {
 		t.Errorf("status %+v", s)

@@ -81,8 +81,8 @@ func current(r *v1alpha1.Release) bool {
 	return o.State == v1alpha1.ReleaseDeployed && o.Deployed != nil && o.Deployed.Power == r.Spec.ForProvider.Power
 }
 
-// cameToRest selects a Release that has stopped or become idle.
-func cameToRest() predicate.Predicate {
+// stoppedOrIdle selects a Release that has stopped or become idle.
+func stoppedOrIdle() predicate.Predicate {
 	p := kit.Changed(func(before, now *v1alpha1.Release) bool {
 		return down(now) && !down(before) || resting(now) && !resting(before) || idle(now) && !idle(before)
 	})

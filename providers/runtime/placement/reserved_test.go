@@ -84,10 +84,10 @@ func TestWhatChangesBackAtOnceIsReleased(t *testing.T) {
 	w.reconcile()
 	w.clock.Step(reportEvery)
 	w.ask("a", sized(storage("4Gi")))
-	if r := w.reconcile(); w.ledger().Entries[0].Reserved == nil || r.RequeueAfter != soon {
+	if r := w.reconcile(); w.ledger().Entries[0].Reserved == nil || r.RequeueAfter != requeueDelay {
 		t.Errorf("looks again after %s, ledger %+v", r.RequeueAfter, w.ledger().Entries)
 	}
-	if r := w.reconcile(); w.ledger().Entries[0].Reserved != nil || r.RequeueAfter == soon {
+	if r := w.reconcile(); w.ledger().Entries[0].Reserved != nil || r.RequeueAfter == requeueDelay {
 		t.Errorf("looks again after %s, ledger %+v", r.RequeueAfter, w.ledger().Entries)
 	}
 }

@@ -11,21 +11,21 @@ import (
 	"k8s.io/utils/clock"
 )
 
-// answers provides the results of background lookups in registries and clusters.
-type answers[Q comparable, A any] interface {
-	// Resolve never blocks. It returns errAsking during the first lookup, and enqueues the tenant when the result arrives.
+// lookupCache provides the results of background lookups in registries and clusters.
+type lookupCache[Q comparable, A any] interface {
+	// Resolve never blocks. It returns errLookupPending during the first lookup, and enqueues the tenant when the result arrives.
 	Resolve(tenant string, question Q) (A, error)
 }
 
-// errAsking means that a lookup is in progress.
-var errAsking = errors.New("the registry is being asked")
+// errLookupPending means that a lookup is in progress.
+var errLookupPending = errors.New("the registry is being asked")
 
 // A LookupFunc performs a lookup on behalf of a tenant. The tenant is empty for a background refresh.
 type LookupFunc[Q comparable, A any] func(ctx context.Context, tenant string, question Q) (A, error)
 
 const (
-	// answerAge is the age at which a result is refreshed in the background.
-	answerAge = 10 * time.Minute
+	// refreshAge is the age at which a result is refreshed in the background.
+	refreshAge = 10 * time.Minute
 	// firstRetry and lastRetry bound the backoff after a failed lookup.
 	firstRetry = time.Second
 	lastRetry  = 2 * time.Minute
@@ -50,14 +50,14 @@ type resolver[Q comparable, A any] struct {
 	queue   workqueue.TypedRateLimitingInterface[Q]
 
 	mu      sync.Mutex
-	answers map[Q]*answer[A]
+	answers map[Q]*lookupEntry[A]
 	// asking counts each tenant's running lookups; put holds its deferred lookups.
 	asking map[string]int
 	put    map[string][]Q
 }
 
-// answer holds a lookup's result and the tenants that wait for it.
-type answer[A any] struct {
+// lookupEntry holds a lookup's result and the tenants that wait for it.
+type lookupEntry[A any] struct {
 	result  A // zero while err is set
 	err     error
 	at      time.Time
@@ -76,7 +76,7 @@ func newResolver[Q comparable, A any](
 		enqueue: enqueue,
 		clock:   c,
 		queue:   workqueue.NewTypedRateLimitingQueueWithConfig(retries, workqueue.TypedRateLimitingQueueConfig[Q]{Clock: c}),
-		answers: map[Q]*answer[A]{},
+		answers: map[Q]*lookupEntry[A]{},
 		asking:  map[string]int{},
 		put:     map[string][]Q{},
 	}
@@ -89,7 +89,7 @@ func (r *resolver[Q, A]) Resolve(tenant string, question Q) (A, error) {
 	a := r.answers[question]
 	if a == nil || a.err == nil && r.expiry > 0 && r.clock.Since(a.at) > r.expiry {
 		r.sweep()
-		a = &answer[A]{err: errAsking}
+		a = &lookupEntry[A]{err: errLookupPending}
 		r.answers[question] = a
 		r.queue.Add(question)
 	}
@@ -100,7 +100,7 @@ func (r *resolver[Q, A]) Resolve(tenant string, question Q) (A, error) {
 		}
 		return a.result, a.err
 	}
-	if r.clock.Since(a.at) > answerAge {
+	if r.clock.Since(a.at) > refreshAge {
 		r.queue.Add(question)
 	}
 	return a.result, nil
@@ -141,7 +141,7 @@ func (r *resolver[Q, A]) next(ctx context.Context) bool {
 	asked, cancel := context.WithTimeout(ctx, lookupTimeout)
 	result, err := r.ask(asked, tenant, question)
 	cancel()
-	for _, tenant := range r.learn(question, result, err) {
+	for _, tenant := range r.store(question, result, err) {
 		r.enqueue(tenant)
 	}
 	if err != nil {
@@ -206,8 +206,8 @@ func (r *resolver[Q, A]) sweep() {
 	}
 }
 
-// learn stores a result and returns the tenants to enqueue. A failed refresh keeps the previous result.
-func (r *resolver[Q, A]) learn(question Q, result A, err error) []string {
+// store stores a result and returns the tenants to enqueue. A failed refresh keeps the previous result.
+func (r *resolver[Q, A]) store(question Q, result A, err error) []string {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	a, ok := r.answers[question]
@@ -226,6 +226,6 @@ func (r *resolver[Q, A]) learn(question Q, result A, err error) []string {
 		return slices.Clone(a.waiting)
 	}
 	enqueued := a.waiting
-	*a = answer[A]{result: result, at: r.clock.Now(), asked: a.asked}
+	*a = lookupEntry[A]{result: result, at: r.clock.Now(), asked: a.asked}
 	return enqueued
 }

@@ -88,7 +88,7 @@ func eventually(t *testing.T, clock *clocktesting.FakeClock, step time.Duration,
 func TestResolverNeverBlocksAndWakes(t *testing.T) {
 	r, reg, _ := resolving(t)
 	reg.says("sha256:aa", nil)
-	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errAsking) {
+	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errLookupPending) {
 		t.Fatalf("error %v", err)
 	}
 	reg.wakes(t)
@@ -116,7 +116,7 @@ func TestAnExpiredAnswerIsNotUsed(t *testing.T) {
 	gone := errors.New("it has no node")
 	reg.says("", gone)
 	clock.Step(offerAge + time.Second)
-	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errAsking) {
+	if _, err := r.Resolve("acme", runtimeChart); !errors.Is(err, errLookupPending) {
 		t.Fatalf("error %v", err)
 	}
 	reg.wakes(t)
@@ -151,7 +151,7 @@ func TestResolverKeepsAnAnswerWhileTheRegistryIsDown(t *testing.T) {
 	_, _ = r.Resolve("acme", runtimeChart)
 	reg.wakes(t)
 	reg.says("", errors.New("down"))
-	clock.Step(answerAge + time.Second)
+	clock.Step(refreshAge + time.Second)
 	if c, err := r.Resolve("acme", runtimeChart); err != nil || c.Digest != "sha256:aa" {
 		t.Errorf("%+v, %v", c, err)
 	}
@@ -213,11 +213,11 @@ func TestResolverKeepsNobodyWaitingForAnother(t *testing.T) {
 		return s
 	}
 	for i := range 2 * lookups {
-		if _, err := r.Resolve("evil", source(strconv.Itoa(i))); !errors.Is(err, errAsking) {
+		if _, err := r.Resolve("evil", source(strconv.Itoa(i))); !errors.Is(err, errLookupPending) {
 			t.Fatal(err)
 		}
 	}
-	if _, err := r.Resolve("acme", source("acme")); !errors.Is(err, errAsking) {
+	if _, err := r.Resolve("acme", source("acme")); !errors.Is(err, errLookupPending) {
 		t.Fatal(err)
 	}
 	wantEnqueued("acme")

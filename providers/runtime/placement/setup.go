@@ -60,7 +60,7 @@ func Setup(
 		kit.Watch(mgr, &v1alpha1.Cluster{}, kit.ToTenant, contextChanged()),
 		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToTenant, predicate.Or(kit.Gone(), visited())),
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToTenant, predicate.Or(kit.Gone(), quotaCounted())),
-		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToTenant, predicate.Or(kit.Gone(), cameToRest())),
+		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToTenant, predicate.Or(kit.Gone(), stoppedOrIdle())),
 		kit.Watch(mgr, &v1alpha1.UsageEvent{}, kit.ToTenant, created()),
 	}
 	return kit.Controller[*v1alpha1.Placement]{Name: name, Claim: claim, ByTenant: true, Watches: watches, Reconciler: r}.Setup(mgr, o)

@@ -101,7 +101,7 @@ func (p *reconciliation) chart() {
 	}
 	source := charts.SourceIn(p.config, p.config.RuntimeChart)
 	chart, err := p.charts.Resolve(p.tenant, source)
-	if errors.Is(err, errAsking) {
+	if errors.Is(err, errLookupPending) {
 		return
 	}
 	if err != nil {

@@ -43,7 +43,7 @@ func (p *reconciliation) writePlacements(ctx context.Context) (settled bool, err
 func (p *reconciliation) writePlacement(ctx context.Context, i int, d admission.Decision) error {
 	pl := &p.placements[i]
 	if p.gone[i] {
-		return p.letGo(ctx, pl)
+		return p.removeFinalizer(ctx, pl)
 	}
 	if meta.IsPaused(pl) {
 		return nil
@@ -51,7 +51,7 @@ func (p *reconciliation) writePlacement(ctx context.Context, i int, d admission.
 	before := pl.Status.DeepCopy()
 	switch {
 	case meta.WasDeleted(pl):
-		markLeaving(pl, p.standing[i])
+		markDeleting(pl, p.standing[i])
 	case d.Undecided:
 		return nil
 	default:
@@ -111,8 +111,8 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	kit.MarkReady(pl)
 }
 
-// markLeaving reports in a deleted Placement's conditions which resources it waits for.
-func markLeaving(pl *v1alpha1.Placement, s kit.Standing) {
+// markDeleting reports in a deleted Placement's conditions which resources it waits for.
+func markDeleting(pl *v1alpha1.Placement, s kit.Standing) {
 	message := "waiting for the deletion of " + s.String()
 	if len(s) == 1 && strings.HasPrefix(s[0], v1alpha1.BoundaryKind+" ") {
 		message += ", which is the namespace with its pods and volumes"

@@ -44,7 +44,7 @@ func (p *reconciliation) addFinalizers(ctx context.Context) error {
 func (p *reconciliation) tearDown(ctx context.Context) error {
 	deleted := false
 	for i := range p.placements {
-		deleted = deleted || leaves(&p.placements[i])
+		deleted = deleted || needsTeardown(&p.placements[i])
 	}
 	if !deleted {
 		return nil
@@ -59,7 +59,7 @@ func (p *reconciliation) tearDown(ctx context.Context) error {
 	}
 	for i := range p.placements {
 		pl := &p.placements[i]
-		if !leaves(pl) {
+		if !needsTeardown(pl) {
 			continue
 		}
 		if s := standing[string(pl.Spec.ForProvider.Identity.UID)]; len(s) > 0 {
@@ -74,8 +74,8 @@ func (p *reconciliation) tearDown(ctx context.Context) error {
 	return nil
 }
 
-// leaves reports whether a Placement is deleted and not paused, or has expired and still has a grant.
-func leaves(pl *v1alpha1.Placement) bool {
+// needsTeardown reports whether a Placement is deleted and not paused, or has expired and still has a grant.
+func needsTeardown(pl *v1alpha1.Placement) bool {
 	return meta.WasDeleted(pl) && !meta.IsPaused(pl) || expired(pl) && pl.Status.AtProvider.Grant != nil
 }
 
@@ -101,8 +101,8 @@ func (p *reconciliation) recordDeleted(ctx context.Context, pl *v1alpha1.Placeme
 	})
 }
 
-// letGo removes a Placement's finalizer. Its Ledger entry must be gone first.
-func (p *reconciliation) letGo(ctx context.Context, pl *v1alpha1.Placement) error {
+// removeFinalizer removes a Placement's finalizer. Its Ledger entry must be gone first.
+func (p *reconciliation) removeFinalizer(ctx context.Context, pl *v1alpha1.Placement) error {
 	if !controllerutil.RemoveFinalizer(pl, finalizer) {
 		return nil
 	}

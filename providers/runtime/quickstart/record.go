@@ -56,7 +56,7 @@ func Observe(d *appsv1.Deployment, own []corev1.Pod, claims map[string]types.UID
 	if d == nil {
 		return State{}
 	}
-	s := State{Quick: IsShortened(d)}
+	s := State{Quick: SkipsInitContainers(d)}
 	if ptr.Deref(d.Spec.Replicas, 1) > 0 {
 		s.Running = d.Annotations[AnnotationTemplate]
 	}

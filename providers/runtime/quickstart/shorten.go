@@ -21,15 +21,15 @@ const annotationLeftOut = "steading.dev/left-out"
 // maxLeftOut is the maximum size of annotationLeftOut. It is far below the limit of 256 KiB for all annotations.
 const maxLeftOut = 64 << 10
 
-// leftOut contains the parts of the pod that [Shorten] removes and [Undo] restores.
+// leftOut contains the parts of the pod that [SkipInitContainers] removes and [Undo] restores.
 type leftOut struct {
 	InitContainers []corev1.Container `json:"initContainers"`
 	// Main is the first container. Its resources are not restored, since the environment's class adds to them.
 	Main corev1.Container `json:"main"`
 }
 
-// A Short contains the settings for a quick start.
-type Short struct {
+// A Settings contains the settings for a quick start.
+type Settings struct {
 	Record Record
 	// HomeVolume is the pod's volume that contains the agent.
 	HomeVolume string
@@ -39,9 +39,9 @@ type Short struct {
 	StartupProbe *corev1.Probe
 }
 
-// Shorten configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
+// SkipInitContainers configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
 // [Undo].
-func Shorten(d *appsv1.Deployment, s Short) {
+func SkipInitContainers(d *appsv1.Deployment, s Settings) {
 	pod := &d.Spec.Template.Spec
 	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // They are of the Kubernetes API.
 	if len(full) > maxLeftOut {
@@ -66,14 +66,14 @@ func Shorten(d *appsv1.Deployment, s Short) {
 		main.StartupProbe = s.StartupProbe
 	}
 	for i, m := range main.VolumeMounts {
-		if m.MountPath == path.Dir(agent.Program) {
+		if m.MountPath == path.Dir(agent.Path) {
 			main.VolumeMounts[i] = corev1.VolumeMount{Name: s.HomeVolume, MountPath: m.MountPath, SubPath: s.Record.Report.Agent, ReadOnly: true}
 		}
 	}
 }
 
-// IsShortened reports whether a Deployment's pods are configured for a quick start.
-func IsShortened(d metav1.Object) bool { return d.GetAnnotations()[annotationLeftOut] != "" }
+// SkipsInitContainers reports whether a Deployment's pods are configured for a quick start.
+func SkipsInitContainers(d metav1.Object) bool { return d.GetAnnotations()[annotationLeftOut] != "" }
 
 // Undo configures the Deployment for a full start, and reports whether it changed the Deployment. A running pod is then replaced.
 func Undo(d *appsv1.Deployment) (changed bool) {

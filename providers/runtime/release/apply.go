@@ -17,7 +17,7 @@ import (
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Release) error {
 	p, want := *e.parameters.DeepCopy(), e.want
 	switch e.verdict.act {
-	case nothing:
+	case noAction:
 		return e.labelClaims(ctx, p)
 	case supersede:
 		h, err := e.cluster.helm(ctx, p)

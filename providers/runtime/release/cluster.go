@@ -26,7 +26,7 @@ type cluster interface {
 	deployer(ctx context.Context, p v1alpha1.ReleaseParameters) (client.Client, error)
 	events(ctx context.Context, p v1alpha1.ReleaseParameters, of types.UID) ([]corev1.Event, error)
 	inspect(ctx context.Context, pod *corev1.Pod) (agent.Inspection, error)
-	sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.Inside) (activity.Sample, error)
+	sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.InternalTraffic) (activity.Sample, error)
 	keepLog(ctx context.Context, p v1alpha1.ReleaseParameters) error
 }
 

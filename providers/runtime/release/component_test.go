@@ -213,7 +213,7 @@ func TestValuesAreReadInTurn(t *testing.T) {
 	p := fixture.Component("1", func(p *v1alpha1.ReleaseParameters) {
 		p.Component.ValuesFrom = []steading.ValuesFrom{{Kind: "Secret", Name: "s"}}
 	})
-	end, err := r.renderer.Turn(t.Context(), "globex")
+	end, err := r.renderer.AcquireSlot(t.Context(), "globex")
 	must(t, err)
 	tired, cancel := context.WithCancel(t.Context())
 	cancel()

@@ -68,7 +68,7 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 					"move that part into the image's Dockerfile", step.Name, path))
 			}
 		}
-		seen.Ports = i.verdict(ports)
+		seen.Ports = i.portStatus(ports)
 	}
 	seen.NotKept = kit.CleanMessage(strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "; "))
 	return again
@@ -99,7 +99,7 @@ func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *co
 	return i, max(due().Sub(now), time.Second)
 }
 
-func (i inspection) verdict(ports []ready.Port) *v1alpha1.Verdict {
+func (i inspection) portStatus(ports []ready.Port) *v1alpha1.Verdict {
 	switch problem := i.Problem(ports); {
 	case !i.answered || len(ports) == 0:
 		return nil

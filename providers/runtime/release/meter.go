@@ -61,7 +61,7 @@ func (e *external) measure(ctx context.Context, mg *v1alpha1.Release, r *rollout
 		return before
 	}
 	var err error
-	switch m.sample, err = e.cluster.sample(ctx, pod, names.RuntimeContainer, activity.Inside{}); {
+	switch m.sample, err = e.cluster.sample(ctx, pod, names.RuntimeContainer, activity.InternalTraffic{}); {
 	case err != nil:
 		m.problem = notSampled
 		if before.problem == "" {
@@ -103,7 +103,7 @@ func (m *meter) count(before meter, use activity.Use) {
 	m.seen.note(use, m.at)
 }
 
-func (c connectedCluster) sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.Inside) (activity.Sample, error) {
+func (c connectedCluster) sample(ctx context.Context, pod *corev1.Pod, container string, inside activity.InternalTraffic) (activity.Sample, error) {
 	s := activity.Sample{}
 	out, err := c.Exec(ctx, pod.Namespace, pod.Name, container, inside.Command())
 	if err != nil {

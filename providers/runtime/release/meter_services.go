@@ -18,7 +18,7 @@ import (
 type sampled struct {
 	pod       *corev1.Pod
 	container string
-	inside    activity.Inside
+	inside    activity.InternalTraffic
 	check     activity.Check
 }
 
@@ -32,7 +32,7 @@ func sampledOf(w *v1alpha1.Workspace, running []corev1.Pod) (all []sampled) {
 	}
 	containers := w.Containers()
 	for _, c := range containers {
-		s, label := sampled{container: names.ServiceContainer, inside: activity.Inside{Pods: addresses}}, c.Name
+		s, label := sampled{container: names.ServiceContainer, inside: activity.InternalTraffic{Pods: addresses}}, c.Name
 		if c.Name == names.RuntimeContainer {
 			s.container, label = c.Name, ""
 		}

@@ -70,8 +70,8 @@ func repeatedNote(pod corev1.Pod) string {
 
 // closedNotes explain which parts of a chart were removed because sign-in is required.
 var closedNotes = map[string]string{
-	helm.DoorRoutes: "the chart's Ingresses and routes are left out, since they would lead past the login: name its Service in spec.expose.services",
-	helm.DoorRules:  "rules of the chart's network policies are left out, since only the gate and the environment's own pods may pass the login",
+	helm.BypassRoutes: "the chart's Ingresses and routes are left out, since they would lead past the login: name its Service in spec.expose.services",
+	helm.BypassRules:  "rules of the chart's network policies are left out, since only the gate and the environment's own pods may pass the login",
 }
 
 // leftOutNotes explains why objects of these kinds were not created.

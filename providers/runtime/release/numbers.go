@@ -14,10 +14,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// exact restores a component's large integers from its claim. Crossplane passes numbers to functions as float64, which rounds them
+// restoreLargeIntegers restores a component's large integers from its claim. Crossplane passes numbers to functions as float64, which rounds them
 // from 2^53 up. Nothing else is taken from the claim, which may not be admitted. Unaffected values keep their bytes and thus their
 // digest.
-func exact(ctx context.Context, claims client.Reader, p v1alpha1.ReleaseParameters) (v1alpha1.ReleaseParameters, error) {
+func restoreLargeIntegers(ctx context.Context, claims client.Reader, p v1alpha1.ReleaseParameters) (v1alpha1.ReleaseParameters, error) {
 	if !mayBeRounded(p) {
 		return p, nil
 	}

@@ -34,7 +34,7 @@ func TestLastDigitsComeFromTheClaim(t *testing.T) {
 				ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"},
 				Spec:       steading.EnvironmentSpec{State: tc.state, Components: []steading.Component{{Name: "db", Values: &apiextensionsv1.JSON{Raw: []byte(tc.claim)}}}},
 			}).Build()
-			p, err := exact(t.Context(), claims, v1alpha1.ReleaseParameters{
+			p, err := restoreLargeIntegers(t.Context(), claims, v1alpha1.ReleaseParameters{
 				Claim:     v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"},
 				Component: &v1alpha1.ReleaseComponent{Name: "db"}, Values: &apiextensionsv1.JSON{Raw: []byte(tc.release)},
 			})

@@ -31,7 +31,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
 		return e.observeDeletion(ctx, mg, ns, err)
 	}
-	silence := silenceOf(mg) // Compute this before paused clears the status.
+	silence := quietPeriodOf(mg) // Compute this before paused clears the status.
 	if paused, err := e.paused(ctx, mg); paused || err != nil {
 		return kit.Current, err
 	}
@@ -60,29 +60,29 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 	if err := e.publish(ctx, mg, s, v); err != nil {
 		return kit.Unknown, err
 	}
-	return kit.CurrentIf(v.act == nothing && len(e.unlabelled) == 0), nil
+	return kit.CurrentIf(v.act == noAction && len(e.unlabelled) == 0), nil
 }
 
 // decide completes the observation, and returns the resulting decision.
-func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observation) (verdict, error) {
+func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observation) (decision, error) {
 	cached := e.volumesLookIntact(ctx, s)
 	if !cached {
 		if err := e.observeVolumes(ctx, s); err != nil {
-			return verdict{}, err
+			return decision{}, err
 		}
 	}
 	sample, err := e.observeWorkspace(ctx, mg, s)
 	if err != nil {
-		return verdict{}, err
+		return decision{}, err
 	}
-	v := s.judge()
-	if cached && (v.act != nothing || e.gathering.Changes()) { // Never replace a pod based on cached data.
+	v := s.evaluate()
+	if cached && (v.act != noAction || e.gathering.Changes()) { // Never replace a pod based on cached data.
 		if err := e.observeVolumes(ctx, s); err != nil {
-			return verdict{}, err
+			return decision{}, err
 		}
-		v = s.judge()
+		v = s.evaluate()
 	}
-	if v.act == nothing && e.gathering.Changes() && s.volumes.GetLoss() == "" {
+	if v.act == noAction && e.gathering.Changes() && s.volumes.GetLoss() == "" {
 		v.act = move
 	}
 	for _, due := range []time.Duration{sample, s.inspectAfter, e.gathering.Again} {
@@ -94,7 +94,7 @@ func (e *external) decide(ctx context.Context, mg *v1alpha1.Release, s *observat
 }
 
 // publish writes the decision to the status, unless status updates are suppressed, and schedules the next reconcile.
-func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
+func (e *external) publish(ctx context.Context, mg *v1alpha1.Release, s observation, v decision) error {
 	if left := s.silentFor(v); left > 0 {
 		e.StaySilent()
 		e.RequeueAfter(min(cmp.Or(v.again, left), left))
@@ -131,7 +131,7 @@ func (e *external) namespace(ctx context.Context, name string) (*corev1.Namespac
 
 // inspect collects the inputs of a decision.
 func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence time.Duration) (observation, error) {
-	p, err := exact(ctx, e.system, mg.Spec.ForProvider)
+	p, err := restoreLargeIntegers(ctx, e.system, mg.Spec.ForProvider)
 	if err != nil {
 		return observation{}, err
 	}
@@ -228,7 +228,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 		}
 		w.Patience = e.patience
 		w.ChangeBegan = history.ChangeBegan()
-		if r, err = w.Judge(last.Workloads, power, now); err != nil {
+		if r, err = w.Evaluate(last.Workloads, power, now); err != nil {
 			return nil, err
 		}
 		if !r.Missing {
@@ -241,7 +241,7 @@ func (e *external) rollout(ctx context.Context, mg *v1alpha1.Release, history he
 	}
 	if e.gathering.Problem != "" {
 		w.NoNode = e.gathering.Problem
-		if r, err = w.Judge(last.Workloads, power, now); err != nil {
+		if r, err = w.Evaluate(last.Workloads, power, now); err != nil {
 			return nil, err
 		}
 	}

@@ -52,7 +52,7 @@ func TestALostRequestRollsNothingBack(t *testing.T) {
 		reason   string
 		err      error
 		attempts int
-		want     act
+		want     nextAction
 	}{
 		"Lost":    {"The upgrade is tried again.", fmt.Errorf("cannot upgrade: %w", lost), 1, deploy},
 		"Busy":    {"So it is when the API server is busy.", kerrors.NewTooManyRequestsError("later"), 1, deploy},
@@ -67,7 +67,7 @@ func TestALostRequestRollsNothingBack(t *testing.T) {
 				operation: &operation{kind: deploying, request: two, err: tc.err, attempts: tc.attempts},
 				status:    v1alpha1.ReleaseObservation{Deployed: &v1alpha1.Deployed{Version: "1", Power: steading.PowerRunning, Revision: 1}},
 			}
-			if have := s.judge(); have.act != tc.want {
+			if have := s.evaluate(); have.act != tc.want {
 				t.Errorf("%s have %+v", tc.reason, have)
 			}
 		})

@@ -24,7 +24,7 @@ type external struct {
 	usage         usage.Log
 	meters        *meters
 	inspections   *inspections
-	gatherer      *gather.Gatherer
+	gatherer      *gather.Colocator
 	rollbackAfter time.Duration
 	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration
@@ -46,7 +46,7 @@ type external struct {
 	values valuesSource
 
 	// Observe sets these for Apply and Delete.
-	verdict       verdict
+	verdict       decision
 	history       helm.History
 	want          string
 	parameters    v1alpha1.ReleaseParameters

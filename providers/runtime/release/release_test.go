@@ -301,7 +301,7 @@ func (w *world) uninstalled() bool {
 	w.t.Helper()
 	ctx := context.Background()
 	for range 8 {
-		w.e.verdict = verdict{}
+		w.e.verdict = decision{}
 		obs, err := w.e.Observe(ctx, w.mg)
 		if err != nil {
 			w.t.Fatal(err)

@@ -15,7 +15,7 @@ import (
 )
 
 // report writes the decision to the Release's status.
-func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observation, v verdict) error {
+func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observation, v decision) error {
 	st := &mg.Status.AtProvider
 	if last := s.history.Last(); last != nil {
 		st.Revision = last.Revision
@@ -43,7 +43,7 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 }
 
 // served records a completed rollout in the status and in usage events.
-func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.Record, v verdict) error {
+func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.Record, v decision) error {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	now := v1alpha1.Deployed{Version: versionOf(p), Power: p.Power, Caps: p.Caps, Class: p.Class.GetName()}
 	if extended := maps.Clone(p.Class.GetExtendedResources()); len(extended) > 0 {
@@ -56,7 +56,7 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.R
 		}
 		now = *before
 	}
-	now.Revision, now.Made = last.Revision, last.Made()
+	now.Revision, now.Made = last.Revision, last.CreationTime()
 	if equality.Semantic.DeepEqual(st.Deployed, &now) {
 		return nil
 	}
@@ -73,7 +73,7 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.R
 		st.FirstDeployedAt = kit.Now(e.o.Clock)
 	}
 	if st.Deployed == nil && p.Component == nil {
-		e.readyAtLast(ctx, p)
+		e.recordTimeToReady(ctx, p)
 	}
 	switch {
 	case now.Power != steading.PowerStopped:
@@ -93,8 +93,8 @@ func rolledBackTo(st v1alpha1.ReleaseObservation, last helm.Record) *v1alpha1.De
 	return st.Deployed
 }
 
-// readyAtLast records the time from the claim's creation to its first readiness, if the claim is readable.
-func (e *external) readyAtLast(ctx context.Context, p v1alpha1.ReleaseParameters) {
+// recordTimeToReady records the time from the claim's creation to its first readiness, if the claim is readable.
+func (e *external) recordTimeToReady(ctx context.Context, p v1alpha1.ReleaseParameters) {
 	claim := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	if e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) == nil {
 		readySeconds.Observe(e.o.Clock.Since(claim.CreationTimestamp.Time).Seconds())

@@ -79,7 +79,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 		o: o, operations: ops, client: mgr.GetClient(), system: mgr.GetAPIReader(), tags: cache.NewExpiring(),
 		values: tenantValues{
 			reader: mgr.GetAPIReader(), watches: valueWatches, renderer: o.Render,
-			rights: tenantrefs.Rights{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
+			rights: tenantrefs.Permissions{Provider: names.ProviderRuntime, Client: mgr.GetClient(), Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Claims: o.Claims},
 		},
 	}
 	w := enqueuer{cache: mgr.GetClient()}
@@ -170,7 +170,7 @@ type connector struct {
 	values      valuesSource
 	meters      meters
 	inspections inspections
-	gatherer    gather.Gatherer
+	gatherer    gather.Colocator
 	tags        *cache.Expiring
 }
 

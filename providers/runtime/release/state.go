@@ -46,7 +46,7 @@ type observation struct {
 // want is the digest of the request.
 func (s observation) want() string { return digest(s.parameters, s.from...) }
 
-// A state classifies a release's situation. [observation.verdictFor] maps it to an action.
+// A state classifies a release's situation. [observation.decisionFor] maps it to an action.
 type state int
 
 const (

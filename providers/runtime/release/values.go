@@ -55,19 +55,19 @@ func unusable(format string, args ...any) error {
 // tenantValues implements valuesSource with the Secrets and ConfigMaps in the claim's namespace.
 type tenantValues struct {
 	reader  client.Reader // uncached
-	rights  tenantrefs.Rights
+	rights  tenantrefs.Permissions
 	watches *tenantrefs.Watches
 	// renderer parses large or aliased YAML in a child process.
 	renderer *render.Renderer
 }
 
-func rightOf(p v1alpha1.ReleaseParameters) *rbacv1.RoleBinding {
+func valuesRoleBinding(p v1alpha1.ReleaseParameters) *rbacv1.RoleBinding {
 	reader := names.RuntimeContainer
 	if p.Component != nil {
 		reader = p.Component.Name
 	}
 	name := names.ValuesReader(p.Identity.Environment, reader)
-	return tenantrefs.Right(names.ProviderRuntime, p.Claim.Namespace, name, names.ComponentValuesReader, p.Identity)
+	return tenantrefs.Binding(names.ProviderRuntime, p.Claim.Namespace, name, names.ComponentValuesReader, p.Identity)
 }
 
 func (r tenantValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]string, error) {
@@ -95,7 +95,7 @@ func (r tenantValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]str
 // follow obtains read access to the objects and watches them for the Release.
 func (r tenantValues) follow(ctx context.Context, mg *v1alpha1.Release, objects []steading.ValuesFrom) error {
 	p := mg.Spec.ForProvider
-	if err := r.rights.Give(ctx, rightOf(p), p.Identity, kit.EnvironmentClaim(p.Claim)); err != nil {
+	if err := r.rights.Grant(ctx, valuesRoleBinding(p), p.Identity, kit.EnvironmentClaim(p.Claim)); err != nil {
 		return err
 	}
 	subjects := make([]tenantrefs.Subject, 0, len(objects))
@@ -141,7 +141,7 @@ func (r tenantValues) read(ctx context.Context, p v1alpha1.ReleaseParameters) (m
 	if len(p.Component.ValuesFrom) == 0 {
 		return merged, s, nil
 	}
-	end, err := r.renderer.Turn(ctx, p.Identity.Tenant)
+	end, err := r.renderer.AcquireSlot(ctx, p.Identity.Tenant)
 	if err != nil {
 		return nil, s, err
 	}
@@ -232,12 +232,12 @@ func (r tenantValues) unfollow(ctx context.Context, mg *v1alpha1.Release) error 
 		return nil
 	}
 	r.watches.Of(ctx, mg.Name)
-	err := r.rights.Reader.Get(ctx, client.ObjectKeyFromObject(rightOf(p)), &rbacv1.RoleBinding{})
+	err := r.rights.Reader.Get(ctx, client.ObjectKeyFromObject(valuesRoleBinding(p)), &rbacv1.RoleBinding{})
 	if kerrors.IsNotFound(err) {
 		return nil
 	}
 	if err != nil {
 		return errors.Wrap(err, "cannot look for the right to read the component's values")
 	}
-	return r.rights.Take(ctx, rightOf(p))
+	return r.rights.Revoke(ctx, valuesRoleBinding(p))
 }

@@ -29,7 +29,7 @@ func (e *external) volumesLookIntact(ctx context.Context, s *observation) bool {
 		return false
 	}
 	claims := slices.DeleteFunc(cached.Items, func(c corev1.PersistentVolumeClaim) bool { return !isOf(p, c) })
-	if !equality.Semantic.DeepEqual(volumes.Judge(record, volumes.Observed{Claims: claims}), record) {
+	if !equality.Semantic.DeepEqual(volumes.Evaluate(record, volumes.Observed{Claims: claims}), record) {
 		return false
 	}
 	s.volumes = record
@@ -60,11 +60,11 @@ func (e *external) observeVolumes(ctx context.Context, s *observation) error {
 			e.unlabelled = append(e.unlabelled, c)
 		}
 	}
-	s.volumes = volumes.Judge(s.status.Volumes, volumes.Observed{Claims: claims})
+	s.volumes = volumes.Evaluate(s.status.Volumes, volumes.Observed{Claims: claims})
 	if s.volumes.GetLoss() == "" || s.history.Last() == nil {
 		return nil
 	}
-	return e.judgeLoss(ctx, s, claims)
+	return e.evaluateLoss(ctx, s, claims)
 }
 
 // claimsOf returns the Release's volume claims. It makes no request for a Release that has none.
@@ -102,9 +102,9 @@ func isOf(p v1alpha1.ReleaseParameters, c corev1.PersistentVolumeClaim) bool {
 	return c.Name == names.HomeClaim(p.Identity.Tenant) || c.Labels[names.LabelVolume] != "" && c.Labels[names.LabelComponent] == ""
 }
 
-// judgeLoss reevaluates the volumes against those that Helm's last revision declares. An undeclared volume is not lost: a change or a
+// evaluateLoss reevaluates the volumes against those that Helm's last revision declares. An undeclared volume is not lost: a change or a
 // rollback removed it.
-func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev1.PersistentVolumeClaim) error {
+func (e *external) evaluateLoss(ctx context.Context, s *observation, claims []corev1.PersistentVolumeClaim) error {
 	last := s.history.Last()
 	h, err := e.cluster.helm(ctx, s.parameters)
 	if err != nil {
@@ -123,7 +123,7 @@ func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev
 	if last.Power == steading.PowerStopped { // The next start is then a deployment, which creates the missing claims.
 		seen.AcceptLoss = s.parameters.AcceptLoss
 	}
-	s.volumes = volumes.Judge(s.status.Volumes, seen)
+	s.volumes = volumes.Evaluate(s.status.Volumes, seen)
 	s.unclaimed = slices.ContainsFunc(s.volumes.With(v1alpha1.VolumeGone), func(v v1alpha1.RecordedVolume) bool {
 		return slices.Contains(declared.Claims, v.Name)
 	})
@@ -132,7 +132,7 @@ func (e *external) judgeLoss(ctx context.Context, s *observation, claims []corev
 
 // forVolumes overrides a decision while a volume is lost or being deleted. Any deployment other than a stop would terminate the pod that
 // still holds the files of a deleted volume, or start a pod on an empty volume.
-func (s observation) forVolumes(v verdict) verdict {
+func (s observation) forVolumes(v decision) decision {
 	stopped := s.parameters.Power == steading.PowerStopped
 	switch {
 	case s.volumes.GetLoss() == "":
@@ -142,7 +142,7 @@ func (s observation) forVolumes(v verdict) verdict {
 	case v.act != rollback && (v.act != deploy || stopped):
 		return v
 	}
-	held := verdict{state: v1alpha1.ReleaseFailed, failed: s.status.FailedRequest}
+	held := decision{state: v1alpha1.ReleaseFailed, failed: s.status.FailedRequest}
 	if deleting := s.volumes.Deleting(); len(deleting) > 0 {
 		held.reason = steading.ReasonVolumeDeleting
 		held.message = "the change waits, since volume claim " + deleting[0].Name + " is being deleted"

@@ -104,7 +104,7 @@ func (e *external) forWorkspace(h *helm.Client, p v1alpha1.ReleaseParameters, la
 
 // orderStop configures a stop to terminate dependent containers first.
 func (e *external) orderStop(ctx context.Context, h *helm.Client, p v1alpha1.ReleaseParameters) {
-	if !stoporder.Matters(p) {
+	if !stoporder.Required(p) {
 		return
 	}
 	h.BeforeUpdate(func() error {

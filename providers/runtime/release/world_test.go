@@ -117,7 +117,7 @@ func (w *world) restart() {
 		rollbackAfter: time.Minute,
 		meters:        &meters{},
 		inspections:   &inspections{},
-		gatherer:      &gather.Gatherer{},
+		gatherer:      &gather.Colocator{},
 		system:        w, boundaries: w, client: w, cache: w, cluster: fakeCluster{w}, source: fakeSource{w}, values: fakeValues{w},
 	}
 }
@@ -167,7 +167,7 @@ func (f fakeCluster) events(context.Context, v1alpha1.ReleaseParameters, types.U
 	return f.w.said, nil
 }
 
-func (f fakeCluster) sample(context.Context, *corev1.Pod, string, activity.Inside) (activity.Sample, error) {
+func (f fakeCluster) sample(context.Context, *corev1.Pod, string, activity.InternalTraffic) (activity.Sample, error) {
 	return f.w.sample, f.w.sampleErr
 }
 
@@ -243,7 +243,7 @@ func (w *world) pass() {
 			w.t.Fatal(err)
 		}
 	}
-	w.e.verdict = verdict{}
+	w.e.verdict = decision{}
 }
 
 // settle reconciles and waits for operations until no new one starts.

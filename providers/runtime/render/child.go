@@ -28,23 +28,23 @@ const argument = "render-chart"
 // displayed.
 const maxMessage = 64 << 10
 
-// An answer is a message from the child: a lookup request, or the final result.
-type answer struct {
-	Lookup   *question       `json:"lookup,omitempty"`
+// An childMessage is a message from the child: a lookup request, or the final result.
+type childMessage struct {
+	Lookup   *lookupRequest  `json:"lookup,omitempty"`
 	Rendered *Rendered       `json:"rendered,omitempty"`
 	Values   json.RawMessage `json:"values,omitempty"`
 	Refused  string          `json:"refused,omitempty"`
 }
 
-// A question is a GET request that the parent sends to the API server for the child.
-type question struct {
+// A lookupRequest is a GET request that the parent sends to the API server for the child.
+type lookupRequest struct {
 	Path   string `json:"path"`
 	Query  string `json:"query,omitempty"`
 	Accept string `json:"accept,omitempty"`
 }
 
-// A reply is the response to a question.
-type reply struct {
+// A lookupResponse is the response to a question.
+type lookupResponse struct {
 	Status      int
 	ContentType string
 	Body        []byte
@@ -81,9 +81,9 @@ func serve(in io.Reader, out io.Writer) error {
 	}
 	to := json.NewEncoder(out)
 	to.SetEscapeHTML(false)
-	a, err := j.do(l, &asker{from: from, to: to, left: 2 * l.Lookups})
+	a, err := j.do(l, &pipeTransport{from: from, to: to, left: 2 * l.Lookups})
 	if err != nil {
-		a = answer{Refused: truncated(err.Error())}
+		a = childMessage{Refused: truncated(err.Error())}
 	}
 	return to.Encode(a)
 }
@@ -95,22 +95,22 @@ func truncated(message string) string {
 	return strings.ToValidUTF8(message[:maxMessage], "") + "..."
 }
 
-func (j Job) do(l Limits, a *asker) (answer, error) {
+func (j Job) do(l Limits, a *pipeTransport) (childMessage, error) {
 	if j.Document != nil {
 		values, err := ValuesAsJSON(j.Document)
 		if err != nil {
-			return answer{}, errors.New("it is not YAML") // The parser's error may quote a line.
+			return childMessage{}, errors.New("it is not YAML") // The parser's error may quote a line.
 		}
 		if len(values) > l.Output {
-			return answer{}, fmt.Errorf("it is larger than %s with its aliases written out", size(l.Output))
+			return childMessage{}, fmt.Errorf("it is larger than %s with its aliases written out", size(l.Output))
 		}
 		if entries(values) > maxEntries {
-			return answer{}, fmt.Errorf("it has more than %d names and values", maxEntries)
+			return childMessage{}, fmt.Errorf("it has more than %d names and values", maxEntries)
 		}
-		return answer{Values: values}, nil
+		return childMessage{Values: values}, nil
 	}
 	r, err := j.render(l, a)
-	return answer{Rendered: r}, err
+	return childMessage{Rendered: r}, err
 }
 
 // entries counts the keys and values in a JSON document.
@@ -127,7 +127,7 @@ func entries(document []byte) int {
 	}
 }
 
-func (j Job) render(l Limits, a *asker) (*Rendered, error) {
+func (j Job) render(l Limits, a *pipeTransport) (*Rendered, error) {
 	c, err := loader.LoadArchive(bytes.NewReader(j.Chart))
 	if err != nil {
 		return nil, fmt.Errorf("cannot read the chart's archive: %w", err)
@@ -158,7 +158,7 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 	if err != nil {
 		return nil, fmt.Errorf("the chart renders what is not YAML: %w", err)
 	}
-	on := &scale{left: l.Output}
+	on := &sizeBudget{left: l.Output}
 	for _, m := range manifests {
 		objs, err := Objects([]byte(m.Content))
 		if err != nil {
@@ -179,7 +179,7 @@ func (j Job) render(l Limits, a *asker) (*Rendered, error) {
 var oldestKubernetes = chartutil.KubeVersion{Version: "v1.32.0", Major: "1", Minor: "32"}
 
 // files renders the chart's templates, by file name.
-func (j Job) files(c *chart.Chart, values map[string]any, a *asker) (map[string]string, error) {
+func (j Job) files(c *chart.Chart, values map[string]any, a *pipeTransport) (map[string]string, error) {
 	caps := chartutil.DefaultCapabilities.Copy()
 	caps.KubeVersion = oldestKubernetes
 	if j.Capabilities != nil {
@@ -214,7 +214,7 @@ func (j Job) files(c *chart.Chart, values map[string]any, a *asker) (map[string]
 }
 
 // take appends objects to a list, enforcing the limits on size, depth and count.
-func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured, on *scale, l Limits) error {
+func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured, on *sizeBudget, l Limits) error {
 	for _, obj := range objs {
 		switch {
 		case on.weigh(obj.Object, 0):
@@ -235,25 +235,25 @@ func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured
 	return nil
 }
 
-// An asker is the child's HTTP transport. It forwards requests to the parent over the pipes.
-type asker struct {
+// An pipeTransport is the child's HTTP transport. It forwards requests to the parent over the pipes.
+type pipeTransport struct {
 	from *gob.Decoder
 	to   *json.Encoder
 	left int
 }
 
-func (a *asker) RoundTrip(req *http.Request) (*http.Response, error) {
+func (a *pipeTransport) RoundTrip(req *http.Request) (*http.Response, error) {
 	if req.Body != nil {
 		_ = req.Body.Close()
 	}
 	if a.left--; a.left < 0 {
 		return nil, errors.New("the chart looks up too much: have it look up less")
 	}
-	q := question{Path: req.URL.Path, Query: req.URL.RawQuery, Accept: req.Header.Get("Accept")}
-	if err := a.to.Encode(answer{Lookup: &q}); err != nil {
+	q := lookupRequest{Path: req.URL.Path, Query: req.URL.RawQuery, Accept: req.Header.Get("Accept")}
+	if err := a.to.Encode(childMessage{Lookup: &q}); err != nil {
 		return nil, err
 	}
-	var r reply
+	var r lookupResponse
 	if err := a.from.Decode(&r); err != nil {
 		return nil, err
 	}

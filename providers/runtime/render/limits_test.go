@@ -9,7 +9,7 @@ import (
 )
 
 func TestCopiedStderrIsCapped(t *testing.T) {
-	h := &head{}
+	h := &prefixBuffer{}
 	// LimitReader hides WriteTo, so that io.Copy looks for ReadFrom as it does with a pipe.
 	if _, err := io.Copy(h, io.LimitReader(strings.NewReader(strings.Repeat("x", 2*maxMessage)), 2*maxMessage)); err != nil {
 		t.Fatal(err)
@@ -24,7 +24,7 @@ func TestTooLargeIsNotCalledTooDeep(t *testing.T) {
 	const weight = 28
 	for budget := range weight {
 		r := &Rendered{}
-		err := r.take(&r.Objects, objs, &scale{left: budget}, Limits{}.withDefaults())
+		err := r.take(&r.Objects, objs, &sizeBudget{left: budget}, Limits{}.withDefaults())
 		if err == nil || !strings.Contains(err.Error(), "renders more than") {
 			t.Errorf("%d bytes over the budget: %v", weight-budget, err)
 		}

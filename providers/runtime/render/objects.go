@@ -60,15 +60,15 @@ func flattened(to []*unstructured.Unstructured, obj *unstructured.Unstructured) 
 	return to, err
 }
 
-// A scale estimates the YAML size of objects, including indentation, against a budget.
-type scale struct {
+// A sizeBudget estimates the YAML size of objects, including indentation, against a budget.
+type sizeBudget struct {
 	left int
 	// tooDeep means that maxDepth was exceeded.
 	tooDeep bool
 }
 
 // weigh subtracts a value's size from the budget, and reports whether its size and depth fit.
-func (s *scale) weigh(v any, depth int) bool {
+func (s *sizeBudget) weigh(v any, depth int) bool {
 	if depth > maxDepth {
 		s.tooDeep = true
 		return false

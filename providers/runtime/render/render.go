@@ -109,7 +109,7 @@ func (r *Renderer) Render(ctx context.Context, tenant string, j Job, config *res
 			return nil, err
 		}
 	}
-	end, err := r.Turn(ctx, tenant)
+	end, err := r.AcquireSlot(ctx, tenant)
 	if err != nil {
 		return nil, err
 	}
@@ -133,7 +133,7 @@ const (
 )
 
 // Values converts a YAML document to JSON in a child process, which bounds the expansion of aliases. The caller must hold a
-// [Renderer.Turn].
+// [Renderer.AcquireSlot].
 func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) {
 	l := r.limits
 	l.Output = maxValues
@@ -141,8 +141,8 @@ func (r *Renderer) Values(ctx context.Context, document []byte) ([]byte, error) 
 	return a.Values, err
 }
 
-// Turn waits for one of the tenant's slots for memory-intensive work. The returned function releases it.
-func (r *Renderer) Turn(ctx context.Context, tenant string) (func(), error) {
+// AcquireSlot waits for one of the tenant's slots for memory-intensive work. The returned function releases it.
+func (r *Renderer) AcquireSlot(ctx context.Context, tenant string) (func(), error) {
 	end, err := r.slots.take(ctx, tenant)
 	if err != nil {
 		return nil, fmt.Errorf("cannot render the chart yet: others are being rendered: %w", err)
@@ -155,10 +155,10 @@ type process struct {
 	limits  Limits
 	lookups *lookups
 	cmd     *exec.Cmd
-	stderr  head
+	stderr  prefixBuffer
 }
 
-func (p *process) do(ctx context.Context, j Job) (answer, error) {
+func (p *process) do(ctx context.Context, j Job) (childMessage, error) {
 	within, cancel := context.WithTimeout(ctx, p.limits.Wall)
 	defer cancel()
 	// Pdeathsig fires when the thread that started the child exits.
@@ -172,74 +172,74 @@ func (p *process) do(ctx context.Context, j Job) (answer, error) {
 	p.cmd.Stderr = &p.stderr
 	in, err := p.cmd.StdinPipe()
 	if err != nil {
-		return answer{}, err
+		return childMessage{}, err
 	}
 	out, err := p.cmd.StdoutPipe()
 	if err != nil {
-		return answer{}, err
+		return childMessage{}, err
 	}
 	if err := p.cmd.Start(); err != nil {
-		return answer{}, fmt.Errorf("cannot start the process that renders charts: %w", err)
+		return childMessage{}, fmt.Errorf("cannot start the process that renders charts: %w", err)
 	}
-	a, talkErr := p.talk(within, j, in, out)
+	a, talkErr := p.communicate(within, j, in, out)
 	if talkErr != nil {
 		_ = in.Close()
-		if errors.Is(talkErr, errTooMuch) {
+		if errors.Is(talkErr, errOutputTooLarge) {
 			_ = p.cmd.Process.Kill()
 		}
 	}
 	waitErr := p.cmd.Wait()
 	switch {
 	case talkErr == nil && a.Refused != "":
-		return answer{}, refuse("%s", a.Refused)
+		return childMessage{}, refuse("%s", a.Refused)
 	case talkErr == nil:
 		return a, nil
-	case errors.Is(talkErr, errTooMuch):
-		return answer{}, refuse("the chart renders more than %s: %s", size(p.limits.Output), makeLess)
+	case errors.Is(talkErr, errOutputTooLarge):
+		return childMessage{}, refuse("the chart renders more than %s: %s", size(p.limits.Output), reduceOutputAdvice)
 	}
-	err = p.died(ctx, within, errors.Join(talkErr, waitErr))
+	err = p.exitError(ctx, within, errors.Join(talkErr, waitErr))
 	if j.Document != nil && errors.As(err, new(*RefusedError)) {
 		err = refuse("parsing the YAML exceeded the memory or time limit: check for aliases that expand many times")
 	}
-	return answer{}, err
+	return childMessage{}, err
 }
 
-var errTooMuch = errors.New("too much is printed")
+var errOutputTooLarge = errors.New("too much is printed")
 
-// makeLess is the advice for a chart that exceeds a limit.
-const makeLess = "have it make less, or split it into several components"
+// reduceOutputAdvice is the advice for a chart that exceeds a limit.
+const reduceOutputAdvice = "have it make less, or split it into several components"
 
-// talk sends the job to the child, serves its lookups and returns its result.
-func (p *process) talk(ctx context.Context, j Job, in io.WriteCloser, out io.Reader) (answer, error) {
+// communicate sends the job to the child, serves its lookups and returns its result.
+func (p *process) communicate(ctx context.Context, j Job, in io.WriteCloser, out io.Reader) (childMessage, error) {
 	to := gob.NewEncoder(in)
 	if err := to.Encode(p.limits); err != nil {
-		return answer{}, err
+		return childMessage{}, err
 	}
 	if err := to.Encode(j); err != nil {
-		return answer{}, err
+		return childMessage{}, err
 	}
 	// The output limit is measured as YAML, and JSON may be twice as large.
 	bounded := &io.LimitedReader{R: out, N: 2*int64(p.limits.Output) + 1<<20}
 	from := json.NewDecoder(bounded)
 	for {
-		var a answer
+		var a childMessage
 		if err := from.Decode(&a); err != nil {
 			if bounded.N <= 0 {
-				return answer{}, errTooMuch
+				return childMessage{}, errOutputTooLarge
 			}
-			return answer{}, err
+			return childMessage{}, err
 		}
 		if a.Lookup == nil {
 			return a, in.Close()
 		}
-		if err := to.Encode(p.lookups.ask(ctx, *a.Lookup)); err != nil {
-			return answer{}, err
+		if err := to.Encode(p.lookups.send(ctx, *a.Lookup)); err != nil {
+			return childMessage{}, err
 		}
 	}
 }
 
-// died explains why the child exited without a result.
-func (p *process) died(ctx, within context.Context, err error) error {
+// exitError explains why the child exited without a result.
+func (p *process) exitError(ctx, within context.Context, err error) error {
 	if ctx.Err() != nil {
 		return fmt.Errorf("cannot render the chart: %w", ctx.Err())
 	}
@@ -250,15 +250,15 @@ func (p *process) died(ctx, within context.Context, err error) error {
 	said := p.stderr.String()
 	switch {
 	case within.Err() != nil:
-		return fmt.Errorf("the chart was not rendered within %s: it is tried again; if that goes on, %s, or ask the operator why the provider is slow", p.limits.Wall, makeLess)
+		return fmt.Errorf("the chart was not rendered within %s: it is tried again; if that goes on, %s, or ask the operator why the provider is slow", p.limits.Wall, reduceOutputAdvice)
 	case strings.Contains(said, "stack exceeds"):
 		return refuse("the chart takes too much memory to render: its templates include one another without end: correct them")
 	// Go's garbage collector segfaults when an allocation fails. A chart has no other way to cause that.
 	case strings.HasPrefix(said, "SIGSEGV: "), strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "failed to create new OS thread"), strings.Contains(said, "failed to commit pages"):
-		return refuse("the chart takes more than %s of memory to render: %s", size(int(p.limits.Memory)), makeLess)
+		return refuse("the chart takes more than %s of memory to render: %s", size(int(p.limits.Memory)), reduceOutputAdvice)
 	case killed && used >= p.limits.CPU/2:
 		// The reported CPU time can be lower than the time counted against the limit.
-		return refuse("the chart takes more than %s of CPU time to render: %s", p.limits.CPU, makeLess)
+		return refuse("the chart takes more than %s of CPU time to render: %s", p.limits.CPU, reduceOutputAdvice)
 	case killed:
 		return errors.New("the process that rendered the chart was killed, most likely since memory is short: it is tried again")
 	case state.ExitCode() == 2:
@@ -291,43 +291,43 @@ func lookupsWith(config *rest.Config) (*lookups, error) {
 // maxLookedUp limits one lookup's response, in bytes.
 const maxLookedUp = 4 << 20
 
-func (l *lookups) ask(ctx context.Context, q question) reply {
+func (l *lookups) send(ctx context.Context, q lookupRequest) lookupResponse {
 	if l.http == nil {
-		return reply{Error: "there is nothing to look up"}
+		return lookupResponse{Error: "there is nothing to look up"}
 	}
 	u := *l.base
 	u.Path, u.RawQuery = strings.TrimSuffix(u.Path, "/")+q.Path, q.Query
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, u.String(), nil)
 	if err != nil {
-		return reply{Error: err.Error()}
+		return lookupResponse{Error: err.Error()}
 	}
 	req.Header.Set("Accept", q.Accept)
 	res, err := l.http.Do(req)
 	if err != nil {
-		return reply{Error: err.Error()}
+		return lookupResponse{Error: err.Error()}
 	}
 	defer func() { _ = res.Body.Close() }()
 	body, err := io.ReadAll(io.LimitReader(res.Body, maxLookedUp+1))
 	switch {
 	case err != nil:
-		return reply{Error: err.Error()}
+		return lookupResponse{Error: err.Error()}
 	case len(body) > maxLookedUp:
-		return reply{Error: fmt.Sprintf("what is looked up is larger than %s: look it up by name", size(maxLookedUp))}
+		return lookupResponse{Error: fmt.Sprintf("what is looked up is larger than %s: look it up by name", size(maxLookedUp))}
 	}
-	return reply{Status: res.StatusCode, ContentType: res.Header.Get("Content-Type"), Body: body}
+	return lookupResponse{Status: res.StatusCode, ContentType: res.Header.Get("Content-Type"), Body: body}
 }
 
-// A head keeps the beginning of what is written to it. It does not embed the buffer, whose ReadFrom would let io.Copy bypass Write.
-type head struct{ kept bytes.Buffer }
+// A prefixBuffer keeps the beginning of what is written to it. It does not embed the buffer, whose ReadFrom would let io.Copy bypass Write.
+type prefixBuffer struct{ kept bytes.Buffer }
 
 // Write discards anything beyond maxMessage.
-func (h *head) Write(b []byte) (int, error) {
+func (h *prefixBuffer) Write(b []byte) (int, error) {
 	if room := maxMessage - h.kept.Len(); room > 0 {
 		h.kept.Write(b[:min(room, len(b))])
 	}
 	return len(b), nil
 }
 
-func (h *head) String() string { return h.kept.String() }
+func (h *prefixBuffer) String() string { return h.kept.String() }
 
 func size(bytes int) string { return fmt.Sprintf("%d MiB", bytes>>20) }

@@ -38,7 +38,7 @@ func listAccounts(ctx context.Context, from client.Reader, now time.Time) (accou
 // in returns the sorted IDs of the Accounts that have access to an environment, and the time until the first of them expires, or zero.
 func (all accounts) in(r v1alpha1.Roster, now time.Time) (ids []string, expiry time.Duration) {
 	for id, a := range all {
-		if mayEnter(r, a) {
+		if hasAccess(r, a) {
 			ids = append(ids, id)
 			expiry = validity.Sooner(expiry, validity.Until(validity.Expiry(a), now))
 		}
@@ -51,7 +51,7 @@ func (all accounts) hasAll(ids []string) bool {
 	return !slices.ContainsFunc(ids, func(id string) bool { return all[id] == nil })
 }
 
-func mayEnter(r v1alpha1.Roster, a *v1alpha1.Account) bool {
+func hasAccess(r v1alpha1.Roster, a *v1alpha1.Account) bool {
 	return mayBeAmong(r.Owners, a) || mayBeAmong(r.Members, a) && mayBeAmong(r.Workers, a)
 }
 

@@ -34,9 +34,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
-// settle is the delay before each step, so that a removed user cannot reconnect after the step. RoleBinding changes take a moment to apply,
+// stepDelay is the delay before each step, so that a removed user cannot reconnect after the step. RoleBinding changes take a moment to apply,
 // and an API server caches a successful token check for ten seconds.
-const settle = 12 * time.Second
+const stepDelay = 12 * time.Second
 
 // Setup adds the controllers.
 func Setup(mgr manager.Manager, o kit.Options, set *clusterclient.Set) error {
@@ -45,7 +45,7 @@ func Setup(mgr manager.Manager, o kit.Options, set *clusterclient.Set) error {
 }
 
 func setupEnvironments(mgr manager.Manager, o kit.Options, c clusters) error {
-	r := &reconciler{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, revokeTokens: c.revokeTokens, hangUp: c.hangUp}
+	r := &reconciler{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, revokeTokens: c.revokeTokens, hangUp: c.closeConnections}
 	ofTenant := kit.Matching(r.client, func(b *v1alpha1.Boundary, home client.Object) bool {
 		return names.Home(b.Spec.ForProvider.Identity.Tenant) == home.GetName()
 	})
@@ -58,7 +58,7 @@ func setupEnvironments(mgr manager.Manager, o kit.Options, c clusters) error {
 	})
 	ofAccount := kit.Matching(r.client, func(b *v1alpha1.Boundary, changed client.Object) bool {
 		a, ok := changed.(*v1alpha1.Account)
-		return ok && b.Status.Roster != nil && mayEnter(*b.Status.Roster, a)
+		return ok && b.Status.Roster != nil && hasAccess(*b.Status.Roster, a)
 	})
 	return kit.Controller[*v1alpha1.Boundary]{Name: "revocation", Reconciler: r, Watches: []source.Source{
 		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, recorded),
@@ -96,7 +96,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	var expiry time.Duration
 	now.Accounts, expiry = accounts.in(now, r.clock.Now())
 	before := b.Status.DeepCopy()
-	if lost(*b.Status.Roster, now) || !accounts.hasAll(b.Status.Roster.Accounts) {
+	if accessLost(*b.Status.Roster, now) || !accounts.hasAll(b.Status.Roster.Accounts) {
 		b.Status.Revocation = r.schedule(v1alpha1.RevokeTokens)
 	}
 	b.Status.Roster = &now
@@ -134,7 +134,7 @@ func (r *reconciler) advance(ctx context.Context, b *v1alpha1.Boundary) error {
 }
 
 func (r *reconciler) schedule(next v1alpha1.RevocationStep) *v1alpha1.Revocation {
-	return &v1alpha1.Revocation{Next: next, Due: metav1.NewTime(r.clock.Now().Add(settle))}
+	return &v1alpha1.Revocation{Next: next, Due: metav1.NewTime(r.clock.Now().Add(stepDelay))}
 }
 
 // readRoster returns the environment's current roster. It queries the API server only if the tenant has members.

@@ -51,7 +51,7 @@ func TestOnlyALossEndsConnections(t *testing.T) {
 		"a handover":              {"olga/devs/ada", "olga/devs/ben", true},
 		"unshared with no member": {"olga/ada/ada vic", "olga/ada/ada", false},
 	} {
-		if got := lost(parse(tc.before), parse(tc.now)); got != tc.lost {
+		if got := accessLost(parse(tc.before), parse(tc.now)); got != tc.lost {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}
@@ -102,12 +102,12 @@ func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	after(0, "", 0)
 	b.Spec.ForProvider.Owners = nil
 	update(b) // This conflicts if the first roster was written again.
-	after(0, "", settle)
+	after(0, "", stepDelay)
 	trouble = errors.New("the cluster is down")
-	after(settle, "tokens", 0)
+	after(stepDelay, "tokens", 0)
 	trouble = nil
-	after(time.Hour, "tokens", settle)
-	after(settle, "connections", 0)
+	after(time.Hour, "tokens", stepDelay)
+	after(stepDelay, "connections", 0)
 	after(time.Hour, "", 0)
 
 	uncached = api
@@ -116,7 +116,7 @@ func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 	after(0, "", 0)
 	home.Spec.ForProvider.Settings.Members = nil
 	update(home)
-	after(time.Hour, "", settle)
-	after(settle, "tokens", settle)
-	after(settle, "connections", 0)
+	after(time.Hour, "", stepDelay)
+	after(stepDelay, "tokens", stepDelay)
+	after(stepDelay, "connections", 0)
 }

@@ -30,9 +30,9 @@ func rosterOf(owners, members []steading.Subject, people steading.People) v1alph
 	return r
 }
 
-// lost reports whether a user may have lost access between two rosters. The check is conservative, because group membership is unknown to
+// accessLost reports whether a user may have lost access between two rosters. The check is conservative, because group membership is unknown to
 // the platform.
-func lost(last, next v1alpha1.Roster) bool {
+func accessLost(last, next v1alpha1.Roster) bool {
 	return !isEmpty(without(last.Owners, next.Owners)) ||
 		mayOverlap(without(last.Members, next.Members), last.Workers) ||
 		mayOverlap(without(last.Workers, next.Workers), last.Members)

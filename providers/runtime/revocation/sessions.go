@@ -31,7 +31,7 @@ const environmentsAtOnce = 8
 const sessionRetry = 10 * time.Second
 
 func setupSessions(mgr manager.Manager, o kit.Options, c clusters) error {
-	r := &sessionCloser{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, hangUp: c.hangUpSession}
+	r := &sessionCloser{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, hangUp: c.closeSessionConnections}
 	itself := func(_ context.Context, a client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(a)}}
 	}
@@ -117,7 +117,7 @@ func (r *sessionCloser) schedule(a *v1alpha1.Account, now time.Time) map[string]
 		case scheduled:
 			deadlines[s.ID] = due
 		default:
-			deadlines[s.ID] = now.Add(settle)
+			deadlines[s.ID] = now.Add(stepDelay)
 		}
 	}
 	if len(deadlines) > 0 {

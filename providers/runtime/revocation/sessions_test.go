@@ -49,7 +49,7 @@ func TestConnectionsAreClosedOnlyAfterTheTokenIsRejected(t *testing.T) {
 			t.Fatal("the connection was closed while the session's ServiceAccount existed")
 		}
 		p.startProvider()
-		p.pass(settle)
+		p.pass(stepDelay)
 		if c.closed {
 			t.Fatal("the connection was closed while the API server could still accept the token")
 		}
@@ -78,10 +78,10 @@ func TestAnUnreachableClusterDoesNotDelayOtherSessions(t *testing.T) {
 			<-time.After(want)
 		}
 		first.call(signin.EndPath)
-		wantRequeue(settle)
+		wantRequeue(stepDelay)
 		second.call(signin.EndPath)
 		wantRequeue(sessionRetry)
-		wantRequeue(settle - sessionRetry)
+		wantRequeue(stepDelay - sessionRetry)
 		wantRequeue(sessionRetry)
 	})
 }

@@ -60,9 +60,9 @@ func (cs clusters) revokeTokens(ctx context.Context, p v1alpha1.BoundaryParamete
 	return errors.Wrap(client.IgnoreNotFound(err), "cannot revoke the environment's tokens")
 }
 
-// hangUp closes all connections to the environment. It tries each container only once, because the agent of an earlier release would always
+// closeConnections closes all connections to the environment. It tries each container only once, because the agent of an earlier release would always
 // reject the command, and every retry closes the connections to the other containers again.
-func (cs clusters) hangUp(ctx context.Context, p v1alpha1.BoundaryParameters) error {
+func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryParameters) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp)
 	if err != nil {
 		return err
@@ -75,9 +75,9 @@ func (cs clusters) hangUp(ctx context.Context, p v1alpha1.BoundaryParameters) er
 	return nil
 }
 
-// hangUpSession closes the connections of one session. The agent of a runtime chart before 0.6.0 rejects the command. Closing all
+// closeSessionConnections closes the connections of one session. The agent of a runtime chart before 0.6.0 rejects the command. Closing all
 // connections instead would interrupt other users at every sign-out, so that case only causes a warning.
-func (cs clusters) hangUpSession(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error {
+func (cs clusters) closeSessionConnections(ctx context.Context, p v1alpha1.BoundaryParameters, session string) error {
 	failed, err := cs.runAgents(ctx, p, agent.HangUp, agent.SessionArgument(session))
 	if failed != nil {
 		cs.warn(ctx, p, fmt.Errorf("a session has ended, and its connections may still be open; restart the environment to close them: %w", failed))
@@ -115,10 +115,10 @@ func agentsOf(pod *corev1.Pod) map[string]string {
 		runs := slices.ContainsFunc(pod.Status.ContainerStatuses, func(s corev1.ContainerStatus) bool { return s.Name == c.Name && s.State.Running != nil })
 		switch {
 		case !runs:
-		case slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == path.Dir(agent.Program) }):
-			programs[c.Name] = agent.Program
+		case slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == path.Dir(agent.Path) }):
+			programs[c.Name] = agent.Path
 		case c.Name == names.SyncContainer:
-			programs[c.Name] = agent.ProgramInItsImage
+			programs[c.Name] = agent.PathInAgentImage
 		}
 	}
 	return programs

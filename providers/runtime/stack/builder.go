@@ -28,10 +28,10 @@ func (b builder) buildsImages() bool { return b.Workspace != nil && b.Workspace.
 func (p *pod) completeBuilder() {
 	w := p.env.Workspace
 	cache := corev1.VolumeMount{Name: homeVolume, MountPath: buildagent.Mount}
-	daemon := []string{agent.Program, buildagent.DaemonCommand, strconv.FormatInt(w.Share.Storage.Value(), 10)}
+	daemon := []string{agent.Path, buildagent.DaemonCommand, strconv.FormatInt(w.Share.Storage.Value(), 10)}
 	main := corev1.Container{
 		Name: names.RuntimeContainer, Image: p.env.Image, Resources: *p.resources.DeepCopy(),
-		Command:                  literal(slices.Concat([]string{agent.Program, "init", "1", "rootlesskit"}, daemon, w.Builder.InsecureRegistries)...),
+		Command:                  literal(slices.Concat([]string{agent.Path, "init", "1", "rootlesskit"}, daemon, w.Builder.InsecureRegistries)...),
 		VolumeMounts:             []corev1.VolumeMount{cache, agentMount()},
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 		SecurityContext: &corev1.SecurityContext{
@@ -51,13 +51,13 @@ func (p *pod) completeBuilder() {
 			SecretName: names.PullSecret, Items: []corev1.KeyToPath{{Key: corev1.DockerConfigJsonKey, Path: "config.json"}},
 		}}})
 	}
-	p.spec.InitContainers = append(p.spec.InitContainers, p.handOverCache())
+	p.spec.InitContainers = append(p.spec.InitContainers, p.cacheOwnerContainer())
 	p.spec.Containers = []corev1.Container{main}
 }
 
-// handOverCache returns an init container that makes BuildKit's user the owner of the volume. An fsGroup would change the group of all
+// cacheOwnerContainer returns an init container that makes BuildKit's user the owner of the volume. An fsGroup would change the group of all
 // cached layers.
-func (p *pod) handOverCache() corev1.Container {
+func (p *pod) cacheOwnerContainer() corev1.Container {
 	return corev1.Container{
 		Name: "prepare-cache", Image: p.env.Image, Command: []string{"chown", fmt.Sprintf("%d:%[1]d", buildUser), "/cache"}, Resources: p.resources,
 		VolumeMounts: []corev1.VolumeMount{{Name: homeVolume, MountPath: "/cache"}},

@@ -28,7 +28,7 @@ func (p *pod) main(name, image string) corev1.Container {
 		c.Resources.Limits[corev1.ResourceName(extended)] = *resource.NewQuantity(p.ExtendedResources[extended], resource.DecimalSI)
 	}
 	// If the image's command is unknown, the agent cannot wrap it, so a one-off service then runs at each start.
-	if front, line := p.front(), p.commandLine(p.facts); len(front) > 0 && len(line) > 0 {
+	if front, line := p.agentWrappers(), p.commandLine(p.facts); len(front) > 0 && len(line) > 0 {
 		c.Command, c.Args = slices.Concat(front, line), nil
 	}
 	if p.hasAgent() && !p.Once {
@@ -40,23 +40,23 @@ func (p *pod) main(name, image string) corev1.Container {
 
 func (p *pod) stopSeconds() string { return strconv.Itoa(int(p.StopSeconds())) }
 
-// front returns the agent subcommands that precede the container's command. Each one execs the next.
-func (p *pod) front() []string {
-	front := slices.Concat(p.hold(), p.unset(), p.as())
+// agentWrappers returns the agent subcommands that precede the container's command. Each one execs the next.
+func (p *pod) agentWrappers() []string {
+	front := slices.Concat(p.hold(), p.unset(), p.switchUserCommand())
 	if len(p.Setup) > 0 {
 		records := service.OnceFolder
 		if p.IsRuntime() {
 			records = p.HomePath()
 		}
-		front = append(front, literal(agent.Program, setup.Command, setupplan.Encode(records, p.Image+" "+p.User, p.Setup))...)
+		front = append(front, literal(agent.Path, setup.Command, setupplan.Encode(records, p.Image+" "+p.User, p.Setup))...)
 	}
 	switch {
 	case p.Once:
-		return append(front, agent.Program, service.OnceCommand, p.stopSeconds())
+		return append(front, agent.Path, service.OnceCommand, p.stopSeconds())
 	case p.isOneOff():
-		return append(front, agent.Program, service.FinishCommand, p.stopSeconds())
+		return append(front, agent.Path, service.FinishCommand, p.stopSeconds())
 	case p.init() == imagefacts.Agent:
-		return append(front, agent.Program, "init", p.stopSeconds())
+		return append(front, agent.Path, "init", p.stopSeconds())
 	default:
 		return front
 	}
@@ -69,14 +69,14 @@ func (p *pod) hold() []string {
 	if p.heldSince() == "" {
 		return nil
 	}
-	return literal(agent.Program, service.HoldCommand, p.heldSince())
+	return literal(agent.Path, service.HoldCommand, p.heldSince())
 }
 
 func (p *pod) unset() []string {
 	if len(p.UnsetEnv) == 0 {
 		return nil
 	}
-	return []string{agent.Program, service.UnsetCommand}
+	return []string{agent.Path, service.UnsetCommand}
 }
 
 func (p *pod) init() imagefacts.Init { return InitOf(p.Container, p.facts) }
@@ -105,7 +105,7 @@ func (p *pod) commandLine(image imagefacts.Facts) []string {
 func (p *pod) securityContext() *corev1.SecurityContext {
 	s := &corev1.SecurityContext{SeccompProfile: seccomp()}
 	switch user, group, _ := strings.Cut(p.User, ":"); {
-	case !p.ordinary():
+	case !p.customImage():
 		s.RunAsUser, s.RunAsGroup = new(p.env.Chart.Runtime.User), new(p.env.Chart.Runtime.User)
 		s.RunAsNonRoot = new(true)
 		s.AllowPrivilegeEscalation = new(false)
@@ -125,9 +125,9 @@ func (p *pod) startsAsRoot() bool {
 	return p.User != "" && (named || p.hooksSwitchUser())
 }
 
-func (p *pod) as() []string {
+func (p *pod) switchUserCommand() []string {
 	if p.startsAsRoot() {
-		return []string{agent.Program, service.AsCommand, p.User}
+		return []string{agent.Path, service.AsCommand, p.User}
 	}
 	return nil
 }

@@ -22,25 +22,25 @@ func (p *pod) addDocker() {
 	chart := p.env.Chart
 	daemon := dockerd.Daemon{Name: dockerContainer, Image: chart.Docker.Image, Socket: dockerSocket, Group: chart.Runtime.User}.Container()
 	daemon.Resources = chart.Docker.Resources
-	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30}
-	daemon.ReadinessProbe = &corev1.Probe{ProbeHandler: dockerd.Answers(), PeriodSeconds: 10, TimeoutSeconds: 5}
+	daemon.StartupProbe = &corev1.Probe{ProbeHandler: dockerd.ReadyProbe(), PeriodSeconds: 2, TimeoutSeconds: 5, FailureThreshold: 30}
+	daemon.ReadinessProbe = &corev1.Probe{ProbeHandler: dockerd.ReadyProbe(), PeriodSeconds: 10, TimeoutSeconds: 5}
 	// Mount the home volume too, so that bind mounts from the runtime's home exist for the daemon.
 	daemon.VolumeMounts = append(daemon.VolumeMounts, p.homeMounts()...)
 	p.spec.Containers[0].VolumeMounts = append(p.spec.Containers[0].VolumeMounts, dockerSocket)
 	p.spec.Containers = append(p.spec.Containers, daemon)
 	p.spec.Volumes = append(p.spec.Volumes, claimed(daemon.Name, names.DockerClaim(p.env.Tenant)),
 		emptyVolume(dockerSocket.Name, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("16Mi"))}))
-	p.spec.InitContainers = slices.Insert(p.spec.InitContainers, 0, p.openHome())
-	if p.ordinary() {
+	p.spec.InitContainers = slices.Insert(p.spec.InitContainers, 0, p.homePermissionsContainer())
+	if p.customImage() {
 		p.spec.SecurityContext.SupplementalGroups = []int64{chart.Runtime.User}
 	}
 }
 
-// openHome returns an init container that makes the home volume writable for the runtime's user.
-func (p *pod) openHome() corev1.Container {
+// homePermissionsContainer returns an init container that makes the home volume writable for the runtime's user.
+func (p *pod) homePermissionsContainer() corev1.Container {
 	chart := p.env.Chart
 	command, right := []string{"chown", fmt.Sprintf("%d:%[1]d", chart.Runtime.User)}, corev1.Capability("CHOWN")
-	if p.ordinary() { // The image's user is unknown here, and creates the home in this directory.
+	if p.customImage() { // The image's user is unknown here, and creates the home in this directory.
 		command, right = []string{"chmod", "0777"}, "FOWNER"
 	}
 	return corev1.Container{

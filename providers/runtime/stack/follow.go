@@ -28,19 +28,19 @@ func follow(all []*pod) {
 // their IP address or has written data to them.
 func (p *pod) findLeaders() []string {
 	restarts := func(d steading.Dependency) bool { return d.Restart }
-	all := p.env.reached(p.Container, restarts)
+	all := p.env.transitiveDependencies(p.Container, restarts)
 	if p.isOneOff() {
 		_, forgetful := p.env.dataOf(p.Container)
 		for _, name := range forgetful {
-			all = slices.Concat(all, []string{name}, p.env.reached(p.env.container(name), restarts))
+			all = slices.Concat(all, []string{name}, p.env.transitiveDependencies(p.env.container(name), restarts))
 		}
 	}
 	return distinct(all)
 }
 
-// reached returns the containers that a container depends on, directly or transitively. It follows only the dependencies for which counts
+// transitiveDependencies returns the containers that a container depends on, directly or transitively. It follows only the dependencies for which counts
 // returns true.
-func (b builder) reached(from steading.Container, counts func(steading.Dependency) bool) (all []string) {
+func (b builder) transitiveDependencies(from steading.Container, counts func(steading.Dependency) bool) (all []string) {
 	for queue := slices.Clone(from.DependsOn); len(queue) > 0; queue = queue[1:] {
 		if d := queue[0]; counts(d) && !slices.Contains(all, d.Service) {
 			all = append(all, d.Service)

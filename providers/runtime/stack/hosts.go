@@ -106,7 +106,7 @@ func (b builder) waits(m steading.Container) (all []service.Wait) {
 
 // needs returns the Deployments that have to run for a container to start.
 func (b builder) needs(m steading.Container) (all []string) {
-	for _, name := range b.reached(m, func(steading.Dependency) bool { return true }) {
+	for _, name := range b.transitiveDependencies(m, func(steading.Dependency) bool { return true }) {
 		if name == names.RuntimeContainer {
 			all = append(all, names.Release(b.Tenant))
 		} else {

@@ -18,7 +18,7 @@ const postStartSeconds = 600
 // lifecycle returns the hooks of a long-running container. The kubelet does not expand variables in them.
 func (p *pod) lifecycle() *corev1.Lifecycle {
 	handler := func(args ...string) *corev1.LifecycleHandler {
-		return &corev1.LifecycleHandler{Exec: &corev1.ExecAction{Command: append([]string{agent.Program}, args...)}}
+		return &corev1.LifecycleHandler{Exec: &corev1.ExecAction{Command: append([]string{agent.Path}, args...)}}
 	}
 	// The kubelet signals only the first process.
 	l := &corev1.Lifecycle{PreStop: handler("stop", p.stopSeconds())}

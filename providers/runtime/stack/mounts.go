@@ -36,7 +36,7 @@ type parts struct {
 }
 
 func agentMount() corev1.VolumeMount {
-	return corev1.VolumeMount{Name: agentVolume, MountPath: path.Dir(agent.Program), ReadOnly: true}
+	return corev1.VolumeMount{Name: agentVolume, MountPath: path.Dir(agent.Path), ReadOnly: true}
 }
 
 func ownMounts() []corev1.VolumeMount {
@@ -138,7 +138,7 @@ func (b builder) link(m steading.Container) service.Link {
 
 func (p *parts) addLink(l service.Link, c corev1.Container) {
 	// Use a native sidecar, so that it starts before the command, even a one-off command that is an init container.
-	c.Command, c.RestartPolicy = literal(agent.Program, service.LinkCommand, service.Argument(l)), new(corev1.ContainerRestartPolicyAlways)
+	c.Command, c.RestartPolicy = literal(agent.Path, service.LinkCommand, service.Argument(l)), new(corev1.ContainerRestartPolicyAlways)
 	c.VolumeMounts = []corev1.VolumeMount{agentMount()}
 	if len(l.Aliases) > 0 {
 		folder := corev1.VolumeMount{Name: names.HostsVolume, MountPath: path.Dir(service.HostsFile)}
@@ -161,7 +161,7 @@ func (p *parts) prepare(name, image string, resources corev1.ResourceRequirement
 
 // PrepareCommand returns the command of the init container that executes a plan.
 func PrepareCommand(plan service.Plan) []string {
-	return literal(agent.Program, service.PrepareCommand, service.Argument(plan))
+	return literal(agent.Path, service.PrepareCommand, service.Argument(plan))
 }
 
 func claimed(name, claim string) corev1.Volume {

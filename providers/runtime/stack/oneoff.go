@@ -26,7 +26,7 @@ func finishes(c steading.Container, facts imagefacts.Facts) bool {
 
 // oneOffVariables returns the variables from which the agent decides whether to run the command.
 func (p *pod) oneOffVariables() []corev1.EnvVar {
-	p.data[service.ChangeKey] = []byte(p.change())
+	p.data[service.ChangeKey] = []byte(p.changeDigest())
 	all := []corev1.EnvVar{p.fromSecret(service.ChangeVariable, service.ChangeKey)}
 	if p.Retries != nil {
 		all = append(all, corev1.EnvVar{Name: service.RetriesVariable, Value: strconv.Itoa(int(*p.Retries))})
@@ -53,7 +53,7 @@ func digests(of []string) string {
 // volume, because it is then the only place for the results.
 func (b builder) dataOf(oneOff steading.Container) (kept, forgetful []string) {
 	var lasting []string
-	for _, name := range b.reached(oneOff, func(steading.Dependency) bool { return true }) {
+	for _, name := range b.transitiveDependencies(oneOff, func(steading.Dependency) bool { return true }) {
 		other := b.container(name)
 		if other.Once {
 			continue

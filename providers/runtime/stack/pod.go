@@ -41,7 +41,7 @@ type pod struct {
 
 func (b builder) pod(c steading.Container) (*pod, error) {
 	p := &pod{
-		Container: c, parts: b.parts(c), env: b, facts: b.Facts[c.Name], settings: b.Settings[c.Name], resources: b.Site.requesting(b.resourcesOf(c)),
+		Container: c, parts: b.parts(c), env: b, facts: b.Facts[c.Name], settings: b.Settings[c.Name], resources: b.Site.raiseRequests(b.resourcesOf(c)),
 		secret: names.ServiceSettings(b.Tenant, c.Name), data: map[string][]byte{},
 	}
 	p.resolveAddresses()
@@ -61,7 +61,7 @@ func (b builder) pod(c steading.Container) (*pod, error) {
 	default:
 		p.completeService()
 	}
-	p.fitSite()
+	p.applySite()
 	p.leaders = p.findLeaders()
 	if b.Convert != nil {
 		d := Draft{Container: p.Container, Spec: p.spec, Plan: p.plan, Settings: p.data, Leaders: p.leaders}
@@ -90,26 +90,26 @@ func (p *pod) needsCommand() error {
 	}
 }
 
-// ordinary reports whether the container runs a user-specified image, and not the default image that was built for Steading.
-func (p *pod) ordinary() bool { return p.Image != "" }
+// customImage reports whether the container runs a user-specified image, and not the default image that was built for Steading.
+func (p *pod) customImage() bool { return p.Image != "" }
 
 func (p *pod) hasAgent() bool { return p.env.Workspace != nil }
 
 func (p *pod) commonSpec() corev1.PodSpec {
 	spec := corev1.PodSpec{
-		Hostname: p.Hostname, AutomountServiceAccountToken: new(!p.ordinary()), EnableServiceLinks: new(false),
+		Hostname: p.Hostname, AutomountServiceAccountToken: new(!p.customImage()), EnableServiceLinks: new(false),
 		TerminationGracePeriodSeconds: new(p.gracePeriod()),
 		Volumes:                       []corev1.Volume{claimed(homeVolume, names.HomeClaim(p.env.Tenant))},
 		SecurityContext:               &corev1.PodSecurityContext{},
 	}
 	if p.hasAgent() {
 		install := p.env.agentContainer(agentVolume, p.resources)
-		install.Args = []string{"install", agent.Program}
+		install.Args = []string{"install", agent.Path}
 		install.VolumeMounts = []corev1.VolumeMount{{Name: agentVolume, MountPath: agentMount().MountPath}}
 		spec.InitContainers = []corev1.Container{install}
 		spec.Volumes = append(spec.Volumes, emptyVolume(agentVolume, corev1.EmptyDirVolumeSource{SizeLimit: new(resource.MustParse("64Mi"))}))
 	}
-	if p.ordinary() { // Docker lets every user listen on port 80.
+	if p.customImage() { // Docker lets every user listen on port 80.
 		spec.SecurityContext.Sysctls = []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}}
 	}
 	if p.init() == imagefacts.Pause {

@@ -14,15 +14,15 @@ import (
 
 func (p *pod) addProbes(c *corev1.Container) {
 	switch check := p.Check(); {
-	case !p.ordinary():
+	case !p.customImage():
 		p.addHealthChecks(c)
 	case check != nil:
 		c.ReadinessProbe = &corev1.Probe{ProbeHandler: byAgent(probe.Command, p.probeArguments(*check)...), TimeoutSeconds: int32(probe.Timeout.Seconds()), PeriodSeconds: 1}
 	case (len(p.Setup) > 0 || p.heldSince() != "") && !p.Once:
-		c.StartupProbe = untilBegun()
+		c.StartupProbe = commandStartedProbe()
 	case p.Retries != nil && !p.Once && p.isAwaitedHealthy():
 		// Otherwise, the pod would briefly be ready even if its command fails immediately, and again when the container idles afterwards.
-		c.StartupProbe = untilBegun()
+		c.StartupProbe = commandStartedProbe()
 		c.StartupProbe.InitialDelaySeconds = survivalSeconds
 	}
 }
@@ -37,7 +37,7 @@ func (p *pod) isAwaitedHealthy() bool {
 }
 
 func (p *pod) probeArguments(check steading.ReadyCheck) []string {
-	command := slices.Concat([]string{"--"}, p.as(), check.Command)
+	command := slices.Concat([]string{"--"}, p.switchUserCommand(), check.Command)
 	switch {
 	case len(check.Command) == 0:
 		return []string{strconv.Itoa(int(check.Port)), check.Path}
@@ -48,14 +48,14 @@ func (p *pod) probeArguments(check steading.ReadyCheck) []string {
 	}
 }
 
-// untilBegun returns a startup probe that passes once the agent has started the command. It checks every second and practically never
+// commandStartedProbe returns a startup probe that passes once the agent has started the command. It checks every second and practically never
 // fails, so it restarts no container.
-func untilBegun() *corev1.Probe {
+func commandStartedProbe() *corev1.Probe {
 	return &corev1.Probe{ProbeHandler: byAgent("check", "--"), TimeoutSeconds: 10, PeriodSeconds: 1, FailureThreshold: 1_000_000_000}
 }
 
 func byAgent(command string, args ...string) corev1.ProbeHandler {
-	return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: literal(slices.Concat([]string{agent.Program, command}, args)...)}}
+	return corev1.ProbeHandler{Exec: &corev1.ExecAction{Command: literal(slices.Concat([]string{agent.Path, command}, args)...)}}
 }
 
 // addHealthChecks adds the ports and probes of the default image.

@@ -40,7 +40,7 @@ func (p *pod) completeRuntime() {
 		main.VolumeMounts = append(main.VolumeMounts, corev1.VolumeMount{Name: gitVolume, MountPath: "/.steading/git", ReadOnly: true})
 		p.spec.Volumes = append(p.spec.Volumes, corev1.Volume{Name: gitVolume, VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: names.GitCredential(env.Tenant)}}})
 	}
-	if p.ordinary() {
+	if p.customImage() {
 		p.spec.InitContainers = append(p.spec.InitContainers, p.prepareHome(main))
 	}
 	if r := env.repository(); r != nil {
@@ -51,7 +51,7 @@ func (p *pod) completeRuntime() {
 	main.VolumeMounts = slices.Concat(main.VolumeMounts, p.mounts)
 	p.spec.Containers = []corev1.Container{main}
 	p.spec.ServiceAccountName = names.Release(env.Tenant)
-	if p.ordinary() { // RabbitMQ names its data folder after the host.
+	if p.customImage() { // RabbitMQ names its data folder after the host.
 		p.spec.Hostname = cmp.Or(p.Hostname, p.Name)
 	}
 	if env.Docker {
@@ -69,11 +69,11 @@ func (p *pod) runtimeVariables() []corev1.EnvVar {
 			all = append(all, corev1.EnvVar{Name: name, Value: value})
 		}
 	}
-	if ports := p.env.Chart.Runtime.Ports; !p.ordinary() {
+	if ports := p.env.Chart.Runtime.Ports; !p.customImage() {
 		add("STEADING_MCP_PORT", strconv.Itoa(int(ports.MCP)))
 		add("STEADING_METRICS_PORT", strconv.Itoa(int(ports.Metrics)))
 	}
-	if !p.ordinary() || p.Home.Path == "" {
+	if !p.customImage() || p.Home.Path == "" {
 		add("HOME", p.HomePath())
 	}
 	if p.env.Docker {
@@ -90,7 +90,7 @@ func (p *pod) runtimeVariables() []corev1.EnvVar {
 // with the container.
 func (p *pod) homeMounts() []corev1.VolumeMount {
 	home := p.HomePath()
-	if !p.ordinary() {
+	if !p.customImage() {
 		return []corev1.VolumeMount{{Name: homeVolume, MountPath: home}}
 	}
 	all := []corev1.VolumeMount{{Name: homeVolume, MountPath: home, SubPath: volumes.Folder(home, home)}}
@@ -106,16 +106,16 @@ func (p *pod) homeMounts() []corev1.VolumeMount {
 // image's files, user and VOLUMEs are visible.
 func (p *pod) prepareHome(main corev1.Container) corev1.Container {
 	size := strconv.FormatInt(p.env.Workspace.Share.Storage.Value(), 10)
-	as, kept := p.as(), p.facts.Volumes
+	as, kept := p.switchUserCommand(), p.facts.Volumes
 	if p.startsAsRoot() && p.Home.Path != "" {
-		as = []string{agent.Program, service.HandOverCommand, p.User}
+		as = []string{agent.Path, service.HandOverCommand, p.User}
 	}
 	if p.Home.KeepUserHome {
 		kept = slices.Concat(kept, []string{volumes.UserHome})
 	}
 	return corev1.Container{
 		Name: volumes.Container, Image: main.Image, Resources: p.resources, SecurityContext: main.SecurityContext,
-		Command:      literal(slices.Concat(as, []string{agent.Program, "prepare", size, p.Home.Path, p.WorkingDir}, kept)...),
+		Command:      literal(slices.Concat(as, []string{agent.Path, "prepare", size, p.Home.Path, p.WorkingDir}, kept)...),
 		VolumeMounts: []corev1.VolumeMount{{Name: homeVolume, MountPath: "/.steading/volume"}, agentMount()},
 	}
 }
@@ -123,7 +123,7 @@ func (p *pod) prepareHome(main corev1.Container) corev1.Container {
 // clone returns the init container that clones the repository. It runs as the runtime's user, so that the files belong to that user.
 func (p *pod) clone(main corev1.Container, r steading.Repository) corev1.Container {
 	return corev1.Container{
-		Name: names.CloneContainer, Image: main.Image, Command: literal(append(p.as(), agent.Program, "clone", r.URL, r.Ref, p.clonePath())...),
+		Name: names.CloneContainer, Image: main.Image, Command: literal(append(p.switchUserCommand(), agent.Path, "clone", r.URL, r.Ref, p.clonePath())...),
 		Env: main.Env, EnvFrom: main.EnvFrom, Resources: p.resources, SecurityContext: main.SecurityContext, VolumeMounts: main.VolumeMounts,
 	}
 }
@@ -156,7 +156,7 @@ func (b builder) withCloneKeeper() []steading.Container {
 	if b.repository() == nil || !b.keepsCloneOnly() {
 		return b.containers
 	}
-	keeper := steading.Runtime{Image: b.Chart.Agent, Command: []string{agent.Program, service.RestCommand}, Init: new(false)}
+	keeper := steading.Runtime{Image: b.Chart.Agent, Command: []string{agent.Path, service.RestCommand}, Init: new(false)}
 	return append(slices.Clone(b.containers), keeper.Container())
 }
 

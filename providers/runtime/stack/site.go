@@ -22,13 +22,13 @@ type Site struct {
 	RuntimeVariables []string
 }
 
-// fitSite applies the site settings to a pod that is otherwise complete.
-func (p *pod) fitSite() {
+// applySite applies the site settings to a pod that is otherwise complete.
+func (p *pod) applySite() {
 	if level := p.env.Site.Level; level != "" {
 		p.spec.SecurityContext.SELinuxOptions = &corev1.SELinuxOptions{Level: level}
 	}
 	settings := p.env.Site.Outbound
-	settings.Direct = p.neighbours()
+	settings.Direct = p.noProxyHosts()
 	for _, all := range [][]corev1.Container{p.spec.InitContainers, p.spec.Containers} {
 		for i := range all {
 			switch all[i].Name {
@@ -41,9 +41,9 @@ func (p *pod) fitSite() {
 	}
 }
 
-// neighbours returns the short hostnames that the pod reaches without a proxy. They are listed individually, because applications have no
+// noProxyHosts returns the short hostnames that the pod reaches without a proxy. They are listed individually, because applications have no
 // pattern that matches all names without dots.
-func (p *pod) neighbours() []string {
+func (p *pod) noProxyHosts() []string {
 	all := []string{p.Hostname}
 	for _, c := range p.env.containers {
 		all = slices.Concat(all, []string{names.ServiceHost(c.Name)}, c.Aliases)
@@ -54,8 +54,8 @@ func (p *pod) neighbours() []string {
 	return slices.DeleteFunc(distinct(all), func(name string) bool { return name == "" })
 }
 
-// requesting raises the requests to the operator's configured percentage of the limits.
-func (s Site) requesting(r corev1.ResourceRequirements) corev1.ResourceRequirements {
+// raiseRequests raises the requests to the operator's configured percentage of the limits.
+func (s Site) raiseRequests(r corev1.ResourceRequirements) corev1.ResourceRequirements {
 	r = *r.DeepCopy()
 	for name, part := range map[corev1.ResourceName]*resource.Quantity{
 		corev1.ResourceCPU:    resource.NewMilliQuantity(r.Limits.Cpu().MilliValue()*int64(s.Requests.CPUPercent)/100, resource.DecimalSI),

@@ -232,7 +232,7 @@ func TestALastingObstacleIsNamed(t *testing.T) {
 		for range 2 {
 			c.deploy(true)
 			c.deploy(false)
-			if got := quickstart.Obstacle(c.deployments["db"], c.pods("db")); !strings.Contains(got, want) || want == "" && got != "" {
+			if got := quickstart.FullStartReason(c.deployments["db"], c.pods("db")); !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("the obstacle is %q, want %q", got, want)
 			}
 		}

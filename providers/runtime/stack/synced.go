@@ -46,7 +46,7 @@ func (p *pod) revisionVariables() []corev1.EnvVar {
 // backups do not pause it.
 func (b builder) receiver(v steading.Volume) Workload {
 	p := &pod{Container: b.container(names.SyncService), env: b}
-	p.resources = b.Site.requesting(b.resourcesOf(p.Container))
+	p.resources = b.Site.raiseRequests(b.resourcesOf(p.Container))
 	volume := names.PodVolume(v.Name)
 
 	c := b.agentContainer(names.SyncContainer, p.resources)
@@ -65,7 +65,7 @@ func (b builder) receiver(v steading.Volume) Workload {
 		Containers: []corev1.Container{c}, Volumes: []corev1.Volume{claimed(volume, names.VolumeClaim(b.Tenant, v.Name))},
 		SecurityContext: &corev1.PodSecurityContext{},
 	}
-	p.fitSite()
+	p.applySite()
 	p.revision = Digest(p.spec)
 	d := p.deployment()
 	d.Spec.Template.Annotations[defaultContainer] = names.SyncContainer

@@ -60,9 +60,9 @@ func (p *pod) checkVariables() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "STEADING_READY_PORT", Value: strconv.Itoa(int(check.Port))}, {Name: probe.AddressVariable, ValueFrom: address}}
 }
 
-// change returns a digest of the settings whose change reruns a one-off command. It is not salted, so that it is the same in a cloned
+// changeDigest returns a digest of the settings whose change reruns a one-off command. It is not salted, so that it is the same in a cloned
 // environment.
-func (p *pod) change() string {
+func (p *pod) changeDigest() string {
 	s := p.Service
 	s.Share, s.CPU, s.Memory, s.ExtendedResources = "", nil, "", nil
 	s.Aliases, s.DependsOn = nil, nil

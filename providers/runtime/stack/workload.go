@@ -32,13 +32,13 @@ func (p *pod) workload() Workload {
 	}
 	template := Digest(d.Spec.Template)
 	d.Annotations[quickstart.AnnotationTemplate] = template
-	if why := cmp.Or(p.obstacle(), p.unknownImage()); why != "" {
+	if why := cmp.Or(p.fullStartReason(), p.unknownImage()); why != "" {
 		d.Annotations[quickstart.AnnotationObstacle] = why
 	}
 	switch {
 	case p.stopped() && start.Record != nil:
 		start.Record.Annotate(d.Annotations)
-	case !p.stopped() && p.obstacle() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
+	case !p.stopped() && p.fullStartReason() == "" && start.Allows(template, preparation, p.facts.Digest, p.env.Claims):
 		p.shorten(&d, *start.Record)
 	}
 	w := Workload{Name: d.Name, Annotations: d.Annotations, Spec: d.Spec, Secret: p.secret, Settings: p.data}
@@ -125,8 +125,8 @@ func (p *pod) preparation() string {
 	return Digest(work...)
 }
 
-// obstacle returns the reason why the pod always needs its init containers, or "".
-func (p *pod) obstacle() string {
+// fullStartReason returns the reason why the pod always needs its init containers, or "".
+func (p *pod) fullStartReason() string {
 	switch {
 	case p.env.buildsImages():
 		return "a builder prepares its volume at each start"
@@ -161,11 +161,11 @@ func (p *pod) shorten(d *appsv1.Deployment, r quickstart.Record) {
 	if p.IsRuntime() && p.env.repository() != nil {
 		start.Filled = append(start.Filled, p.clonePath())
 	}
-	short := quickstart.Short{
-		Record: r, HomeVolume: homeVolume, Command: slices.Concat(literal(agent.Program, service.StartCommand, service.Argument(start)), p.front(), line),
+	short := quickstart.Settings{
+		Record: r, HomeVolume: homeVolume, Command: slices.Concat(literal(agent.Path, service.StartCommand, service.Argument(start)), p.agentWrappers(), line),
 	}
 	if len(start.Wait) > 0 && p.Ready == nil && !p.Once {
-		short.StartupProbe = untilBegun()
+		short.StartupProbe = commandStartedProbe()
 	}
-	quickstart.Shorten(d, short)
+	quickstart.SkipInitContainers(d, short)
 }

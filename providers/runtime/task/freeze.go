@@ -63,7 +63,7 @@ func (e *external) freeze(ctx context.Context, all workloads) (decided bool, _ e
 		return f.Pod == "" || f.RenewedAt != nil && e.now.Sub(f.RenewedAt.Time) < renewEvery
 	})
 	var err error
-	for _, a := range e.askAgents(ctx, due, freeze.Command(string(e.task.UID), thawAfter, e.want.Hold.Freeze == v1alpha1.FreezeAll)) {
+	for _, a := range e.execInPods(ctx, due, freeze.Command(string(e.task.UID), thawAfter, e.want.Hold.Freeze == v1alpha1.FreezeAll)) {
 		err = errors.Join(err, e.noteFreeze(a))
 	}
 	return err == nil && e.seen.Ended == nil, err
@@ -83,7 +83,7 @@ func (e *external) refusePartial(ctx context.Context) error {
 }
 
 // noteFreeze records an agent's response to the first freeze request, or to a renewal.
-func (e *external) noteFreeze(a answer) error {
+func (e *external) noteFreeze(a agentResponse) error {
 	f := a.freeze
 	switch {
 	case a.Held:
@@ -105,7 +105,7 @@ func (e *external) noteFreeze(a answer) error {
 func (e *external) thaw(ctx context.Context, freezes []*v1alpha1.FreezeObservation) (lasted bool, err error) {
 	lasted = true
 	frozen := slices.DeleteFunc(freezes, func(f *v1alpha1.FreezeObservation) bool { return f.Pod == "" })
-	for _, a := range e.askAgents(ctx, frozen, freeze.ThawCommand(string(e.task.UID))) {
+	for _, a := range e.execInPods(ctx, frozen, freeze.ThawCommand(string(e.task.UID))) {
 		if a.err != nil && e.mayBeFrozen(ctx, a.freeze) {
 			err = errors.Join(err, errors.Wrapf(a.err, "cannot thaw pod %s, which thaws by itself within a minute", a.freeze.Pod))
 			continue
@@ -130,8 +130,8 @@ func (e *external) mayBeFrozen(ctx context.Context, f *v1alpha1.FreezeObservatio
 	return err != nil || slices.ContainsFunc(running, func(p corev1.Pod) bool { return p.Name == f.Pod })
 }
 
-// An answer is the report of the agent in one pod. The report is zero after an error.
-type answer struct {
+// An agentResponse is the report of the agent in one pod. The report is zero after an error.
+type agentResponse struct {
 	freeze.Report
 	freeze *v1alpha1.FreezeObservation
 	err    error
@@ -139,10 +139,10 @@ type answer struct {
 
 // running returns the sanitized name of the process that the agent cannot freeze. The name is untrusted, because the pod's owner controls
 // it.
-func (a answer) running() string { return kit.CleanMessage(fmt.Sprintf("%.100s", a.Running)) }
+func (a agentResponse) running() string { return kit.CleanMessage(fmt.Sprintf("%.100s", a.Running)) }
 
 // refusal returns the reason why the agent did not freeze its container.
-func (a answer) refusal() string {
+func (a agentResponse) refusal() string {
 	switch {
 	case a.Running != "":
 		return a.running() + notAlone + a.remedy()
@@ -154,16 +154,16 @@ func (a answer) refusal() string {
 }
 
 // remedy returns advice for the owner about a failed freeze, or "".
-func (a answer) remedy() string {
+func (a agentResponse) remedy() string {
 	if !a.NoInit {
 		return ""
 	}
 	return " (to avoid the restart, set init: true)"
 }
 
-// askAgents runs a command in all pods concurrently, so that the pause does not grow with the number of services.
-func (e *external) askAgents(ctx context.Context, freezes []*v1alpha1.FreezeObservation, command []string) []answer {
-	answers := make([]answer, len(freezes))
+// execInPods runs a command in all pods concurrently, so that the pause does not grow with the number of services.
+func (e *external) execInPods(ctx context.Context, freezes []*v1alpha1.FreezeObservation, command []string) []agentResponse {
+	answers := make([]agentResponse, len(freezes))
 	var asking sync.WaitGroup
 	for i, f := range freezes {
 		asking.Go(func() {
@@ -176,7 +176,7 @@ func (e *external) askAgents(ctx context.Context, freezes []*v1alpha1.FreezeObse
 			if err == nil {
 				err = json.Unmarshal(out, &report)
 			}
-			answers[i] = answer{freeze: f, err: err}
+			answers[i] = agentResponse{freeze: f, err: err}
 			if err == nil {
 				answers[i].Report = report
 			}

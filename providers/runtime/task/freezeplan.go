@@ -39,7 +39,7 @@ func (e *external) freezeOf(w workload) *v1alpha1.FreezeObservation {
 // awaitsFreeze reports whether the runtime or a service could modify data that is being backed up, and has no freeze yet. A service without
 // a volume could do so only through a server or a bucket that is dumped.
 func (e *external) awaitsFreeze(w workload) bool {
-	if !w.isRuntimeOrService(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.rests() || w.isStopped() {
+	if !w.isRuntimeOrService(e.want.Identity.Tenant) || e.freezeOf(w) != nil || e.up(w) || w.isIdle() || w.isStopped() {
 		return false
 	}
 	outside := slices.ContainsFunc(e.seen.Inventory.Stores, func(s v1alpha1.FoundStore) bool { return s.Declaration.External() })
@@ -70,8 +70,8 @@ func (all workloads) awaitsStopped(w workload) bool {
 	return slices.ContainsFunc(all, func(other workload) bool { return other.isStopped() && slices.Contains(needed, other.ref()) })
 }
 
-// rests reports whether a workload's pod has finished its work and only idles: a one-off service, or the pod that maintains the clone.
-func (w workload) rests() bool {
+// isIdle reports whether a workload's pod has finished its work and only idles: a one-off service, or the pod that maintains the clone.
+func (w workload) isIdle() bool {
 	containers := w.template.Spec.Containers
 	if w.ready == 0 || len(containers) != 1 {
 		return false
@@ -79,9 +79,9 @@ func (w workload) rests() bool {
 	c := containers[0]
 	line := slices.Concat(c.Command, c.Args)
 	if len(c.Command) == 0 && c.Name != names.ServiceContainer && c.Name != names.RuntimeContainer {
-		line = slices.Insert(line, 0, agent.Program) // The other containers run the agent's image.
+		line = slices.Insert(line, 0, agent.Path) // The other containers run the agent's image.
 	}
-	return slices.Equal(line[max(0, len(line)-2):], []string{agent.Program, service.RestCommand})
+	return slices.Equal(line[max(0, len(line)-2):], []string{agent.Path, service.RestCommand})
 }
 
 // writesVolume reports whether a service's command can write to a persistent volume.
@@ -153,7 +153,7 @@ func (e *external) refusal(w workload, own []corev1.Pod) string {
 }
 
 func mountsAgent(m corev1.VolumeMount) bool {
-	program, folder := agent.Program+"/", m.MountPath+"/"
+	program, folder := agent.Path+"/", m.MountPath+"/"
 	return strings.HasPrefix(program, folder)
 }
 

@@ -31,7 +31,7 @@ spec:
   template:
     spec:
       containers: [{name: service, args: [rest], volumeMounts: [{name: agent, mountPath: %[2]s}, {name: data, readOnly: %[3]t}]}]
-      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]`, name, path.Dir(agent.Program), name == "reader"))
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]`, name, path.Dir(agent.Path), name == "reader"))
 		if name == "once" {
 			d.Spec.Template.Spec.Containers[0].Name = "completed"
 		}
@@ -122,7 +122,7 @@ func TestAFirstProcessRunsUntilTheHoldAsksForAll(t *testing.T) {
 }
 
 func TestARefusalNamesItsCause(t *testing.T) {
-	for want, a := range map[string]answer{
+	for want, a := range map[string]agentResponse{
 		"sh" + notAlone + " (to avoid the restart, set init: true)":  {Report: freeze.Report{Running: "sh", NoInit: true}},
 		"another user's sshd" + notAlone:                             {Report: freeze.Report{Running: "another user's sshd"}},
 		"its agent did not answer in time, as on an overloaded node": {err: context.Canceled},

@@ -24,7 +24,7 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 	running, err := e.runningPods(ctx)
 	for i, s := range found {
 		for _, w := range down.where(func(w workload) bool { return s.Host != "" && w.ref() == s.Workload }) {
-			switch why, _ := w.trouble(running, 1); {
+			switch why, _ := w.failure(running, 1); {
 			case why != "":
 				found[i].Broken = kit.CleanMessage(w.ref() + " does not run: " + why)
 			case e.now.Sub(e.task.CreationTimestamp.Time) < startTimeout:
@@ -37,9 +37,9 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 	return waiting, err
 }
 
-// trouble returns the reason why a workload's pods fail, and whether they are crashing. A container counts as crashing after the given
+// failure returns the reason why a workload's pods fail, and whether they are crashing. A container counts as crashing after the given
 // number of restarts.
-func (w workload) trouble(running []corev1.Pod, restarts int32) (why string, crashes bool) {
+func (w workload) failure(running []corev1.Pod, restarts int32) (why string, crashes bool) {
 	for _, pod := range running {
 		if !w.owns(pod) {
 			continue
@@ -69,11 +69,11 @@ func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Uns
 		return nil
 	}
 	// A server without a volume may crash until its database is up.
-	if why, crashes := server.trouble(running, 2); why != "" && (s.Capacity > 0 || !crashes) {
+	if why, crashes := server.failure(running, 2); why != "" && (s.Capacity > 0 || !crashes) {
 		return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: kit.CleanMessage(server.ref() + " does not start: " + why), Damaged: crashes}
 	}
 	for _, pod := range running {
-		if server.owns(pod) && pod.DeletionTimestamp == nil && e.now.Sub(unreadySince(pod, e.now)) > patience {
+		if server.owns(pod) && pod.DeletionTimestamp == nil && e.now.Sub(unreadySince(pod, e.now)) > podStartTimeout {
 			why := server.ref() + " is not ready after five minutes"
 			return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: why, Damaged: pod.Status.Phase == corev1.PodRunning}
 		}

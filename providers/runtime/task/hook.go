@@ -58,7 +58,7 @@ func (h hook) advance(ctx context.Context) (string, error) {
 // repeatable reports whether the hook is retried until it succeeds, because the app or its database may still be starting.
 func (h hook) repeatable() bool { return h.state.Event == steading.AfterBackup }
 
-func (h hook) overdue() bool { return h.now.Sub(h.state.Since.Time) > patience }
+func (h hook) overdue() bool { return h.now.Sub(h.state.Since.Time) > podStartTimeout }
 
 // key identifies the command of the current attempt.
 func (h hook) key() string { return fmt.Sprint(h.task.UID, h.state.HookReference, h.state.Tries) }
@@ -79,7 +79,7 @@ func (h hook) begin(running []corev1.Pod) {
 	case h.workload.replicas == 0: // Nothing is running that could be in maintenance mode.
 		h.state.State = v1alpha1.HookSucceeded
 	case i < 0 && (h.state.Event == steading.BeforeBackup || h.overdue()):
-		why, _ := h.workload.trouble(running, 1)
+		why, _ := h.workload.failure(running, 1)
 		h.fail(strings.TrimSuffix(h.workload.ref()+" has no pod that is up: "+why, ": "))
 	case i < 0, h.awaitsOthers(running), h.now.Before(h.state.Since.Add(time.Duration(h.state.Tries) * poll)):
 	default:
@@ -167,7 +167,7 @@ func (h hook) commandLine() (container string, line []string) {
 	c, _ := h.workload.container(h.declared.Container) // Without a container, the cluster rejects the command.
 	for _, v := range c.Env {
 		if v.Name == service.UserVariable && slices.ContainsFunc(c.VolumeMounts, mountsAgent) {
-			line = []string{agent.Program, service.AsCommand, v.Value}
+			line = []string{agent.Path, service.AsCommand, v.Value}
 		}
 	}
 	if len(h.variables) > 0 { // Kubernetes exec cannot set variables.
@@ -207,7 +207,7 @@ func (h hook) stop(ctx context.Context, running []corev1.Pod) error {
 	case w.replicas > 0:
 		before, _ := w.beforePause()
 		return h.set(ctx, w.Object, "replicas", 0, new(strconv.Itoa(int(before))))
-	case h.now.Sub(h.state.Since.Time) < h.declared.Timeout()+2*patience: // A pod on a dead node never stops.
+	case h.now.Sub(h.state.Since.Time) < h.declared.Timeout()+2*podStartTimeout: // A pod on a dead node never stops.
 		return nil
 	}
 	h.state.State = v1alpha1.HookFailed

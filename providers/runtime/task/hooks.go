@@ -57,8 +57,8 @@ func placeHooks(name string, declared steading.ComponentHooks, all workloads) (v
 	return found, err
 }
 
-// address returns the environment's URL, and whether it is final. A hook would write a preliminary URL into the data.
-func (e *external) address(ctx context.Context) (url string, final bool, _ error) {
+// environmentURL returns the environment's URL, and whether it is final. A hook would write a preliminary URL into the data.
+func (e *external) environmentURL(ctx context.Context) (url string, final bool, _ error) {
 	edge := &v1alpha1.Edge{}
 	if err := e.system.Get(ctx, client.ObjectKeyFromObject(e.task), edge); err != nil {
 		return "", true, errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Edge")
@@ -66,7 +66,7 @@ func (e *external) address(ctx context.Context) (url string, final bool, _ error
 	o := edge.Status.AtProvider
 	coming := o.URL == "" || !o.Certificate.OK && o.Certificate.Reason == string(steading.ReasonIssuing)
 	needed := len(e.want.DeclaredHooks) > 0 && len(e.want.Expected) > 0
-	return o.URL, !coming || !needed || e.now.Sub(e.task.CreationTimestamp.Time) > patience, nil
+	return o.URL, !coming || !needed || e.now.Sub(e.task.CreationTimestamp.Time) > podStartTimeout, nil
 }
 
 // hookFor returns a hook with its observation, which it adds to the status if necessary.

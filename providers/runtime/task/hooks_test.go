@@ -191,7 +191,7 @@ func TestAMaintenanceThatCannotBeEndedIsReported(t *testing.T) {
 		h := w.seen().Hook(names.RuntimeContainer, steading.AfterBackup)
 		return h != nil && h.Tries == 2
 	})
-	w.api.Clock.Step(patience)
+	w.api.Clock.Step(podStartTimeout)
 	w.until("resumed", func() bool { return w.seen().PausedAt == nil })
 	want := []string{"hook afterBackup of devops failed, so it may still be in maintenance: exit code 1: cannot log in with [redacted]"}
 	if diff := cmp.Diff(want, w.app.warnings); diff != "" {

@@ -78,7 +78,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	if waiting, err := e.markBroken(ctx, in.workloads, found.Stores); waiting != "" || err != nil {
 		return waiting, err
 	}
-	url, final, err := e.address(ctx)
+	url, final, err := e.environmentURL(ctx)
 	if err != nil || !final {
 		return "waiting for the environment's address, which its hooks are told", err
 	}
@@ -173,7 +173,7 @@ func (in contents) inventory() (found v1alpha1.Inventory) {
 			}
 		}
 	}
-	in.nameMissing(&found)
+	in.omitMissing(&found)
 	return found
 }
 

@@ -63,8 +63,8 @@ func (e stepJob) job(all workloads, unitImage string) (*batchv1.Job, error) {
 	limit := e.left() + ptr.Deref(e.step.Limit, metav1.Duration{}).Duration
 	return &batchv1.Job{ObjectMeta: e.stepMeta(), Spec: batchv1.JobSpec{
 		BackoffLimit:          new(int32(0)),
-		ActiveDeadlineSeconds: new(int64((limit + patience + e.nodePatience).Seconds())),
-		Template:              corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: e.stepMeta().Labels, Annotations: pods.Undisturbed()}, Spec: pod},
+		ActiveDeadlineSeconds: new(int64((limit + podStartTimeout + e.nodePatience).Seconds())),
+		Template:              corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: e.stepMeta().Labels, Annotations: pods.NoEvictionAnnotations()}, Spec: pod},
 	}}, nil
 }
 

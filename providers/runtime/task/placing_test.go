@@ -51,8 +51,8 @@ func TestAStepHasTheLevelOfThePodBesideIt(t *testing.T) {
 
 func TestAStepWaitsForANewNodeUnlessPeopleWait(t *testing.T) {
 	e, config := stepJob{external: &external{want: v1alpha1.TaskParameters{Hold: &v1alpha1.Hold{}}}}, v1alpha1.ProviderConfigSpec{SchedulingPatience: "30m"}
-	for replicas, want := range []time.Duration{30 * time.Minute, patience} {
-		if got := e.patienceForNode(config, workloads{mounting("web", int32(replicas))}); got != want {
+	for replicas, want := range []time.Duration{30 * time.Minute, podStartTimeout} {
+		if got := e.schedulingTimeout(config, workloads{mounting("web", int32(replicas))}); got != want {
 			t.Errorf("with %d replicas before the pause: got %s, want %s", replicas, got, want)
 		}
 	}

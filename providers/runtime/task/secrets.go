@@ -84,7 +84,7 @@ func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, err
 	}
 	for _, r := range releases {
 		if p := r.Spec.ForProvider; p.Component != nil {
-			if err := e.putBack(ctx, p, saved.Of(p.Component.Name)); err != nil {
+			if err := e.restoreGenerated(ctx, p, saved.Of(p.Component.Name)); err != nil {
 				return "", errors.Wrapf(err, "cannot restore the Secrets of component %s", p.Component.Name)
 			}
 		}
@@ -93,9 +93,9 @@ func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, err
 	return "", nil
 }
 
-// putBack restores the generated entries of a component's Secrets. Entries that come from the current values are left unchanged, since the
+// restoreGenerated restores the generated entries of a component's Secrets. Entries that come from the current values are left unchanged, since the
 // next upgrade would overwrite them anyway. The chart is rendered only if something differs.
-func (e *external) putBack(ctx context.Context, p v1alpha1.ReleaseParameters, saved chartsecrets.List) error {
+func (e *external) restoreGenerated(ctx context.Context, p v1alpha1.ReleaseParameters, saved chartsecrets.List) error {
 	var derived map[string]map[string][]byte
 	for _, s := range saved {
 		live, exists, err := keep.Find(ctx, e.deployer, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: s.Name}})

@@ -66,8 +66,8 @@ func (e *external) runStep(ctx context.Context, all workloads) (string, error) {
 	}
 }
 
-// runBeside tracks the steps that run concurrently with the Task's main step. Their Jobs remain until the Task ends.
-func (e *external) runBeside(ctx context.Context, all workloads) (waiting string, _ error) {
+// runConcurrentSteps tracks the steps that run concurrently with the Task's main step. Their Jobs remain until the Task ends.
+func (e *external) runConcurrentSteps(ctx context.Context, all workloads) (waiting string, _ error) {
 	for i, step := range e.want.Beside {
 		state := e.seen.StepOf(step.ID)
 		if state == nil {
@@ -81,7 +81,7 @@ func (e *external) runBeside(ctx context.Context, all workloads) (waiting string
 		if err != nil {
 			return "", err
 		}
-		waiting = moreTelling(waiting, says)
+		waiting = combineMessages(waiting, says)
 	}
 	return waiting, nil
 }
@@ -92,11 +92,11 @@ func (e *external) runSteps(ctx context.Context, all workloads) (string, error) 
 	if err != nil {
 		return "", err
 	}
-	beside, err := e.runBeside(ctx, all)
-	return moreTelling(waiting, beside), err
+	beside, err := e.runConcurrentSteps(ctx, all)
+	return combineMessages(waiting, beside), err
 }
 
-func moreTelling(waiting, other string) string {
+func combineMessages(waiting, other string) string {
 	if waiting == started {
 		return cmp.Or(other, waiting)
 	}
@@ -149,27 +149,27 @@ func (e stepJob) overdue(ctx context.Context, job *batchv1.Job, made []corev1.Po
 		}
 	}
 	switch waited := e.now.Sub(since); {
-	case waited <= patience:
+	case waited <= podStartTimeout:
 		return "", nil
 	case !hasNoNode:
 		return "did not start within five minutes", nil
 	default:
 		config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
-		if most := e.patienceForNode(config, all); err == nil && waited > most {
+		if most := e.schedulingTimeout(config, all); err == nil && waited > most {
 			return "got no node within " + duration.HumanDuration(most), nil
 		}
 		return "", err
 	}
 }
 
-// patienceForNode returns how long the step's pod may wait for a node. That is the same timeout as for a deployment, since an autoscaler
+// schedulingTimeout returns how long the step's pod may wait for a node. That is the same timeout as for a deployment, since an autoscaler
 // may be adding a node. It is shorter if users are waiting for a pause to end.
-func (e stepJob) patienceForNode(config v1alpha1.ProviderConfigSpec, all workloads) time.Duration {
+func (e stepJob) schedulingTimeout(config v1alpha1.ProviderConfigSpec, all workloads) time.Duration {
 	ran := func(w workload) bool { replicas, _ := w.beforePause(); return replicas > 0 }
 	if e.want.Hold != nil && slices.ContainsFunc(all, ran) {
-		return patience
+		return podStartTimeout
 	}
-	return max(patience, cmp.Or(config.SchedulingPatience.Duration(), pods.NodePatience))
+	return max(podStartTimeout, cmp.Or(config.SchedulingPatience.Duration(), pods.NodeTimeout))
 }
 
 // stepMeta returns the metadata of the step's objects. It omits Steading's managed-by label, which the deployer may not set.
@@ -190,7 +190,7 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	if err != nil {
 		return err
 	}
-	e.nodePatience = e.patienceForNode(config, all)
+	e.nodePatience = e.schedulingTimeout(config, all)
 	job, err := e.job(all, cmp.Or(e.want.UnitImage, names.UnitImage(config.RuntimeChart.Repository, config.RuntimeChart.Version)))
 	if err != nil {
 		return err

@@ -26,8 +26,8 @@ import (
 const (
 	// poll is the interval between two progress reports.
 	poll = 5 * time.Second
-	// patience is how long a pod may take to start.
-	patience = 5 * time.Minute
+	// podStartTimeout is how long a pod may take to start.
+	podStartTimeout = 5 * time.Minute
 )
 
 // external holds the state of one reconcile of a Task.
@@ -68,7 +68,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 		return kit.Unknown, err
 	}
 	e.boundary = b.Spec.ForProvider
-	leaves, err := e.leaves(ctx, b)
+	leaves, err := e.isBeingDeleted(ctx, b)
 	if err != nil {
 		return kit.Unknown, err
 	}
@@ -98,8 +98,8 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 	return kit.CurrentIf(!e.seen.Frozen() && !resuming && kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
 }
 
-// leaves reports whether the Boundary or a Release is being deleted, and is not retained for the environment's final backup.
-func (e *external) leaves(ctx context.Context, mg metav1.Object) (bool, error) {
+// isBeingDeleted reports whether the Boundary or a Release is being deleted, and is not retained for the environment's final backup.
+func (e *external) isBeingDeleted(ctx context.Context, mg metav1.Object) (bool, error) {
 	spared, err := kit.AwaitsLastBackup(ctx, e.uncached, mg, e.want.Identity, e.want.Claim)
 	return meta.WasDeleted(mg) && !spared, err
 }
@@ -157,7 +157,7 @@ func (e *external) Delete(ctx context.Context, _ *v1alpha1.Task) error {
 	// The copied data is discarded, so thaw without waiting for the step's pod. If this fails, lift reports the error.
 	_, _ = e.thaw(ctx, e.seen.Freezes())
 	// A pod on a dead node never stops, and a broken workload never gets ready.
-	overdue := e.now.Sub(e.seen.Ended.At.Time) > patience
+	overdue := e.now.Sub(e.seen.Ended.At.Time) > podStartTimeout
 	if stopped, err := e.removeSteps(ctx); err != nil || !stopped && !overdue {
 		return err
 	}
@@ -215,13 +215,13 @@ func (e *external) list(ctx context.Context, lists ...client.ObjectList) error {
 	return nil
 }
 
-// releases lists the environment's Releases, sorted by name, except those for which [external.leaves] is true.
+// releases lists the environment's Releases, sorted by name, except those for which [external.isBeingDeleted] is true.
 func (e *external) releases(ctx context.Context) ([]v1alpha1.Release, error) {
 	l := &v1alpha1.ReleaseList{}
 	err := e.system.List(ctx, l, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(e.want.Identity.UID)})
 	slices.SortFunc(l.Items, func(a, b v1alpha1.Release) int { return strings.Compare(a.Name, b.Name) })
 	staying := slices.DeleteFunc(l.Items, func(r v1alpha1.Release) bool {
-		leaves, unknown := e.leaves(ctx, &r)
+		leaves, unknown := e.isBeingDeleted(ctx, &r)
 		err = cmp.Or(err, unknown)
 		return leaves
 	})

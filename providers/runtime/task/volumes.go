@@ -20,7 +20,7 @@ import (
 
 // lostOf returns the lost volumes of a Release. It uses the current claims, since the Release's status may not reflect them yet.
 func lostOf(r v1alpha1.Release, claims []corev1.PersistentVolumeClaim) []v1alpha1.RecordedVolume {
-	return volumes.Judge(r.Status.AtProvider.Volumes, volumes.Observed{Claims: claims}).Lost()
+	return volumes.Evaluate(r.Status.AtProvider.Volumes, volumes.Observed{Claims: claims}).Lost()
 }
 
 // deletingOf returns a claim of the workload that is being deleted, or "".
@@ -73,9 +73,9 @@ func (e *external) refuseToStop(claim string) {
 		"copy them out, restart the environment, and restore again")
 }
 
-// nameMissing records the volumes that will be missing from a bundle as omissions, and removes them from the stores. For a restore, the
+// omitMissing records the volumes that will be missing from a bundle as omissions, and removes them from the stores. For a restore, the
 // replacement of a lost volume stays in the stores, so that it is populated.
-func (in contents) nameMissing(found *v1alpha1.Inventory) {
+func (in contents) omitMissing(found *v1alpha1.Inventory) {
 	omit := func(claim, reason, message string) {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: "volume " + claim, Reason: reason, Message: message})
 	}

@@ -73,7 +73,7 @@ func deployed(t *testing.T) []client.Object {
 	t.Helper()
 	all := []client.Object{
 		parse[*appsv1.Deployment](t, `{"metadata": {"name": "acme-devops"}, "spec": {"replicas": 1, "template": {"spec": {
-			"containers": [{"name": "devops", "volumeMounts": [{"name": "agent", "mountPath": "`+path.Dir(agent.Program)+`"}]}],
+			"containers": [{"name": "devops", "volumeMounts": [{"name": "agent", "mountPath": "`+path.Dir(agent.Path)+`"}]}],
 			"volumes": [{"name": "home", "persistentVolumeClaim": {"claimName": "acme-devops-home"}}]}}}}`),
 		parse[*appsv1.StatefulSet](t, `{"metadata": {"name": "acme-db", "labels": {"steading.dev/component": "db"}}, "spec": {"replicas": 2,
 			"volumeClaimTemplates": [{"metadata": {"name": "data"}}],

@@ -20,9 +20,9 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
-// justNow is the maximum age of the cached digest to which a tag is first pinned. It is short because the image may just have been pushed,
+// firstPinMaxAge is the maximum age of the cached digest to which a tag is first pinned. It is short because the image may just have been pushed,
 // but lets environments that are created together share one lookup.
-const justNow = 5 * time.Second
+const firstPinMaxAge = 5 * time.Second
 
 // readOffers looks up the available builds of each target, and returns the earliest expiry of the results.
 func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (expiry time.Time, _ error) {
@@ -57,7 +57,7 @@ func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *deci
 		if part := st.Part(t.Name(), t.Claimed); part != nil {
 			runs = part.Build
 		} else if t.Source == v1alpha1.SourceImage && since.IsZero() {
-			r.Since = e.clock.Now().Add(-justNow)
+			r.Since = e.clock.Now().Add(-firstPinMaxAge)
 		}
 		offer, err := offerOf(ctx, r, t, runs)
 		if err != nil {
@@ -104,7 +104,7 @@ func newestThatFits(ctx context.Context, r *catalog.Reader, t v1alpha1.UpdateTar
 		if err != nil {
 			return current, err
 		}
-		if fits, err := r.Fits(ctx, digest); fits || err != nil {
+		if fits, err := r.Compatible(ctx, digest); fits || err != nil {
 			return newest, errors.Wrapf(err, "cannot pull %s:%s", t.Repository, newest)
 		}
 		tags = slices.DeleteFunc(slices.Clone(tags), func(tag string) bool { return tag == tagOf(newest) })

@@ -56,7 +56,7 @@ func play(args []string) int {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
 	defer stop()
 	last := args[len(args)-1]
-	return guest.Play(ctx, args, map[string]string{last: os.Getenv(last)}, engine.Streams{Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr})
+	return guest.Run(ctx, args, map[string]string{last: os.Getenv(last)}, engine.Streams{Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr})
 }
 
 // awaitSize prints ROWSxCOLUMNS once the terminal has that size.

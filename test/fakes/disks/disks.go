@@ -50,7 +50,7 @@ func (n *Namespace) Fill() {
 
 // Judge returns the record of the environment's Release, given the claim's annotation that accepts a loss.
 func (n *Namespace) Judge(acceptLoss string) *runtimev1.VolumeRecord {
-	n.record = volumes.Judge(n.record, volumes.Observed{Claims: n.claims, AcceptLoss: acceptLoss})
+	n.record = volumes.Evaluate(n.record, volumes.Observed{Claims: n.claims, AcceptLoss: acceptLoss})
 	return n.record
 }
 

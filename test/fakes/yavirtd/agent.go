@@ -27,7 +27,7 @@ func (s *server) ExecuteGuest(ctx context.Context, c *yavirt.Command) (*yavirt.O
 		return nil, err
 	}
 	var stdout, stderr bytes.Buffer
-	if code := guest.Play(ctx, c.GetArgs(), nil, engine.Streams{Stdin: &bytes.Buffer{}, Stdout: &stdout, Stderr: &stderr}); code != 0 {
+	if code := guest.Run(ctx, c.GetArgs(), nil, engine.Streams{Stdin: &bytes.Buffer{}, Stdout: &stdout, Stderr: &stderr}); code != 0 {
 		return nil, fmt.Errorf("return %d; stdout: %s; stderr: %s: exec return code is non-zero", code, &stdout, &stderr)
 	}
 	return &yavirt.Output{Data: append(stdout.Bytes(), stderr.Bytes()...)}, nil

@@ -24,8 +24,8 @@ import (
 // requests is the number of concurrent requests. The cost of a small object is mostly its round trip.
 const requests = 16
 
-// ErrAway indicates that the server is not responding, or is not ready yet.
-var ErrAway = errors.New("it does not answer")
+// ErrNotReady indicates that the server is not responding, or is not ready yet.
+var ErrNotReady = errors.New("it does not answer")
 
 // Config selects the server and the objects to copy.
 type Config struct {
@@ -131,7 +131,7 @@ func explain(err error, verb, what string) error {
 	}
 	switch answer := minio.ToErrorResponse(err); {
 	case answer.StatusCode == http.StatusServiceUnavailable:
-		err = fmt.Errorf("%w: %.60s", ErrAway, answer.Code)
+		err = fmt.Errorf("%w: %.60s", ErrNotReady, answer.Code)
 	case answer.Code != "":
 		err = fmt.Errorf("the server answers %.60s: %s", answer.Code, cmp.Or(advice[answer.Code], "its log may say why"))
 	default:
@@ -145,7 +145,7 @@ func explainConnection(err error) error {
 		return fmt.Errorf("%w: name a file of certificates in the store's option ca", wire.WithoutURL(err))
 	}
 	if _, away := errors.AsType[*net.OpError](err); away {
-		return fmt.Errorf("%w: %w", ErrAway, wire.WithoutURL(err))
+		return fmt.Errorf("%w: %w", ErrNotReady, wire.WithoutURL(err))
 	}
 	return wire.WithoutURL(err)
 }

@@ -72,7 +72,7 @@ func (c component) waitsForItsServer(t *testing.T) {
 	t.Helper()
 	r, err := recipe.For(recipe.Target{Store: c.order.Store, Host: "127.0.0.1:" + databases.Port(t), Env: c.env})
 	check(t, err)
-	if err := r.Login(t.Context()); !errors.Is(err, recipe.ErrAway) {
+	if err := r.Login(t.Context()); !errors.Is(err, recipe.ErrNotReady) {
 		t.Errorf("got %v", err)
 	}
 }

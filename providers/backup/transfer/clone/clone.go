@@ -41,7 +41,7 @@ func (c clone) step(ctx context.Context) error {
 		return err
 	}
 	status := &c.origin.Status
-	door := &overwrite.Door{Run: c.Run, From: c.origin.Spec.ForProvider.From, Safety: status.Safety, SafetyExport: status.SafetyExport}
+	door := &overwrite.Restorer{Run: c.Run, From: c.origin.Spec.ForProvider.From, Safety: status.Safety, SafetyExport: status.SafetyExport}
 	defer func() { status.Safety, status.SafetyExport = door.Safety, door.SafetyExport }()
 	switch decide.Clone(*c.Status.Progress, c.TaskObject(), c.mark()) {
 	case decide.Accept:
@@ -99,7 +99,7 @@ func (c clone) accept(ctx context.Context) error {
 }
 
 // begin waits until the runtime and every component of the claim are deployed.
-func (c clone) begin(ctx context.Context, door *overwrite.Door) error {
+func (c clone) begin(ctx context.Context, door *overwrite.Restorer) error {
 	id, releases := c.origin.Spec.ForProvider.Identity, &runtimev1.ReleaseList{}
 	err := c.Client.List(ctx, releases, client.InNamespace(names.SystemNamespace), client.MatchingLabels{names.LabelComposite: string(id.UID)})
 	if err != nil {

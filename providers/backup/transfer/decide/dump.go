@@ -23,7 +23,7 @@ func ExportDump(in Inventory, omitted []runtimev1.Omission) Dump {
 	failed := slices.DeleteFunc(slices.Clone(omitted), func(o runtimev1.Omission) bool { return o.Reason != string(steading.ReasonServerBroken) })
 	var broken []string
 	for _, s := range in.Stores {
-		if notDumped(failed, s) && !spared(s) && !s.Declaration.External() {
+		if notDumped(failed, s) && !mustKeepRunning(s) && !s.Declaration.External() {
 			broken = append(broken, groupOf(s))
 		}
 	}
@@ -113,7 +113,7 @@ func LeaveOut(p *v1alpha1.Progress, s runtimev1.FoundStore, why string) bool {
 		return false
 	}
 	instead := "its volumes are copied as they are"
-	if spared(s) || WithoutVolume(s) || s.Declaration.External() {
+	if mustKeepRunning(s) || WithoutVolume(s) || s.Declaration.External() {
 		instead = bundle.LacksData
 	}
 	p.NotIncluded = append(p.NotIncluded, runtimev1.Omission{
@@ -129,7 +129,7 @@ func notDumped(omissions []runtimev1.Omission, s runtimev1.FoundStore) bool {
 	return slices.ContainsFunc(omissions, func(o runtimev1.Omission) bool { return o.Name == dumpOf(s) })
 }
 
-// spared reports whether a server that cannot be dumped must keep running, because it would restart empty or sealed.
-func spared(s runtimev1.FoundStore) bool {
+// mustKeepRunning reports whether a server that cannot be dumped must keep running, because it would restart empty or sealed.
+func mustKeepRunning(s runtimev1.FoundStore) bool {
 	return s.Broken == "" && (WithoutVolume(s) || stores.TraitsOf(s.Kind).StaysUp)
 }

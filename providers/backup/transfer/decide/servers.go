@@ -23,7 +23,7 @@ func serversOf(in Inventory, served []v1alpha1.StoreProgress) (workloads []strin
 // ServersForDump returns the workloads that must be running at this point of an export.
 func ServersForDump(in Inventory, p v1alpha1.Progress) (workloads []string) {
 	for _, s := range in.Stores {
-		if notDumped(p.NotIncluded, s) && spared(s) {
+		if notDumped(p.NotIncluded, s) && mustKeepRunning(s) {
 			workloads = append(workloads, s.Workload)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 type timing int
 
 const (
-	// besideTheHome starts the store's pod together with the home's, before the pause.
-	besideTheHome timing = iota + 1
+	// withHomePod starts the store's pod together with the home's, before the pause.
+	withHomePod timing = iota + 1
 	// aheadOfPause copies a volume while it is in use, as the base of a later copy.
 	aheadOfPause
 )
@@ -53,7 +53,7 @@ func (u upload) doing() string {
 
 func (u upload) job(ctx context.Context) run.Job {
 	return run.Job{
-		Action: mover.Dump, Store: u.Inventory().Find(u.store.StoreReference), Doing: u.doing(), Beside: u.timing == besideTheHome,
+		Action: mover.Dump, Store: u.Inventory().Find(u.store.StoreReference), Doing: u.doing(), Beside: u.timing == withHomePod,
 		Sign: func(o *mover.Order, secret map[string][]byte) error { return u.sign(ctx, o, secret) },
 	}
 }
@@ -99,8 +99,8 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 			return err
 		}
 	}
-	if u.timing == besideTheHome && !u.store.WithHome {
-		url, err := store.PresignGet(ctx, u.signalKey(), u.Task.URLLife())
+	if u.timing == withHomePod && !u.store.WithHome {
+		url, err := store.PresignGet(ctx, u.signalKey(), u.Task.URLTTL())
 		if err != nil {
 			return err
 		}
@@ -120,7 +120,7 @@ func (u upload) sign(ctx context.Context, o *mover.Order, secret map[string][]by
 	secret[uploadKey] = []byte(id)
 	o.Key = u.key()
 	o.Recipients = u.Catalog.Recipients()
-	o.Upload, err = store.PresignParts(ctx, u.key(), id, room, u.Task.URLLife())
+	o.Upload, err = store.PresignParts(ctx, u.key(), id, room, u.Task.URLTTL())
 	return err
 }
 
@@ -133,7 +133,7 @@ func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Pa
 	}
 	p := &mover.Passes{Since: since, Ahead: u.timing == aheadOfPause, Insist: u.store.Ahead != nil}
 	if u.IsLiveHome(u.store) || u.store.WithHome {
-		p.Signal, err = store.PresignGet(ctx, u.signalKey(), u.Task.URLLife())
+		p.Signal, err = store.PresignGet(ctx, u.signalKey(), u.Task.URLTTL())
 		if err != nil {
 			return nil, err
 		}
@@ -147,7 +147,7 @@ func (u upload) passes(ctx context.Context, secret map[string][]byte) (*mover.Pa
 		return nil, err
 	}
 	secret[indexUploadKey] = []byte(id)
-	p.Index, err = store.PresignParts(ctx, p.IndexKey, id, 0, u.Task.URLLife())
+	p.Index, err = store.PresignParts(ctx, p.IndexKey, id, 0, u.Task.URLTTL())
 	return p, err
 }
 
@@ -159,7 +159,7 @@ func (u upload) since(ctx context.Context) (*mover.Download, error) {
 		if err != nil {
 			return nil, err
 		}
-		url, err := u.Catalog.Bucket.PresignGet(ctx, u.indexKey(), u.Task.URLLife())
+		url, err := u.Catalog.Bucket.PresignGet(ctx, u.indexKey(), u.Task.URLTTL())
 		return &mover.Download{URL: url, FileKey: key, Size: s.Index.Size, SHA256: s.Index.SHA256}, err
 	case s.Base != "":
 		b, full, err := baseOf(ctx, u.Catalog, s)

@@ -151,7 +151,7 @@ func noteFullCopy(s *v1alpha1.StoreProgress, report mover.Report) {
 
 // OrderBeside starts a store's pod together with the home's pod. Its mover waits for a signal.
 func (w Writer) OrderBeside(ctx context.Context, s v1alpha1.StoreProgress) error {
-	return w.RetryInFull(w.Task.Order(ctx, upload{Writer: w, store: s, timing: besideTheHome}.job(ctx)))
+	return w.RetryInFull(w.Task.Order(ctx, upload{Writer: w, store: s, timing: withHomePod}.job(ctx)))
 }
 
 // Mover returns the progress of a store's copy.

@@ -93,7 +93,7 @@ func (c copier) hold(freeze runtimev1.Freeze) {
 	c.Task.Want().Hold = &runtimev1.Hold{
 		Limit: metav1.Duration{Duration: limit.Duration()}, Up: decide.ServersForDump(in, c.Export.Progress), Freeze: freeze,
 	}
-	c.askForHooks()
+	c.requestHooks()
 }
 
 // copyLive continues an export whose first store is the home, which is copied while in use.
@@ -121,9 +121,9 @@ func (c copier) copyLive(ctx context.Context) error {
 		return err
 	}
 	if live.Home.Stage == mover.Waiting && c.Task.Want().Hold == nil {
-		c.Status.Wait("preparing the other stores: " + c.Task.Says())
+		c.Status.Wait("preparing the other stores: " + c.Task.Message())
 	}
-	c.sayRunningHook()
+	c.reportRunningHook()
 	return nil
 }
 

@@ -114,7 +114,7 @@ func (x export) begin(ctx context.Context) error {
 	}
 	x.Export.UID = x.Claim.UID
 	forgetAttempt(x.Export)
-	if why := cmp.Or(x.ClosedTo(x.owner.Spec.Requester), x.WithoutData()); why != nil {
+	if why := cmp.Or(x.CheckAccess(x.owner.Spec.Requester), x.CheckHasData()); why != nil {
 		x.Status.Finish(v1alpha1.Skipped, failure.Reason(why), why.Error())
 		return nil
 	}

@@ -37,8 +37,8 @@ func (c copier) resume(ctx context.Context) error {
 	return c.Next(ctx)
 }
 
-// sayRunningHook shows the hook that the pause waits for in the status. The home's mover reports only its size during that time.
-func (c copier) sayRunningHook() {
+// reportRunningHook shows the hook that the pause waits for in the status. The home's mover reports only its size during that time.
+func (c copier) reportRunningHook() {
 	for _, h := range c.Task.Seen().AllHooks() {
 		if h.Event == steading.BeforeBackup && h.State == runtimev1.HookRunning {
 			c.Status.Wait("running " + h.Describe())
@@ -55,8 +55,8 @@ func (c copier) omitHook(hook runtimev1.HookReference, why string) {
 	}
 }
 
-// askForHooks requests that the Task run the beforeBackup hooks when its hold begins.
-func (c copier) askForHooks() {
+// requestHooks requests that the Task run the beforeBackup hooks when its hold begins.
+func (c copier) requestHooks() {
 	in, want := c.Inventory(), c.Task.Want()
 	want.Hooks = decide.HooksBeforeBackup(in, want.DeclaredHooks)
 	for _, h := range in.Hooks {

@@ -39,12 +39,12 @@ func (l Loader) Hooks(ctx context.Context) error {
 	for i, h := range hooks {
 		switch seen := l.Task.Seen().Hook(h.Of, h.Event); {
 		case i >= len(want.Hooks):
-			return l.askFor(ctx, h)
+			return l.requestHook(ctx, h)
 		case seen == nil: // The Task's message may still refer to the previous hook.
 			l.Status.Wait(cmp.Or(l.Task.Failure(), "waiting to run "+h.Describe()))
 			return nil
 		case !seen.Ended():
-			l.Status.Wait(cmp.Or(l.Task.Says(), "running "+h.Describe()))
+			l.Status.Wait(cmp.Or(l.Task.Message(), "running "+h.Describe()))
 			return nil
 		case seen.State == runtimev1.HookFailed:
 			return failure.New(steading.ReasonHookFailed, "%s failed: %s; for its output, run kubectl steading logs %s/%s --hook",
@@ -54,7 +54,7 @@ func (l Loader) Hooks(ctx context.Context) error {
 	return l.record(ctx)
 }
 
-func (l Loader) askFor(ctx context.Context, h decide.RestoreHook) error {
+func (l Loader) requestHook(ctx context.Context, h decide.RestoreHook) error {
 	call := runtimev1.HookCall{HookReference: h.HookReference}
 	if h.Event == steading.AfterRestore {
 		b, err := l.Catalog.Bundle(ctx, l.Status.Bundle)

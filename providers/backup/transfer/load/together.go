@@ -31,7 +31,7 @@ func (l Loader) loadTogether(ctx context.Context, all []*v1alpha1.StoreProgress)
 		restored += s.DataSize
 	}
 	if slices.ContainsFunc(all, isUnfinished) {
-		progress := l.Task.Says()
+		progress := l.Task.Message()
 		if restored > 0 {
 			progress = catalog.Size(restored)
 		}

@@ -97,7 +97,7 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 	if err := r.ReadEnvironment(ctx, cmp.Or(owner.Spec.EnvironmentUID, "none")); err != nil {
 		return err
 	}
-	if err := cmp.Or(r.ClosedTo(owner.Spec.From.Requester), r.WithoutData()); err != nil && status.Attempts == 0 {
+	if err := cmp.Or(r.CheckAccess(owner.Spec.From.Requester), r.CheckHasData()); err != nil && status.Attempts == 0 {
 		return err
 	}
 	// A restore that its user has given up on must not start days later. Without a config, the default limit applies.

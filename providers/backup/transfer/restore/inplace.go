@@ -19,7 +19,7 @@ type inPlace struct {
 // step runs the next step of the restore.
 func (r inPlace) step(ctx context.Context) error {
 	status := &r.owner.Status
-	door := &overwrite.Door{Run: r.Run, From: r.owner.Spec.From, InPlace: true, Safety: status.Safety, SafetyExport: status.SafetyExport}
+	door := &overwrite.Restorer{Run: r.Run, From: r.owner.Spec.From, InPlace: true, Safety: status.Safety, SafetyExport: status.SafetyExport}
 	defer func() { status.Safety, status.SafetyExport = door.Safety, door.SafetyExport }()
 	switch decide.Restore(status.Progress, r.TaskObject()) {
 	case decide.Accept:

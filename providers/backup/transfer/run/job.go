@@ -37,8 +37,8 @@ func (t *Task) id(j Job) string {
 	return fmt.Sprintf("%.6x", sha256.Sum256([]byte(string(t.Object.UID)+j.Doing)))
 }
 
-// asked returns the job's step in the Task's current spec, or nil.
-func (t *Task) asked(j Job) *runtimev1.Step {
+// stepOf returns the job's step in the Task's current spec, or nil.
+func (t *Task) stepOf(j Job) *runtimev1.Step {
 	for _, s := range t.Want().Steps() {
 		if s.ID == t.id(j) {
 			return s
@@ -48,7 +48,7 @@ func (t *Task) asked(j Job) *runtimev1.Step {
 }
 
 // Ordered reports whether the Task's spec currently contains this job.
-func (t *Task) Ordered(j Job) bool { return t.asked(j) != nil }
+func (t *Task) Ordered(j Job) bool { return t.stepOf(j) != nil }
 
 // IsStep reports whether the Task's main step is the job with this description.
 func (t *Task) IsStep(doing string) bool {
@@ -79,14 +79,14 @@ func (t *Task) Take(ctx context.Context, j Job) (mover.Report, error) {
 		return mover.Report{Damaged: u.Damaged}, failure.New(steading.ReasonServerBroken, "%s: %s", j.Doing, u.Message)
 	}
 	if j.Sign != nil {
-		t.RefreshURLs(ctx, t.asked(j))
+		t.RefreshURLs(ctx, t.stepOf(j))
 	}
 	report, err := mover.ParseReport([]byte(seen.Report))
 	switch {
 	case !seen.Exited && report.DataSize > 0:
 		t.status.Wait(j.Doing + ": " + catalog.Size(report.DataSize))
 	case !seen.Exited:
-		t.status.Wait(strings.TrimSuffix(j.Doing+": "+t.Says(), ": "))
+		t.status.Wait(strings.TrimSuffix(j.Doing+": "+t.Message(), ": "))
 	case report.Reason != "":
 		return report, failure.New(xpv2.ConditionReason(report.Reason), "%s: %s", j.Doing, report.Message)
 	case err != nil || !report.Done:
@@ -124,11 +124,11 @@ func (r *Run) TryBucket(ctx context.Context, writes bool) Job {
 		Action: mover.Reach, Doing: "trying the bucket from context " + r.Task.Want().Context,
 		Sign: func(o *mover.Order, _ map[string][]byte) (err error) {
 			if writes {
-				o.Upload, err = r.Catalog.Bucket.BeginTrial(ctx, r.Tenant(), r.Task.URLLife())
+				o.Upload, err = r.Catalog.Bucket.BeginTrial(ctx, r.Tenant(), r.Task.URLTTL())
 				return err
 			}
 			o.Download = &mover.Download{}
-			o.Download.URL, err = r.Catalog.Bucket.PresignGet(ctx, path.Join(r.Tenant(), "preflight"), r.Task.URLLife())
+			o.Download.URL, err = r.Catalog.Bucket.PresignGet(ctx, path.Join(r.Tenant(), "preflight"), r.Task.URLTTL())
 			return err
 		},
 	}
@@ -144,6 +144,6 @@ func (r *Run) Link(ctx context.Context, b *bundle.Bundle, a bundle.Artifact) (*m
 	if err != nil {
 		return nil, err
 	}
-	url, err := store.PresignGet(ctx, b.KeyOf(a), r.Task.URLLife())
+	url, err := store.PresignGet(ctx, b.KeyOf(a), r.Task.URLTTL())
 	return &mover.Download{URL: url, FileKey: key, Size: a.Size, SHA256: a.SHA256, Amended: a.Amended}, err
 }

@@ -118,7 +118,7 @@ func (t *Task) reviseOrder(ctx context.Context, step *runtimev1.Step) error {
 	if err != nil || string(old.Data[signerKey]) == signer {
 		return err
 	}
-	if err := store.Renew(ctx, &order, t.URLLife()); err != nil {
+	if err := store.Renew(ctx, &order, t.URLTTL()); err != nil {
 		return err
 	}
 	text, err := order.Marshal()

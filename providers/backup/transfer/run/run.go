@@ -128,16 +128,16 @@ func (r *Run) precedesDeletion() bool {
 	return ok && export.Spec.Trigger == v1alpha1.TriggerDeletion
 }
 
-// ClosedTo returns an error if a member may neither copy nor replace the environment's data. A nil requester is an owner.
-func (r *Run) ClosedTo(who *steading.Requester) error {
+// CheckAccess returns an error if a member may neither copy nor replace the environment's data. A nil requester is an owner.
+func (r *Run) CheckAccess(who *steading.Requester) error {
 	if err := r.Claim.Spec.CheckWork(r.Claim.Name, who); err != nil {
 		return failure.New(failure.AnotherPerson, "%v", err)
 	}
 	return nil
 }
 
-// WithoutData returns an error if the environment has no data to copy or to replace.
-func (r *Run) WithoutData() error {
+// CheckHasData returns an error if the environment has no data to copy or to replace.
+func (r *Run) CheckHasData() error {
 	switch {
 	case r.Claim.Spec.Builder != nil:
 		return failure.New(failure.NoData, "it is a builder, which has only a cache")

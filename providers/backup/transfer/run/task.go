@@ -47,8 +47,8 @@ func (t *Task) Want() *runtimev1.TaskParameters { return &t.Object.Spec.ForProvi
 // Seen returns the Task's observed status.
 func (t *Task) Seen() *runtimev1.TaskObservation { return &t.Object.Status.AtProvider }
 
-// Says returns the Task's error, or else the message that describes what it waits for.
-func (t *Task) Says() string {
+// Message returns the Task's error, or else the message that describes what it waits for.
+func (t *Task) Message() string {
 	return cmp.Or(t.Failure(), t.Object.GetCondition(xpv2.TypeReady).Message)
 }
 
@@ -58,7 +58,7 @@ func (t *Task) Failure() string {
 }
 
 // AwaitInventory implements the List step.
-func (t *Task) AwaitInventory() { t.status.Wait(cmp.Or(t.Says(), listing)) }
+func (t *Task) AwaitInventory() { t.status.Wait(cmp.Or(t.Message(), listing)) }
 
 // Close stops all workloads except those in up, and closes the environment's URLs, as a restore requires.
 func (t *Task) Close(up []string) {
@@ -70,8 +70,8 @@ func (t *Task) Owner() metav1.OwnerReference {
 	return metav1.OwnerReference{APIVersion: runtimev1.GroupVersion.String(), Kind: runtimev1.TaskKind, Name: t.Object.Name, UID: t.Object.UID}
 }
 
-// URLLife returns the TTL of a job's URLs: the Task's maximum lifetime, plus a margin for clock skew. S3 allows at most a week.
-func (t *Task) URLLife() time.Duration {
+// URLTTL returns the TTL of a job's URLs: the Task's maximum lifetime, plus a margin for clock skew. S3 allows at most a week.
+func (t *Task) URLTTL() time.Duration {
 	return min(t.holdLimit()+t.JobLimit+time.Hour, 7*24*time.Hour)
 }
 

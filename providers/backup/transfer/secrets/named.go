@@ -72,15 +72,15 @@ func forNamed(ctx context.Context, r *run.Run, use func(*saved) error) error {
 	if len(all) == 0 {
 		return nil
 	}
-	rights := tenantrefs.Rights{Provider: names.ProviderBackup, Client: r.Client, Reader: r.Uncached, Uncached: r.Uncached, Claims: r.Options.Claims}
-	right := tenantrefs.Right(names.ProviderBackup, r.Claim.Namespace, names.BackupSecrets(r.Claim.Name), names.BackupSecretsRole, r.Catalog.Tenant)
-	err := rights.Give(ctx, right, r.Catalog.Tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: r.Tenant()}))
+	rights := tenantrefs.Permissions{Provider: names.ProviderBackup, Client: r.Client, Reader: r.Uncached, Uncached: r.Uncached, Claims: r.Options.Claims}
+	right := tenantrefs.Binding(names.ProviderBackup, r.Claim.Namespace, names.BackupSecrets(r.Claim.Name), names.BackupSecretsRole, r.Catalog.Tenant)
+	err := rights.Grant(ctx, right, r.Catalog.Tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: r.Tenant()}))
 	for _, obj := range all {
 		if err == nil {
 			err = errors.Wrapf(use(obj), "cannot copy %s", keep.Describe(obj))
 		}
 	}
-	return cmp.Or(err, rights.Take(ctx, right))
+	return cmp.Or(err, rights.Revoke(ctx, right))
 }
 
 func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {

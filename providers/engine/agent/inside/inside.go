@@ -4,7 +4,7 @@
 //	agent init SECONDS COMMAND    runs the command, reaps orphans and forwards signals
 //	agent setup PLAN COMMAND      runs the set-up steps, and execs the command
 //	agent stop SECONDS            terminates the processes that the main process would not terminate
-//	agent inspect QUESTION        takes a [Question] and prints [Findings], both in JSON
+//	agent inspect QUESTION        takes a [InspectRequest] and prints [InspectResult], both in JSON
 //	agent kill VARIABLE=VALUE     kills the processes that have the variable, and their descendants
 //	agent forward PORT            connects standard input and output to a port
 //	agent sshd                    serves SSH on standard input and output
@@ -28,11 +28,11 @@ import (
 
 const (
 	// Path of the agent in a container.
-	Path = agent.Program
+	Path = agent.Path
 	// Version must be incremented when a command is added or changed, because containers keep their copy across upgrades of the provider.
 	Version = "3"
-	// Deaf is the output of the stop command if the first process is still running, and only SIGKILL can terminate it.
-	Deaf = "deaf"
+	// IgnoresSignals is the output of the stop command if the first process is still running, and only SIGKILL can terminate it.
+	IgnoresSignals = "deaf"
 )
 
 // Main runs a command, and returns its exit code.
@@ -87,7 +87,7 @@ func stop(ctx context.Context, seconds string) error {
 	status, err := os.ReadFile("/proc/1/status")
 	const none = ":\t0000000000000000\n"
 	if strings.Contains(string(status), "SigCgt"+none) && strings.Contains(string(status), "SigBlk"+none) && sleeps() {
-		_, err = fmt.Print(Deaf)
+		_, err = fmt.Print(IgnoresSignals)
 	}
 	return err
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// A Question is the provider's request to inspect an environment's container.
-type Question struct {
+// A InspectRequest is the provider's request to inspect an environment's container.
+type InspectRequest struct {
 	// Check to run, if any.
 	Check *Check `json:"check,omitempty"`
 	// Home is the path that the claim names, if any, and Volumes are the paths of all volumes.
@@ -22,8 +22,8 @@ type Question struct {
 	Volumes []string `json:"volumes,omitempty"`
 }
 
-// Findings are the response to a [Question].
-type Findings struct {
+// InspectResult are the response to a [InspectRequest].
+type InspectResult struct {
 	Ports ready.Ports `json:"ports"`
 	// SettingUp is true while the set-up steps are running. The check does not run until they finish.
 	SettingUp bool `json:"settingUp,omitempty"`
@@ -34,11 +34,11 @@ type Findings struct {
 }
 
 func inspect(ctx context.Context, question string, out io.Writer) (err error) {
-	var q Question
+	var q InspectRequest
 	if err := json.Unmarshal([]byte(question), &q); err != nil {
 		return fmt.Errorf("cannot read the question: %w", err)
 	}
-	f := Findings{SettingUp: setup.Pending("/proc")}
+	f := InspectResult{SettingUp: setup.Pending("/proc")}
 	if f.SettingUp {
 		f.Failure = "the set-up steps are running"
 	} else if q.Check != nil {

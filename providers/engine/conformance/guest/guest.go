@@ -1,5 +1,5 @@
 // Package guest implements the commands that the conformance suite runs in workloads. A real engine runs them through the binary
-// test/engine/guest, and a fake engine calls [Play].
+// test/engine/guest, and a fake engine calls [Run].
 package guest
 
 import (
@@ -15,7 +15,7 @@ import (
 // Path is the path of the guest binary in its image.
 const Path = "/usr/local/bin/guest"
 
-// Play runs a command that needs no kernel, and returns its exit code. The first argument is the program's name.
+// Run runs a command that needs no kernel, and returns its exit code. The first argument is the program's name.
 //
 //	echo ARG...   prints its arguments, with | between them
 //	env NAME      prints a variable
@@ -23,7 +23,7 @@ const Path = "/usr/local/bin/guest"
 //	count N       prints the lines 1 to N
 //	exit CODE     prints out and err to the two streams, and exits
 //	sleep         prints a line, and waits
-func Play(ctx context.Context, args []string, env map[string]string, s engine.Streams) int {
+func Run(ctx context.Context, args []string, env map[string]string, s engine.Streams) int {
 	if len(args) < 2 {
 		return 127
 	}

@@ -38,7 +38,7 @@ func findNode(ctx context.Context, cluster client.Reader, s v1alpha1.ClassSettin
 		}
 		for i := range nodes.Items {
 			node := &nodes.Items[i]
-			why := cmp.Or(tainted(node, tolerations), lacksResources(node, s), lacksRuntime(node, runtime.Handler, s.UserNamespace))
+			why := cmp.Or(tainted(node, tolerations), missingResource(node, s), missingRuntimeFeature(node, runtime.Handler, s.UserNamespace))
 			if why == "" {
 				return nil
 			}
@@ -77,8 +77,8 @@ func tolerates(t corev1.Toleration, taint corev1.Taint) bool {
 		(t.Operator == corev1.TolerationOpExists || t.Value == taint.Value)
 }
 
-// lacksResources describes an extended resource of which a node has less than the class, or returns "".
-func lacksResources(node *corev1.Node, s v1alpha1.ClassSettings) string {
+// missingResource describes an extended resource of which a node has less than the class, or returns "".
+func missingResource(node *corev1.Node, s v1alpha1.ClassSettings) string {
 	for _, name := range slices.Sorted(maps.Keys(s.ExtendedResources)) {
 		if has := node.Status.Allocatable[corev1.ResourceName(name)]; has.Value() < s.ExtendedResources[name] {
 			return fmt.Sprintf("has %d of %d %s", has.Value(), s.ExtendedResources[name], name)
@@ -87,9 +87,9 @@ func lacksResources(node *corev1.Node, s v1alpha1.ClassSettings) string {
 	return ""
 }
 
-// lacksRuntime describes a feature that is missing from a node's container runtime, or returns "". Older runtimes report no handlers, and
+// missingRuntimeFeature describes a feature that is missing from a node's container runtime, or returns "". Older runtimes report no handlers, and
 // pass.
-func lacksRuntime(node *corev1.Node, handler string, userNamespace bool) string {
+func missingRuntimeFeature(node *corev1.Node, handler string, userNamespace bool) string {
 	handlers := node.Status.RuntimeHandlers
 	i := slices.IndexFunc(handlers, func(h corev1.NodeRuntimeHandler) bool { return h.Name == handler })
 	switch {

@@ -56,7 +56,7 @@ func effectsOf(runtime *nodev1.RuntimeClass) v1alpha1.RuntimeClassEffects {
 	}
 	if runtime.Scheduling != nil {
 		for _, t := range runtime.Scheduling.Tolerations {
-			effects.AddedTolerations = append(effects.AddedTolerations, class.Spell(t))
+			effects.AddedTolerations = append(effects.AddedTolerations, class.FormatToleration(t))
 		}
 	}
 	return effects

@@ -52,9 +52,9 @@ func decide(s *stack, found survey) decision {
 	case len(s.placed) > 0 && c.own == nil: // Kubernetes is about to delete the pods of a node that is gone.
 		return decision{}
 	case len(c.roomy) == 0:
-		return awaitRoom(s, c, need, len(found.volumes) > 0)
+		return awaitCapacity(s, c, need, len(found.volumes) > 0)
 	case c.own != nil:
-		return leave(s, c)
+		return moveToOtherNode(s, c)
 	case s.refusedForAffinity(), len(without(c.roomy, s.avoided()...)) == 0:
 		return decision{move: true, avoid: distinct(c.full), problem: moving}
 	default:
@@ -62,10 +62,10 @@ func decide(s *stack, found survey) decision {
 	}
 }
 
-// leave decides whether to move a stack from its node to one with capacity. The summed requests do not reflect every limit of a node, such
+// moveToOtherNode decides whether to move a stack from its node to one with capacity. The summed requests do not reflect every limit of a node, such
 // as the number of attached volumes. The stack therefore also leaves a node that seems to have capacity if the scheduler would accept
 // another, and avoids that node until all others have been tried.
-func leave(s *stack, c choice) decision {
+func moveToOtherNode(s *stack, c choice) decision {
 	own := c.own.hostname()
 	others := without(c.roomy, own)
 	if len(others) == 0 || slices.Contains(c.roomy, own) && !s.refusedForAffinity() {
@@ -77,9 +77,9 @@ func leave(s *stack, c choice) decision {
 	return decision{move: true, avoid: without(distinct(c.full, c.roomy, []string{own}), others...), problem: moving}
 }
 
-// awaitRoom handles a stack for which no node has capacity. It takes a starting stack off its node, so that an autoscaler sees the stack's
+// awaitCapacity handles a stack for which no node has capacity. It takes a starting stack off its node, so that an autoscaler sees the stack's
 // whole demand, and other stacks can use the capacity. A stack that is in use stays.
-func awaitRoom(s *stack, c choice, need corev1.ResourceList, zonal bool) decision {
+func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) decision {
 	nodes := "no node"
 	if zonal {
 		nodes = "no node that reaches their volumes"

@@ -22,9 +22,9 @@ const (
 	grace = 10 * time.Second
 	// surveyEvery is the minimum interval between two node surveys for a stack that is not moved.
 	surveyEvery = 30 * time.Second
-	// leastRest and maxRest bound the delay after a move. It doubles each time, so that a node limit that the survey cannot detect does not
+	// minMoveDelay and maxMoveDelay bound the delay after a move. It doubles each time, so that a node limit that the survey cannot detect does not
 	// restart a stack continuously.
-	leastRest, maxRest = 15 * time.Second, 30 * time.Minute
+	minMoveDelay, maxMoveDelay = 15 * time.Second, 30 * time.Minute
 	// lostAfter is how long a pod may exceed its grace period before its node is considered lost.
 	lostAfter = time.Minute
 )
@@ -40,8 +40,8 @@ const (
 // A Cluster holds a cached and an uncached reader with the provider's permissions.
 type Cluster struct{ Cache, Live client.Reader }
 
-// A Gatherer tracks how often each stack was moved since it was last ready. Its zero value is ready for use.
-type Gatherer struct{ records sync.Map }
+// A Colocator tracks how often each stack was moved since it was last ready. Its zero value is ready for use.
+type Colocator struct{ records sync.Map }
 
 type record struct {
 	moves   int
@@ -49,7 +49,7 @@ type record struct {
 	problem string
 }
 
-// A Plan is the result of [Gatherer.Observe].
+// A Plan is the result of [Colocator.Observe].
 type Plan struct {
 	// Problem explains why pods are unscheduled, if the scheduler's message would be misleading.
 	Problem string
@@ -69,9 +69,9 @@ func (p Plan) Changes() bool { return len(p.change) > 0 }
 func (p Plan) Restarts() bool { return p.restarts }
 
 // Forget discards the state for an environment's namespace.
-func (g *Gatherer) Forget(namespace string) { g.records.Delete(namespace) }
+func (g *Colocator) Forget(namespace string) { g.records.Delete(namespace) }
 
-func (g *Gatherer) recordOf(namespace string) record {
+func (g *Colocator) recordOf(namespace string) record {
 	stored, _ := g.records.Load(namespace)
 	r, _ := stored.(record)
 	return r
@@ -79,7 +79,7 @@ func (g *Gatherer) recordOf(namespace string) record {
 
 // Observe returns the plan for a stack whose rollout is not complete. The parameter served is true if the stack has been ready since its
 // last start. Observe reads only the cache unless a pod has been unschedulable for a while.
-func (g *Gatherer) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleaseParameters, served bool, now time.Time) (Plan, error) {
+func (g *Colocator) Observe(ctx context.Context, c Cluster, p v1alpha1.ReleaseParameters, served bool, now time.Time) (Plan, error) {
 	s, err := read(ctx, c.Cache, p, served)
 	if err != nil || len(s.waiting) == 0 {
 		return Plan{}, err
@@ -147,7 +147,7 @@ func read(ctx context.Context, from client.Reader, p v1alpha1.ReleaseParameters,
 }
 
 // Apply patches the Deployments, because the deployer may not delete pods.
-func (g *Gatherer) Apply(ctx context.Context, deployer client.Writer, plan Plan, now time.Time) error {
+func (g *Colocator) Apply(ctx context.Context, deployer client.Writer, plan Plan, now time.Time) error {
 	patch := client.RawPatch(types.MergePatchType, plan.patch(now))
 	for i := range plan.change {
 		if err := deployer.Patch(ctx, &plan.change[i], patch); client.IgnoreNotFound(err) != nil {
@@ -157,7 +157,7 @@ func (g *Gatherer) Apply(ctx context.Context, deployer client.Writer, plan Plan,
 	if plan.restarts {
 		namespace := plan.change[0].Namespace
 		r := g.recordOf(namespace)
-		r.next = now.Add(min(leastRest<<min(r.moves, 10), maxRest))
+		r.next = now.Add(min(minMoveDelay<<min(r.moves, 10), maxMoveDelay))
 		r.moves++
 		g.records.Store(namespace, r)
 	}

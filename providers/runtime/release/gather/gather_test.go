@@ -104,7 +104,7 @@ func TestALimitThatOnlyTheSchedulerKnows(t *testing.T) {
 		t.Errorf("%d moves in an hour", w.moves)
 	}
 	w.addNode("third", "a", 9)
-	w.run(maxRest + time.Minute)
+	w.run(maxMoveDelay + time.Minute)
 	if got := w.describe("shop"); got != `3 of 3 on "third"` {
 		t.Error(got)
 	}
@@ -158,7 +158,7 @@ func TestEveryStackWithRoomGetsReadyAndTheOthersSayWhy(t *testing.T) {
 			w.disturb(random, strconv.Itoa(step))
 			w.run(time.Duration(random.IntN(12)) * tick)
 		}
-		w.run(maxRest + 5*time.Minute)
+		w.run(maxMoveDelay + 5*time.Minute)
 		for _, namespace := range slices.Sorted(maps.Keys(w.problems)) {
 			node, pods, services := w.placed(namespace)
 			if pods == services {

@@ -30,7 +30,7 @@ type world struct {
 	client.Client
 	t        *testing.T
 	now      time.Time
-	gatherer Gatherer
+	gatherer Colocator
 
 	nodes       []*corev1.Node
 	deployments []*appsv1.Deployment

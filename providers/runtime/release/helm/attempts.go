@@ -52,12 +52,12 @@ func (c *Client) comparedWith(tried []*helmrelease.Release) (*storage.Storage, e
 	from, failed := tried[0], tried[1:]
 	if from.Info.Status != helmrelease.StatusDeployed {
 		// Without a deployed revision, Helm compares with the last one.
-		return c.cfg.Releases, c.gather(tried)
+		return c.cfg.Releases, c.mergeIntoLast(tried)
 	}
 	if len(failed) == 0 {
 		return c.cfg.Releases, nil
 	}
-	if err := c.gather(failed); err != nil {
+	if err := c.mergeIntoLast(failed); err != nil {
 		return nil, err
 	}
 	m, err := mergeManifests(from, failed[len(failed)-1])
@@ -67,9 +67,9 @@ func (c *Client) comparedWith(tried []*helmrelease.Release) (*storage.Storage, e
 	return storage.Init(manifestOverride{Driver: c.cfg.Releases.Driver, revision: from.Version, own: from.Manifest, shown: string(m)}), nil
 }
 
-// gather merges the revisions' manifests into the last revision's record, because Helm ignores the others. That revision must be failed or
+// mergeIntoLast merges the revisions' manifests into the last revision's record, because Helm ignores the others. That revision must be failed or
 // about to be uninstalled.
-func (c *Client) gather(rs []*helmrelease.Release) error {
+func (c *Client) mergeIntoLast(rs []*helmrelease.Release) error {
 	if len(rs) < 2 {
 		return nil
 	}

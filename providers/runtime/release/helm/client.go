@@ -28,7 +28,7 @@ type Client struct {
 	// failures records transient request failures. May be nil.
 	failures *failureRecorder
 	// rereads caches the API responses during an upgrade.
-	rereads *rereads
+	rereads *readCache
 	// beforeUpdate is set by [Client.BeforeUpdate].
 	beforeUpdate func() error
 	// cluster is used to check the deployer's permissions. May be nil.
@@ -47,7 +47,7 @@ type Client struct {
 // for a real cluster.
 func New(p v1alpha1.ReleaseParameters, r *render.Renderer, m meta.RESTMapper, cfg *action.Configuration) *Client {
 	none := func(*unstructured.Unstructured) (metav1.Object, error) { return nil, nil } //nolint:nilnil // Nil means not found.
-	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &rereads{}, stamp: stampOf(p, m)}
+	return &Client{cfg: cfg, renderer: r, name: p.ReleaseName, live: none, rereads: &readCache{}, stamp: stampOf(p, m)}
 }
 
 // BeforeUpdate registers a function that an upgrade calls before it changes any object. Helm has written its record by then, so an

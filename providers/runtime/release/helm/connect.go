@@ -29,7 +29,7 @@ func Connect(ctx context.Context, t *clusterclient.Cluster, r *render.Renderer, 
 	if err != nil {
 		return nil, err
 	}
-	w, memory := &failureRecorder{}, &rereads{}
+	w, memory := &failureRecorder{}, &readCache{}
 	cfg = memory.of(w.of(cfg))
 	cs, err := kubernetes.NewForConfig(cfg)
 	if err != nil {

@@ -62,7 +62,7 @@ type hookJob struct {
 // await waits for the Job to end. A failed Job is kept for its logs; an aborted one is deleted.
 func (j *hookJob) await(ctx context.Context) error {
 	jobs := j.cluster.BatchV1().Jobs(j.namespace)
-	timeout, patience := cmp.Or(j.Timeout, hookTimeout), cmp.Or(j.Patience, rollout.DefaultPatience)
+	timeout, patience := cmp.Or(j.Timeout, hookTimeout), cmp.Or(j.Patience, rollout.DefaultSchedulingTimeout)
 	var scheduled, well time.Duration
 	r, why := rollout.OfJob(nil, nil, 0, time.Now()), ""
 	for waited := range polls() {

@@ -15,7 +15,7 @@ func (c *Client) install(p prepared) error {
 	in.Timeout = OperationTimeout
 	in.DisableHooks, in.SkipCRDs, in.DisableOpenAPIValidation = !p.runHooks, true, true
 	_, err := in.Run(p.chart, p.values)
-	return c.failures.judge(err)
+	return c.failures.classify(err)
 }
 
 // withoutUnset drops the unset markers, which only an upgrade needs.

@@ -29,8 +29,8 @@ func (c *Client) keptKinds() []string {
 	return nil
 }
 
-// spare removes the retained kinds from the record that Helm uninstalls. A later release of the same name adopts their objects.
-func (c *Client) spare(last *helmrelease.Release) error {
+// excludeRetained removes the retained kinds from the record that Helm uninstalls. A later release of the same name adopts their objects.
+func (c *Client) excludeRetained(last *helmrelease.Release) error {
 	if !c.keepVolumes {
 		return nil
 	}

@@ -125,7 +125,7 @@ func (c kubeClient) Update(original, target kube.ResourceList, force bool) (*kub
 		if err := first(); err != nil {
 			return &kube.Result{}, err
 		}
-		c.helm.rereads.outdated()
+		c.helm.rereads.invalidate()
 	}
 	for _, now := range target {
 		before := original.Get(now)

@@ -19,7 +19,7 @@ import (
 type live func(obj *unstructured.Unstructured) (metav1.Object, error)
 
 // liveIn returns a function that reads objects of the mapper's kinds, until ctx is done. It sends the same requests as Helm, so that
-// [rereads] can cache them for both.
+// [readCache] can cache them for both.
 func liveIn(ctx context.Context, objects dynamic.Interface, mapper meta.RESTMapper) live {
 	return func(obj *unstructured.Unstructured) (metav1.Object, error) {
 		gvk := obj.GroupVersionKind()

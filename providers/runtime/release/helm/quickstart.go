@@ -36,14 +36,14 @@ func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 func includeUndone(original kube.ResourceList) error {
 	for _, before := range original {
 		quick, ok := before.Object.(*unstructured.Unstructured)
-		if !ok || quick.GetKind() != "Deployment" || !quickstart.IsShortened(quick) {
+		if !ok || quick.GetKind() != "Deployment" || !quickstart.SkipsInitContainers(quick) {
 			continue
 		}
 		live := *before
 		if err := live.Get(); client.IgnoreNotFound(err) != nil {
 			return errors.Wrapf(err, "cannot read Deployment %s", before.Name)
 		}
-		if d, ok := live.Object.(metav1.Object); !ok || quickstart.IsShortened(d) {
+		if d, ok := live.Object.(metav1.Object); !ok || quickstart.SkipsInitContainers(d) {
 			continue
 		}
 		full := quick.DeepCopy()

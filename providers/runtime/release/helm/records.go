@@ -89,8 +89,8 @@ type Record struct {
 // Pending reports whether an operation began this revision and has not ended it.
 func (r Record) Pending() bool { return r.Status.IsPending() }
 
-// Made returns the creation time in the type that a status uses.
-func (r Record) Made() *metav1.Time { return &metav1.Time{Time: r.Created} }
+// CreationTime returns the creation time in the type that a status uses.
+func (r Record) CreationTime() *metav1.Time { return &metav1.Time{Time: r.Created} }
 
 // Serves reports whether this is the revision that d describes. It compares creation times too, because a reinstall reuses revision
 // numbers.

@@ -48,7 +48,7 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	if err != nil {
 		return nil, err
 	}
-	allowed, err := c.rights(ctx)
+	allowed, err := c.permissions(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -56,29 +56,29 @@ func (c *Client) review(ctx context.Context, rendered *render.Rendered) (*review
 	if rendered.CRD != "" {
 		r.refuse("", fmt.Sprintf("the chart brings the CustomResourceDefinition in %s; an environment's charts may bring none", rendered.CRD))
 	}
-	if idle := c.idleBindings(ctx, slices.Concat(objs, hooks)); len(idle) > 0 {
+	if idle := c.danglingBindings(ctx, slices.Concat(objs, hooks)); len(idle) > 0 {
 		isIdle := func(obj *unstructured.Unstructured) bool { return idle[obj] }
 		objs, hooks, r.leftOut = slices.DeleteFunc(objs, isIdle), slices.DeleteFunc(hooks, isIdle), []string{kindRoleBinding}
 	}
 	permitted := func(obj *unstructured.Unstructured) error { return c.permitted(ctx, allowed, obj) }
-	objs, r.closed = c.closeDoors(objs)
-	if r.objects, err = r.sift(objs, c.object, permitted); err != nil {
+	objs, r.closed = c.removeBypasses(objs)
+	if r.objects, err = r.filter(objs, c.object, permitted); err != nil {
 		return nil, err
 	}
-	if r.hooks, err = r.sift(hooks, c.hook, permitted); err != nil || len(r.refusals) == 0 {
+	if r.hooks, err = r.filter(hooks, c.hook, permitted); err != nil || len(r.refusals) == 0 {
 		return r, err
 	}
 	// Predictions only add to an existing refusal, because the cluster may decide otherwise.
 	for _, obj := range slices.Concat(r.objects, r.hooks) {
-		if why := c.foresee(ctx, obj); why != "" {
+		if why := c.predictRejection(ctx, obj); why != "" {
 			r.refuse(describe(obj), fmt.Sprintf("the cluster would refuse %s: %s", describe(obj), why))
 		}
 	}
 	return nil, r.err()
 }
 
-// sift returns the objects that pass both checks, and records the others.
-func (r *review) sift(objs []*unstructured.Unstructured, first, second func(*unstructured.Unstructured) error) ([]*unstructured.Unstructured, error) {
+// filter returns the objects that pass both checks, and records the others.
+func (r *review) filter(objs []*unstructured.Unstructured, first, second func(*unstructured.Unstructured) error) ([]*unstructured.Unstructured, error) {
 	var passed []*unstructured.Unstructured
 	for _, obj := range objs {
 		err := first(obj)
@@ -123,8 +123,8 @@ func (r *review) err() error {
 	return refuse("%s", strings.Join(all, ". Also, "))
 }
 
-// foresee predicts why Pod Security or an admission policy would reject an object, or returns "".
-func (c *Client) foresee(ctx context.Context, obj *unstructured.Unstructured) string {
+// predictRejection predicts why Pod Security or an admission policy would reject an object, or returns "".
+func (c *Client) predictRejection(ctx context.Context, obj *unstructured.Unstructured) string {
 	path := []string{"spec", "template"}
 	switch obj.GetKind() {
 	case "Ingress", "HTTPRoute", "Service":

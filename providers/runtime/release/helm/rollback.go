@@ -31,7 +31,7 @@ func (c *Client) Rollback(to int64, labels map[string]string, description string
 		return err
 	}
 	c.memory = nil // The revision's containers keep their original limits.
-	objs, closed := c.closeDoors(objs)
+	objs, closed := c.removeBypasses(objs)
 	m, err := c.all(objs)
 	if err != nil {
 		return err

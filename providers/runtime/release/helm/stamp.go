@@ -122,14 +122,14 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 			return err
 		}
 	}
-	if !serves(obj) {
+	if !isLongRunning(obj) {
 		s.memory = nil
 	}
 	return s.mark(obj.Object)
 }
 
-// serves reports whether an object is a long-running workload: a Deployment or a StatefulSet.
-func serves(obj *unstructured.Unstructured) bool {
+// isLongRunning reports whether an object is a long-running workload: a Deployment or a StatefulSet.
+func isLongRunning(obj *unstructured.Unstructured) bool {
 	return obj.GetKind() == "Deployment" || obj.GetKind() == "StatefulSet"
 }
 
@@ -154,7 +154,7 @@ func (s stamp) mark(obj map[string]any) error {
 			return refuse("the chart wants pods that run as ServiceAccount %s, which is Steading's own: have them run as another", account)
 		}
 	}
-	if v := pods.BesideClaims(podVolumes(obj)); v != "" && !s.privileged {
+	if v := pods.NonClaimVolumes(podVolumes(obj)); v != "" && !s.privileged {
 		return refuse("the chart wants pods in which %s: use a PersistentVolumeClaim", v)
 	}
 	if err := limit(obj, s.memory); err != nil {

@@ -24,8 +24,8 @@ func (r *failureRecorder) of(cfg *rest.Config) *rest.Config {
 	return cfg
 }
 
-// judge wraps err in a transientError if a transient failure was recorded.
-func (r *failureRecorder) judge(err error) error {
+// classify wraps err in a transientError if a transient failure was recorded.
+func (r *failureRecorder) classify(err error) error {
 	if r == nil || err == nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (r *failureRecorder) judge(err error) error {
 	return &transientError{err: err, cause: r.last}
 }
 
-func (r *failureRecorder) saw(err error) {
+func (r *failureRecorder) record(err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.last = err
@@ -59,9 +59,9 @@ func (r recordingTransport) RoundTrip(req *http.Request) (*http.Response, error)
 	rsp, err := r.next.RoundTrip(req)
 	switch {
 	case err != nil:
-		r.failures.saw(err)
+		r.failures.record(err)
 	case rsp.StatusCode == http.StatusTooManyRequests, rsp.StatusCode >= http.StatusInternalServerError:
-		r.failures.saw(fmt.Errorf("the API server says %s", rsp.Status))
+		r.failures.record(fmt.Errorf("the API server says %s", rsp.Status))
 	default:
 		rsp.Body = body{ReadCloser: rsp.Body, failures: r.failures}
 	}
@@ -77,7 +77,7 @@ type body struct {
 func (b body) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	if err != nil && !errors.Is(err, io.EOF) {
-		b.failures.saw(err)
+		b.failures.record(err)
 	}
 	return n, err
 }

@@ -40,7 +40,7 @@ func TestHelmsTextHidesNoLostRequest(t *testing.T) {
 				_, _ = io.ReadAll(rsp.Body)
 				_ = rsp.Body.Close()
 			}
-			if have := IsTransient(fmt.Errorf("cannot upgrade: %w", w.judge(errors.New("text")))); have != tc.want {
+			if have := IsTransient(fmt.Errorf("cannot upgrade: %w", w.classify(errors.New("text")))); have != tc.want {
 				t.Errorf("%s have %t", tc.reason, have)
 			}
 		})

@@ -23,10 +23,10 @@ func (c *Client) Uninstall() error {
 	if err != nil {
 		return err
 	}
-	if err := c.gather(tried); err != nil {
+	if err := c.mergeIntoLast(tried); err != nil {
 		return err
 	}
-	if err := c.spare(tried[len(tried)-1]); err != nil {
+	if err := c.excludeRetained(tried[len(tried)-1]); err != nil {
 		return err
 	}
 	c.keepSecrets = c.keepVolumes

@@ -9,7 +9,7 @@ import (
 
 func (c *Client) upgrade(p prepared) error {
 	if len(p.chart.Templates) == 0 { // Cache only without hooks, because waiting for a hook polls it.
-		defer c.rereads.remember()()
+		defer c.rereads.enable()()
 	}
 	tried, err := c.attempts()
 	if err != nil {
@@ -29,7 +29,7 @@ func (c *Client) upgrade(p prepared) error {
 	up.ResetValues = true
 	up.DisableHooks, up.SkipCRDs, up.DisableOpenAPIValidation = !p.runHooks, true, true
 	_, err = up.Run(c.name, p.chart, p.values)
-	return c.failures.judge(err)
+	return c.failures.classify(err)
 }
 
 // Supersede marks revisions as superseded, skipping missing ones.

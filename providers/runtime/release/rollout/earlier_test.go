@@ -53,7 +53,7 @@ conditions: [{type: Available, status: "True"}, {type: Progressing, status: "Tru
 		w.pods[0].CreationTimestamp = old
 		err := yaml.Unmarshal(fmt.Appendf(nil, idle, termination.Exhausted), &w.pods[0].Status)
 		tc.edit(&w)
-		r, failure := w.Judge(2, steading.PowerRunning, fixture.Now)
+		r, failure := w.Evaluate(2, steading.PowerRunning, fixture.Now)
 		if err := errors.Join(err, failure); err != nil || r.Done != tc.done || r.Failing != tc.failing {
 			t.Errorf("%s: done %t, failing %t, %q, %v", name, r.Done, r.Failing, r.Message, err)
 		}

@@ -17,7 +17,7 @@ import (
 // An EventReader returns the events of the object with this UID.
 type EventReader func(types.UID) ([]corev1.Event, error)
 
-// Explain completes a result of [Workloads.Judge] with information from events. It reads events only for a StatefulSet without pods and for
+// Explain completes a result of [Workloads.Evaluate] with information from events. It reads events only for a StatefulSet without pods and for
 // an unscheduled pod. Rejections older than since belong to an earlier revision.
 func (w Workloads) Explain(r Progress, since time.Time, read EventReader) (Progress, error) {
 	var err error
@@ -25,7 +25,7 @@ func (w Workloads) Explain(r Progress, since time.Time, read EventReader) (Progr
 		r, err = w.findRejection(r, since, read)
 	}
 	if r.Reason == steading.ReasonUnschedulable && !r.Failing {
-		r, err = w.askAutoscaler(r, read)
+		r, err = w.checkAutoscaler(r, read)
 	}
 	r.Scheduled = w.scheduled()
 	return r, err

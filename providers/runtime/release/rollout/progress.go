@@ -49,9 +49,9 @@ type Progress struct {
 	Scheduled time.Time
 }
 
-// Judge computes the rollout's progress, with the message of the pod or controller that blocks it.
-func (w Workloads) Judge(expected int, power steading.Power, now time.Time) (Progress, error) {
-	r, err := w.judge(expected, power, now)
+// Evaluate computes the rollout's progress, with the message of the pod or controller that blocks it.
+func (w Workloads) Evaluate(expected int, power steading.Power, now time.Time) (Progress, error) {
+	r, err := w.evaluate(expected, power, now)
 	if len(w.services) > 0 {
 		r.Services = w.Services(now)
 		r.Renew = power != steading.PowerStopped && w.needsRenewal()
@@ -62,7 +62,7 @@ func (w Workloads) Judge(expected int, power steading.Power, now time.Time) (Pro
 	return r, err
 }
 
-func (w Workloads) judge(expected int, power steading.Power, now time.Time) (Progress, error) {
+func (w Workloads) evaluate(expected int, power steading.Power, now time.Time) (Progress, error) {
 	if n := len(w.deployments) + len(w.statefulSets); n < expected {
 		return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: fmt.Sprintf("%d of %d workloads were deleted; they are made anew", expected-n, expected)}, nil
 	}
@@ -130,13 +130,13 @@ func (w Workloads) waiting() (string, error) {
 	return "", nil
 }
 
-// makingRoom is how long the quota may reject a stack's pod before that counts as a failure. A new service's share is taken from other
+// stackQuotaGrace is how long the quota may reject a stack's pod before that counts as a failure. A new service's share is taken from other
 // services, whose pods have to terminate first, and its ReplicaSet retries after about 20, 41 and 82 seconds.
-const makingRoom = 90 * time.Second
+const stackQuotaGrace = 90 * time.Second
 
-// roomForSidecars is how long the quota may reject a runtime's pod before that counts as a failure. The Boundary detects injected sidecars
+// sidecarQuotaGrace is how long the quota may reject a runtime's pod before that counts as a failure. The Boundary detects injected sidecars
 // from the rejection, and raises the quota.
-const roomForSidecars = 10 * time.Second
+const sidecarQuotaGrace = 10 * time.Second
 
 // rejectedPods detects pods that admission rejected, for example by quota or Pod Security.
 func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
@@ -146,9 +146,9 @@ func (w Workloads) rejectedPods(_ string, now time.Time) (Progress, bool) {
 				continue
 			}
 			r := rejectedPod(c.Message)
-			patience, waiting := roomForSidecars, "waiting for room in the quota"
+			patience, waiting := sidecarQuotaGrace, "waiting for room in the quota"
 			if len(w.services) > 0 {
-				patience, waiting = makingRoom, "waiting for other pods to make room"
+				patience, waiting = stackQuotaGrace, "waiting for other pods to make room"
 			}
 			if left := c.LastTransitionTime.Add(patience).Sub(now); left > 0 && r.Reason == steading.ReasonQuotaExceeded {
 				r = Progress{Reason: steading.ReasonRollingOut, Message: waiting, Recheck: left}

@@ -97,7 +97,7 @@ func TestJudge(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			got, err := tc.w.Judge(tc.expected, tc.power, now)
+			got, err := tc.w.Evaluate(tc.expected, tc.power, now)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -113,7 +113,7 @@ func TestTheWaitForANodeIsNotInTheProgressDeadline(t *testing.T) {
 	d.Spec.ProgressDeadlineSeconds, d.Status.Conditions[0].Status = new(int32(600)), corev1.ConditionFalse
 	w := Workloads{deployments: []appsv1.Deployment{d}, pods: []corev1.Pod{fixture.Pod("new", fixture.GotNode(corev1.PodStatus{}, now))}}
 	for after, failing := range map[time.Duration]bool{time.Minute: false, 11 * time.Minute: true} {
-		if r, err := w.Judge(1, "", now.Add(after)); err != nil || r.Failing != failing {
+		if r, err := w.Evaluate(1, "", now.Add(after)); err != nil || r.Failing != failing {
 			t.Errorf("%s after it got a node: %+v, %v", after, r, err)
 		}
 	}

@@ -31,7 +31,7 @@ func (w Workloads) StartOf(c steading.Container, claims map[string]types.UID) qu
 func (w Workloads) fullStarts() (all []steading.FullStart) {
 	for _, d := range w.deployments {
 		service := d.Labels[names.LabelService]
-		if why := quickstart.Obstacle(&d, podsOf(w.upcoming(), service)); why != "" {
+		if why := quickstart.FullStartReason(&d, podsOf(w.upcoming(), service)); why != "" {
 			all = append(all, steading.FullStart{Container: cmp.Or(service, names.RuntimeContainer), Message: why})
 		}
 	}

@@ -8,11 +8,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// lackingPodsAgain is the requeue delay for a StatefulSet that creates no pods. A rejected pod causes no watch event.
-const lackingPodsAgain = 5 * time.Second
+// missingPodsRecheck is the requeue delay for a StatefulSet that creates no pods. A rejected pod causes no watch event.
+const missingPodsRecheck = 5 * time.Second
 
-// lackingPods returns the StatefulSets that have too few pods although all their existing pods are ready.
-func (w Workloads) lackingPods() []appsv1.StatefulSet {
+// setsMissingPods returns the StatefulSets that have too few pods although all their existing pods are ready.
+func (w Workloads) setsMissingPods() []appsv1.StatefulSet {
 	var out []appsv1.StatefulSet
 	for _, s := range w.statefulSets {
 		if s.Spec.Replicas != nil && s.Status.Replicas < *s.Spec.Replicas && s.Status.ReadyReplicas == s.Status.Replicas {
@@ -24,7 +24,7 @@ func (w Workloads) lackingPods() []appsv1.StatefulSet {
 
 // findRejection looks in events for the reason why a StatefulSet creates no pods. Unlike a ReplicaSet, it has no condition for that.
 func (w Workloads) findRejection(r Progress, since time.Time, read EventReader) (Progress, error) {
-	for _, s := range w.lackingPods() {
+	for _, s := range w.setsMissingPods() {
 		events, err := read(s.UID)
 		if err != nil {
 			return r, err
@@ -32,7 +32,7 @@ func (w Workloads) findRejection(r Progress, since time.Time, read EventReader) 
 		if message := latestRejection(events, since); message != "" {
 			return rejectedPod(message), nil
 		}
-		r.Recheck = lackingPodsAgain
+		r.Recheck = missingPodsRecheck
 	}
 	return r, nil
 }
@@ -52,5 +52,5 @@ func latestRejection(events []corev1.Event, since time.Time) string {
 	return message
 }
 
-// LacksPods reports whether a StatefulSet creates no pods. Use [Workloads.Explain] to find the reason.
-func (w Workloads) LacksPods() bool { return len(w.lackingPods()) > 0 }
+// MissingPods reports whether a StatefulSet creates no pods. Use [Workloads.Explain] to find the reason.
+func (w Workloads) MissingPods() bool { return len(w.setsMissingPods()) > 0 }

@@ -28,7 +28,7 @@ func TestAStatefulSetWithoutPodsSaysWhy(t *testing.T) {
 	const quota = `pods "db-0" is forbidden: exceeded quota: steading-quota`
 	waits := Progress{Reason: steading.ReasonRollingOut, Message: "StatefulSet db is rolling out"}
 	again := waits
-	again.Recheck = lackingPodsAgain
+	again.Recheck = missingPodsRecheck
 	cases := map[string]struct {
 		reason  string
 		set     appsv1.StatefulSet

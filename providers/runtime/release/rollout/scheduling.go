@@ -16,8 +16,8 @@ import (
 )
 
 const (
-	// DefaultPatience is how long a pod may be unschedulable, unless the operator sets it.
-	DefaultPatience = pods.NodePatience
+	// DefaultSchedulingTimeout is how long a pod may be unschedulable, unless the operator sets it.
+	DefaultSchedulingTimeout = pods.NodeTimeout
 	// schedulingQuiet is how long an unschedulable pod goes unreported, since brief waits are common.
 	schedulingQuiet = 3 * time.Second
 	// volumeQuiet replaces schedulingQuiet or the scheduling timeout for a pod that waits for a volume, where a new node would not help.
@@ -62,8 +62,8 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 		return Progress{}, false
 	}
 	c := scheduling(*pod)
-	r := Progress{Reason: steading.ReasonUnschedulable, Message: cmp.Or(w.NoNode, "no node takes the pod: "+afterthoughts.ReplaceAllString(c.Message, ""))}
-	silent, patience := schedulingQuiet, cmp.Or(w.Patience, DefaultPatience)
+	r := Progress{Reason: steading.ReasonUnschedulable, Message: cmp.Or(w.NoNode, "no node takes the pod: "+preemptionDetails.ReplaceAllString(c.Message, ""))}
+	silent, patience := schedulingQuiet, cmp.Or(w.Patience, DefaultSchedulingTimeout)
 	switch {
 	case strings.Contains(c.Message, "unbound immediate PersistentVolumeClaims"):
 		silent, patience = volumeQuiet, 0
@@ -81,14 +81,14 @@ func (w Workloads) unscheduledPods(waiting string, now time.Time) (Progress, boo
 	return r, true
 }
 
-// afterthoughts matches the details about deallocation and preemption that the scheduler appends to the cause.
-var afterthoughts = regexp.MustCompile(` (no new claims to deallocate|preemption: ).*`)
+// preemptionDetails matches the details about deallocation and preemption that the scheduler appends to the cause.
+var preemptionDetails = regexp.MustCompile(` (no new claims to deallocate|preemption: ).*`)
 
 var missingClaim = regexp.MustCompile(`persistentvolumeclaim "[^"]*" not found`)
 
-// askAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The sizes of the existing nodes are not
+// checkAutoscaler fails the rollout early if an autoscaler reports that no node type fits. The sizes of the existing nodes are not
 // conclusive, because a larger node may be added.
-func (w Workloads) askAutoscaler(r Progress, read EventReader) (Progress, error) {
+func (w Workloads) checkAutoscaler(r Progress, read EventReader) (Progress, error) {
 	events, err := read(w.unscheduled().UID)
 	r.Recheck = min(r.Recheck, autoscalerAgain)
 	if i := slices.IndexFunc(events, neverFits); i >= 0 && !slices.ContainsFunc(events, nodeComes) {

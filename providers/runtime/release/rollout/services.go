@@ -17,13 +17,13 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// A standing is a service's status, together with its effect on the rollout if the service has failed or may fail.
-type standing struct {
+// A serviceState is a service's status, together with its effect on the rollout if the service has failed or may fail.
+type serviceState struct {
 	steading.ServiceStatus
 	progress Progress
 }
 
-func (s *standing) fail(r Progress) standing {
+func (s *serviceState) fail(r Progress) serviceState {
 	s.State, s.Message = steading.ServiceFailed, kit.CleanMessage(r.Message)
 	r.Failing, r.Message = true, fmt.Sprintf("service %s: %s", s.Name, r.Message)
 	s.progress = r
@@ -32,22 +32,22 @@ func (s *standing) fail(r Progress) standing {
 
 // Services returns the status of each service, without its resource share.
 func (w Workloads) Services(now time.Time) (all []steading.ServiceStatus) {
-	for _, s := range w.standings(now) {
+	for _, s := range w.serviceStates(now) {
 		all = append(all, s.ServiceStatus)
 	}
 	return all
 }
 
-func (w Workloads) standings(now time.Time) []standing {
-	all, upcoming := make([]standing, len(w.services)), w.upcoming()
+func (w Workloads) serviceStates(now time.Time) []serviceState {
+	all, upcoming := make([]serviceState, len(w.services)), w.upcoming()
 	for i, s := range w.services {
-		all[i] = w.standingOf(s, w.deploymentOf(s.Name), podsOf(upcoming, s.Name), now)
+		all[i] = w.serviceStateOf(s, w.deploymentOf(s.Name), podsOf(upcoming, s.Name), now)
 	}
 	// A pod's status shows only that it is being prepared. The other services' states show what it is waiting for.
 	for i, s := range w.services {
 		var awaited []string
 		for _, d := range s.DependsOn {
-			j := slices.IndexFunc(all, func(o standing) bool { return o.Name == d.Service })
+			j := slices.IndexFunc(all, func(o serviceState) bool { return o.Name == d.Service })
 			if slices.Contains(w.stopped, d.Service) {
 				awaited = append(awaited, d.Service+" (stopped)")
 			} else if j >= 0 && all[j].State != steading.ServiceRunning && all[j].State != steading.ServiceCompleted {
@@ -78,8 +78,8 @@ func podsOf(all []corev1.Pod, service string) []corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(all), func(p corev1.Pod) bool { return p.Labels[names.LabelService] != service })
 }
 
-func (w Workloads) standingOf(s steading.Service, d *appsv1.Deployment, own []corev1.Pod, now time.Time) standing {
-	st := standing{ServiceStatus: steading.ServiceStatus{Name: s.Name, State: steading.ServiceWaiting}}
+func (w Workloads) serviceStateOf(s steading.Service, d *appsv1.Deployment, own []corev1.Pod, now time.Time) serviceState {
+	st := serviceState{ServiceStatus: steading.ServiceStatus{Name: s.Name, State: steading.ServiceWaiting}}
 	switch {
 	case d == nil:
 		st.State = steading.ServicePending
@@ -90,12 +90,12 @@ func (w Workloads) standingOf(s steading.Service, d *appsv1.Deployment, own []co
 	case d.Status.ObservedGeneration < d.Generation || len(own) == 0:
 	default:
 		// Use the newest pod, because an evicted pod remains next to its replacement.
-		return st.by(w, s, slices.MaxFunc(own, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) }), now)
+		return st.fromPod(w, s, slices.MaxFunc(own, func(a, b corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) }), now)
 	}
 	return st
 }
 
-func (s *standing) by(w Workloads, service steading.Service, pod corev1.Pod, now time.Time) standing {
+func (s *serviceState) fromPod(w Workloads, service steading.Service, pod corev1.Pod, now time.Time) serviceState {
 	v := podstate.Judge(&pod)
 	if v.Failing() {
 		return s.fail(Progress{Reason: reasonOf(v), Message: failureOf(service, pod, v)})
@@ -153,7 +153,7 @@ func failureOf(s steading.Service, pod corev1.Pod, v podstate.Verdict) string {
 }
 
 func (w Workloads) failedServices(_ string, now time.Time) (Progress, bool) {
-	for _, s := range w.standings(now) {
+	for _, s := range w.serviceStates(now) {
 		if s.progress.Failing && !w.ignores(s.Name) {
 			return s.progress, true
 		}
@@ -165,7 +165,7 @@ func (w Workloads) failedServices(_ string, now time.Time) (Progress, bool) {
 func (w Workloads) startingServices(_ string, now time.Time) (Progress, bool) {
 	r := Progress{Reason: steading.ReasonRollingOut}
 	var starting []string
-	for _, s := range w.standings(now) {
+	for _, s := range w.serviceStates(now) {
 		if s.State == steading.ServiceStarting && !w.ignores(s.Name) {
 			starting = append(starting, s.Name)
 		}

@@ -45,7 +45,7 @@ func TestEachServiceSaysWhereItStands(t *testing.T) {
 		if err := yaml.UnmarshalStrict([]byte(status), &w.pods[0].Status); err != nil {
 			t.Fatal(err)
 		}
-		r, err := w.Judge(2, steading.PowerRunning, time.Date(2026, 1, 1, 0, 10, 0, 0, time.UTC))
+		r, err := w.Evaluate(2, steading.PowerRunning, time.Date(2026, 1, 1, 0, 10, 0, 0, time.UTC))
 		var states strings.Builder
 		for _, s := range r.Services {
 			fmt.Fprintf(&states, "%s %s %s, ", s.Name, s.State, s.Message)
@@ -71,7 +71,7 @@ containerStatuses: [{name: service, state: {running: {}}, lastState: {terminated
 		if err := errors.Join(yaml.Unmarshal([]byte(available), &w.deployments[0].Status), yaml.Unmarshal(fmt.Appendf(nil, idle, message), &w.pods[0].Status)); err != nil {
 			t.Fatal(err)
 		}
-		r, err := w.Judge(1, steading.PowerRunning, fixture.Now)
+		r, err := w.Evaluate(1, steading.PowerRunning, fixture.Now)
 		if got := fmt.Sprintf("%t %t %s %s", r.Done, r.Failing, r.Services[0].State, r.Services[0].Message); err != nil || got != want {
 			t.Errorf("got %q, %v; want %q", got, err, want)
 		}
@@ -94,7 +94,7 @@ func TestAStoppedServiceHoldsNoRolloutUp(t *testing.T) {
 	}
 	w.deployments[1].Annotations = map[string]string{names.AnnotationNeeds: "db"}
 	for _, want := range []string{"false stopping service db: Running, waiting for db (stopped)", "true : Stopped, waiting for db (stopped)"} {
-		r, err := w.Judge(2, steading.PowerRunning, fixture.Now)
+		r, err := w.Evaluate(2, steading.PowerRunning, fixture.Now)
 		if got := fmt.Sprintf("%t %s: %s, %s", r.Done, r.Message, r.Services[0].State, r.Services[1].Message); err != nil || got != want {
 			t.Errorf("got %q, %v; want %q", got, err, want)
 		}
@@ -103,7 +103,7 @@ func TestAStoppedServiceHoldsNoRolloutUp(t *testing.T) {
 }
 
 func TestANewServiceMayWaitForTheOthersToMakeRoom(t *testing.T) {
-	for ago, failing := range map[time.Duration]bool{5 * time.Second: false, makingRoom: true} {
+	for ago, failing := range map[time.Duration]bool{5 * time.Second: false, stackQuotaGrace: true} {
 		w := Workloads{
 			services: []steading.Service{{Name: "web"}}, deployments: []appsv1.Deployment{fixture.Deployment()},
 			replicaSets: []appsv1.ReplicaSet{fixture.ReplicaSet("new", "1", appsv1.ReplicaSetCondition{
@@ -111,7 +111,7 @@ func TestANewServiceMayWaitForTheOthersToMakeRoom(t *testing.T) {
 				LastTransitionTime: metav1.NewTime(fixture.Now.Add(-ago)),
 			})},
 		}
-		if r, err := w.Judge(1, steading.PowerRunning, fixture.Now); err != nil || r.Failing != failing || r.Recheck != makingRoom-ago {
+		if r, err := w.Evaluate(1, steading.PowerRunning, fixture.Now); err != nil || r.Failing != failing || r.Recheck != stackQuotaGrace-ago {
 			t.Errorf("rejected %s ago: %+v, %v", ago, r, err)
 		}
 	}
@@ -140,7 +140,7 @@ func TestAFollowerIsRenewedOnceAfterItsLeadersPodWasReplaced(t *testing.T) {
 		if tc.quick {
 			w.pods[0].Annotations[podstate.AnnotationReport] = "{}"
 		}
-		if r, err := w.Judge(1, steading.PowerRunning, fixture.Now); err != nil || r.Renew != tc.renew {
+		if r, err := w.Evaluate(1, steading.PowerRunning, fixture.Now); err != nil || r.Renew != tc.renew {
 			t.Errorf("%s: %+v, %v", name, r, err)
 		}
 	}

@@ -38,7 +38,7 @@ type Workloads struct {
 	setup time.Duration
 	// ChangeBegan is when the request was first deployed, by the cluster's clock. If it is zero, all pods count as new.
 	ChangeBegan time.Time
-	// Patience is how long a pod may be unschedulable. Zero means [DefaultPatience].
+	// Patience is how long a pod may be unschedulable. Zero means [DefaultSchedulingTimeout].
 	Patience time.Duration
 	// NoNode, if set, replaces the scheduler's message for an unschedulable pod.
 	NoNode string

@@ -37,8 +37,8 @@ type Stack struct {
 	Deployer client.Writer
 }
 
-// Matters reports whether any of a Release's containers has to stop before another.
-func Matters(p v1alpha1.ReleaseParameters) bool {
+// Required reports whether any of a Release's containers has to stop before another.
+func Required(p v1alpha1.ReleaseParameters) bool {
 	all := p.Workspace.Containers()
 	return p.Power == steading.PowerStopped && slices.ContainsFunc(all, func(c steading.Container) bool { return isNeeded(c, all, all) })
 }

@@ -90,8 +90,8 @@ func TestAServiceStopsAfterThoseThatDependOnIt(t *testing.T) {
 					t.Fatal(err)
 				}
 				n.note("the rest")
-				if !slices.Equal(n.log, tc.want) || Matters(p) != (len(tc.want) > 1) {
-					t.Errorf("stopped %q, want %q; the order matters: %t", n.log, tc.want, Matters(p))
+				if !slices.Equal(n.log, tc.want) || Required(p) != (len(tc.want) > 1) {
+					t.Errorf("stopped %q, want %q; the order matters: %t", n.log, tc.want, Required(p))
 				}
 			})
 		})

@@ -50,14 +50,14 @@ type caller struct {
 	credentials [sha256.Size]byte
 }
 
-// A question is the cache key of a lookup. It requests a tag's digest, or all tags if tag is empty. If tag is a digest, it requests the
+// A lookupKey is the cache key of a lookup. It requests a tag's digest, or all tags if tag is empty. If tag is a digest, it requests the
 // compatibility of that chart.
-type question struct {
+type lookupKey struct {
 	caller
 	repository, tag string
 }
 
-type answer struct {
+type cacheEntry struct {
 	// turn is held while the registry is queried, so that concurrent callers wait for the result.
 	turn      chan struct{}
 	values    []string
@@ -96,14 +96,14 @@ func (r *Reader) Digest(ctx context.Context, tag string) (string, error) {
 	return values[0], nil
 }
 
-// Fits reports whether the chart with this digest is compatible with this version of Steading.
-func (r *Reader) Fits(ctx context.Context, digest string) (bool, error) {
+// Compatible reports whether the chart with this digest is compatible with this version of Steading.
+func (r *Reader) Compatible(ctx context.Context, digest string) (bool, error) {
 	obstacles, err := r.read(ctx, digest, func(c oci.Client) ([]string, error) {
 		archive, err := c.PullChart(ctx, r.Repository, digest)
 		if err != nil {
 			return nil, err
 		}
-		if err := charts.CheckOldest(archive); err != nil {
+		if err := charts.CheckMinVersion(archive); err != nil {
 			return []string{err.Error()}, nil //nolint:nilerr // It is the answer.
 		}
 		return nil, nil
@@ -112,8 +112,8 @@ func (r *Reader) Fits(ctx context.Context, digest string) (bool, error) {
 }
 
 func (r *Reader) read(ctx context.Context, tag string, ask func(oci.Client) ([]string, error)) ([]string, error) {
-	c, q := r.Catalog, question{caller: r.caller(), repository: r.Repository, tag: tag}
-	a := c.answerTo(q)
+	c, q := r.Catalog, lookupKey{caller: r.caller(), repository: r.Repository, tag: tag}
+	a := c.entryFor(q)
 	select {
 	case a.turn <- struct{}{}:
 		defer func() { <-a.turn }()
@@ -152,14 +152,14 @@ func (r *Reader) endsAt(t time.Time) {
 	}
 }
 
-// answerTo returns the cache entry for a question, creating it if necessary. Entries that are no longer read expire.
-func (c *Catalog) answerTo(q question) *answer {
+// entryFor returns the cache entry for a question, creating it if necessary. Entries that are no longer read expire.
+func (c *Catalog) entryFor(q lookupKey) *cacheEntry {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	kept, _ := c.answers.Get(q)
-	a, ok := kept.(*answer)
+	a, ok := kept.(*cacheEntry)
 	if !ok {
-		a = &answer{turn: make(chan struct{}, 1)}
+		a = &cacheEntry{turn: make(chan struct{}, 1)}
 	}
 	c.answers.Set(q, a, 2*Interval)
 	return a

@@ -195,7 +195,7 @@ func (d *decision) describe(t v1alpha1.UpdateTarget, part *v1alpha1.UpdatedPart)
 	next, problem := d.nextWindow(t)
 	switch problem = cmp.Or(problem, d.Offers[t.Name()].Problem); {
 	case d.attempts(t) && (a.Step != v1alpha1.StepWaiting || d.report.Outcome == ""):
-		return steading.UpdateUpdating, d.doing(part)
+		return steading.UpdateUpdating, d.attemptMessage(part)
 	case d.attempts(t) && d.report.Outcome == v1alpha1.OutcomeStopped:
 		return steading.UpdateAvailable, fmt.Sprintf("%s is available, and waits until the environment runs", a.To)
 	case d.attempts(t):

@@ -104,10 +104,10 @@ func (w *world) says(state steading.UpdateState, words string) *world {
 
 func TestAnUpdateFollowsAnExportAndHasToServeSteadily(t *testing.T) {
 	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeServes)
-	if w.again != w.f.Now.Add(steady) {
+	if w.again != w.f.Now.Add(minReadyTime) {
 		t.Errorf("the next decision is at %s", w.again)
 	}
-	w.after(steady-time.Second).report("").report(v1alpha1.OutcomeServes).after(steady-time.Second).want(v1alpha1.StepTrying, newer)
+	w.after(minReadyTime-time.Second).report("").report(v1alpha1.OutcomeServes).after(minReadyTime-time.Second).want(v1alpha1.StepTrying, newer)
 	w.after(time.Second).want("", newer).says(steading.UpdateCurrent, "")
 }
 
@@ -142,7 +142,7 @@ func TestOnlyWhatWasTouchedIsRestored(t *testing.T) {
 	// The cluster sends no reports.
 	newWorld(t, steading.UpdateImmediately).trying().after(48*time.Hour).want(v1alpha1.StepTrying, newer)
 	w := newWorld(t, steading.UpdateImmediately).trying().report(v1alpha1.OutcomeFailing).after(timeout - time.Second)
-	w.report(v1alpha1.OutcomeServes).after(steady).want("", newer)
+	w.report(v1alpha1.OutcomeServes).after(minReadyTime).want("", newer)
 }
 
 func TestOnAMachineTheVersionGoesBackAfterTheChecksTime(t *testing.T) {
@@ -165,7 +165,7 @@ func TestFailuresOfBackupsAreTold(t *testing.T) {
 
 func TestARequestHoldsOnce(t *testing.T) {
 	w := newWorld(t, "").decide().want("", old).says(steading.UpdateAvailable, "kubectl steading update takes it")
-	w.request("1").trying().report(v1alpha1.OutcomeServes).after(steady).want("", newer)
+	w.request("1").trying().report(v1alpha1.OutcomeServes).after(minReadyTime).want("", newer)
 	w.f.Offers[""] = Offer{Newest: newest}
 	w.decide().want("", newer).says(steading.UpdateAvailable, "1.4.2")
 }
@@ -217,9 +217,9 @@ func TestComponentsGoFirstAndWaitForTheRuntimesCheck(t *testing.T) {
 	w := newWorld(t, "")
 	w.p.Targets = append([]v1alpha1.UpdateTarget{{Component: "db", Claimed: "postgres:1.4.0", From: old, Source: v1alpha1.SourceChart}}, w.p.Targets...)
 	w.p.ReadyWithinSeconds, w.f.Backups, w.f.Offers["db"] = 120, false, Offer{Newest: newest}
-	w.request("1").report(v1alpha1.OutcomeServes).report(v1alpha1.OutcomeServes).after(steady)
+	w.request("1").report(v1alpha1.OutcomeServes).report(v1alpha1.OutcomeServes).after(minReadyTime)
 	w.want(v1alpha1.StepTrying, old).says(steading.UpdateUpdating, "waits for the update before it")
-	if w.after(steadyUnderCheck).want(v1alpha1.StepWaiting, old); w.st.Parts[0].Build != newest {
+	if w.after(minReadyTimeWithCheck).want(v1alpha1.StepWaiting, old); w.st.Parts[0].Build != newest {
 		t.Errorf("the component has %s", w.st.Parts[0].Build)
 	}
 	w.report(v1alpha1.OutcomeServes).want(v1alpha1.StepTrying, newer)

@@ -13,11 +13,11 @@ import (
 )
 
 const (
-	// steady is how long a new build has to be ready, so that a build that crashes immediately is not accepted.
-	steady = 10 * time.Second
-	// steadyUnderCheck replaces steady for a component or a service if a container has a readiness check, because the kubelet needs three
+	// minReadyTime is how long a new build has to be ready, so that a build that crashes immediately is not accepted.
+	minReadyTime = 10 * time.Second
+	// minReadyTimeWithCheck replaces steady for a component or a service if a container has a readiness check, because the kubelet needs three
 	// probes to detect a failure.
-	steadyUnderCheck = 45 * time.Second
+	minReadyTimeWithCheck = 45 * time.Second
 	// timeout is how long a new build may be failing before it is reverted. A Release rolls back sooner, and saves the failed container's
 	// log.
 	timeout = 90 * time.Second
@@ -104,7 +104,7 @@ func (s step) try() {
 	switch s.report.Outcome {
 	case v1alpha1.OutcomeServes:
 		s.ServesSince = cmp.Or(s.ServesSince, stamp(s.Now))
-		if s.reached(s.ServesSince.Add(s.steady())) {
+		if s.reached(s.ServesSince.Add(s.minReadyTime())) {
 			s.part.Build = s.To
 			if s.part.Available != nil && *s.part.Available == s.To {
 				s.part.Available = nil
@@ -114,10 +114,10 @@ func (s step) try() {
 	case v1alpha1.OutcomeFailing:
 		s.FailingSince = cmp.Or(s.FailingSince, stamp(s.Now))
 		if s.reached(s.FailingSince.Add(s.timeout())) {
-			s.goBack()
+			s.revert()
 		}
 	case v1alpha1.OutcomeFailed:
-		s.goBack()
+		s.revert()
 	case v1alpha1.OutcomeRefused:
 		s.fail(fmt.Sprintf("%s was refused, and %s goes on: %s", s.To, s.part.Build, s.report.Message))
 	case v1alpha1.OutcomeStopped:
@@ -125,11 +125,11 @@ func (s step) try() {
 	}
 }
 
-func (s step) steady() time.Duration {
+func (s step) minReadyTime() time.Duration {
 	if s.target.Name() != "" && s.p.ReadyWithinSeconds > 0 {
-		return steadyUnderCheck
+		return minReadyTimeWithCheck
 	}
-	return steady
+	return minReadyTime
 }
 
 // timeout returns how long a new build may be failing. On a machine it is the readiness check's own timeout, because a machine reports the
@@ -141,7 +141,7 @@ func (s step) timeout() time.Duration {
 	return timeout
 }
 
-func (s step) goBack() {
+func (s step) revert() {
 	s.Step = v1alpha1.StepStopping
 	s.Why = s.report.Message
 	if s.Export == "" {
@@ -180,9 +180,9 @@ func (s step) fail(message string) {
 	s.part.Requested, s.st.Attempt = false, nil
 }
 
-// doing returns the status message for the attempt's current step. It omits a transfer's progress, because each change of the message runs
+// attemptMessage returns the status message for the attempt's current step. It omits a transfer's progress, because each change of the message runs
 // the composition.
-func (d *decision) doing(part *v1alpha1.UpdatedPart) string {
+func (d *decision) attemptMessage(part *v1alpha1.UpdatedPart) string {
 	switch a := d.st.Attempt; a.Step {
 	case v1alpha1.StepExporting:
 		return fmt.Sprintf("updating to %s, after TenantExport %s", a.To, a.Export)

@@ -36,7 +36,7 @@ func (r *Reconciler) prune(ctx context.Context, s *sources) (reconcile.Result, e
 		}
 	}
 	if len(old) > pruneAtOnce {
-		return reconcile.Result{RequeueAfter: gather}, nil
+		return reconcile.Result{RequeueAfter: batchDelay}, nil
 	}
 	return reconcile.Result{RequeueAfter: pruneEvery}, nil
 }

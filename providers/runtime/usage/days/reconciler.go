@@ -18,8 +18,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 )
 
-// fresh is how long after its creation an event may still be uncounted, although a later day exists.
-const fresh = time.Hour
+// uncountedWindow is how long after its creation an event may still be uncounted, although a later day exists.
+const uncountedWindow = time.Hour
 
 // keepRunners is how long a runner's sample is retained. After a crash, provider-forgejo tries to create the sample again, and must find
 // that it already exists.
@@ -101,15 +101,15 @@ func (r *Reconciler) read(ctx context.Context, tenant string) (*sources, error) 
 func (r *Reconciler) count(ctx context.Context, tenant string, s *sources) error {
 	now := r.Clock.Now()
 	since := s.uncountedSince(now)
-	var copies shelf
+	var copies dayList
 	if s.tenant != nil {
 		var err error
-		if copies, err = r.shelf(ctx, names.TenantNamespace(tenant), tenant, since); err != nil {
+		if copies, err = r.listDays(ctx, names.TenantNamespace(tenant), tenant, since); err != nil {
 			return err
 		}
 		since = copies.completeUntil(s.tenant.UID, since)
 	}
-	originals, err := r.shelf(ctx, names.SystemNamespace, tenant, since)
+	originals, err := r.listDays(ctx, names.SystemNamespace, tenant, since)
 	if err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func (r *Reconciler) count(ctx context.Context, tenant string, s *sources) error
 
 // uncountedSince returns the earliest time that may be missing from the days. A recovery creates events that are months old.
 func (s *sources) uncountedSince(now time.Time) time.Time {
-	recently := now.Add(-fresh)
+	recently := now.Add(-uncountedWindow)
 	since := recently
 	for i := range s.events.Items {
 		if e := &s.events.Items[i]; e.CreationTimestamp.After(recently) && e.Spec.Time.Time.Before(since) {

@@ -105,7 +105,7 @@ func (w *world) reconcile(t *testing.T, first ...client.Object) {
 func (w *world) want(t *testing.T, hours float64, samples int64) {
 	t.Helper()
 	for _, namespace := range []string{names.SystemNamespace, "tenant-acme"} {
-		s, err := w.r.shelf(t.Context(), namespace, "acme", epoch)
+		s, err := w.r.listDays(t.Context(), namespace, "acme", epoch)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -210,7 +210,7 @@ func TestARunnerCountsOnceWhicheverWriteFails(t *testing.T) {
 		w.reconcile(t)
 		w.reconcile(t)
 		for _, namespace := range []string{names.SystemNamespace, "tenant-acme"} {
-			s, err := w.r.shelf(t.Context(), namespace, "acme", epoch)
+			s, err := w.r.listDays(t.Context(), namespace, "acme", epoch)
 			if err != nil {
 				t.Fatal(err)
 			}

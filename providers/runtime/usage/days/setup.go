@@ -20,15 +20,15 @@ import (
 	"github.com/steading-dev/steading/providers/internal/kit"
 )
 
-// gather is the delay for batching events, so that a tenant's environments that stop together cause few writes.
-const gather = time.Second
+// batchDelay is the delay for batching events, so that a tenant's environments that stop together cause few writes.
+const batchDelay = time.Second
 
 // Setup adds the controller to the manager. Its requests name a tenant, which need not exist any more.
 func Setup(mgr manager.Manager, o kit.Options) error {
 	r := &Reconciler{Client: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: o.Clock}
 	soon := handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		for _, request := range kit.ToTenant(ctx, e.Object) {
-			q.AddAfter(request, gather)
+			q.AddAfter(request, batchDelay)
 		}
 	}}
 	return kit.Controller[*v1alpha1.UsageSample]{Name: "usage", ByTenant: true, Reconciler: r, Watches: []source.Source{

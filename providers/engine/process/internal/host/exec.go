@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/wire"
 )
 
-// ask sends a request to a workload's supervisor. The connection closes with the context.
-func ask(ctx context.Context, w *store.Workload, r wire.Request) (*wire.Stream, error) {
+// dialSupervisor sends a request to a workload's supervisor. The connection closes with the context.
+func dialSupervisor(ctx context.Context, w *store.Workload, r wire.Request) (*wire.Stream, error) {
 	conn, err := (&net.Dialer{}).DialContext(ctx, "unix", w.Socket())
 	if err != nil {
 		return nil, fmt.Errorf("the workload does not run: %w", engine.ErrConflict)
@@ -42,7 +42,7 @@ func waitExec(ctx context.Context, w *store.Workload, r wire.Request, caller *wi
 }
 
 func relay(ctx context.Context, w *store.Workload, r wire.Request, caller *wire.Stream) (code int, err error) {
-	supervisor, err := ask(ctx, w, r)
+	supervisor, err := dialSupervisor(ctx, w, r)
 	if err != nil {
 		return 0, err
 	}

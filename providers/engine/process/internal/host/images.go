@@ -115,7 +115,7 @@ func export(ctx context.Context, root store.Root, id string, stream *wire.Stream
 }
 
 func removeImage(ctx context.Context, root store.Root, name string) error {
-	return forget(ctx, root, func(x store.Index, used map[string]bool) error {
+	return removeImages(ctx, root, func(x store.Index, used map[string]bool) error {
 		image, err := x.Find(name)
 		switch {
 		case err != nil:
@@ -132,7 +132,7 @@ func removeImage(ctx context.Context, root store.Root, name string) error {
 }
 
 func prune(ctx context.Context, root store.Root) error {
-	return forget(ctx, root, func(x store.Index, used map[string]bool) error {
+	return removeImages(ctx, root, func(x store.Index, used map[string]bool) error {
 		for id, image := range x {
 			if len(image.Names) == 0 && !used[id] {
 				delete(x, id)
@@ -142,8 +142,8 @@ func prune(ctx context.Context, root store.Root) error {
 	})
 }
 
-// forget removes images from the index, and then deletes their files and any leftovers of crashes.
-func forget(ctx context.Context, root store.Root, choose func(x store.Index, used map[string]bool) error) error {
+// removeImages removes images from the index, and then deletes their files and any leftovers of crashes.
+func removeImages(ctx context.Context, root store.Root, choose func(x store.Index, used map[string]bool) error) error {
 	err := root.UpdateImages(ctx, func(x store.Index) error {
 		workloads, err := root.Workloads()
 		if err != nil {

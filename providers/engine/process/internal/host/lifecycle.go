@@ -54,7 +54,7 @@ func stop(ctx context.Context, w *store.Workload, grace time.Duration) error {
 	}
 	timeout, cancel := context.WithTimeout(ctx, grace+stopMargin)
 	defer cancel()
-	if supervisor, err := ask(timeout, w, wire.Request{Op: wire.Stop, Grace: grace}); err == nil {
+	if supervisor, err := dialSupervisor(timeout, w, wire.Request{Op: wire.Stop, Grace: grace}); err == nil {
 		_, _ = io.Copy(io.Discard, supervisor.In)
 	}
 	return stopUnit(ctx, w)

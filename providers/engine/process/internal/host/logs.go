@@ -46,7 +46,7 @@ func attach(ctx context.Context, w *store.Workload, stream *wire.Stream) error {
 		return err
 	}
 	now := time.Now()
-	supervisor, err := ask(ctx, w, wire.Request{Op: wire.Attach})
+	supervisor, err := dialSupervisor(ctx, w, wire.Request{Op: wire.Attach})
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ func Serve(root store.Root) error {
 			stream.Finish(nil, err)
 			return
 		}
-		stream.Finish(answer(r.Context(), root, request, stream))
+		stream.Finish(handle(r.Context(), root, request, stream))
 	})}
 	server.Protocols, server.HTTP2 = wire.HTTP2()
 	l := &session{conns: make(chan net.Conn, 1)}
@@ -41,7 +41,7 @@ func Serve(root store.Root) error {
 	return nil
 }
 
-func answer(ctx context.Context, root store.Root, r wire.Request, stream *wire.Stream) (any, error) {
+func handle(ctx context.Context, root store.Root, r wire.Request, stream *wire.Stream) (any, error) {
 	switch r.Op {
 	case wire.Ping:
 		return true, nil

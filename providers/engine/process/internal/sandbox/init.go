@@ -18,12 +18,12 @@ func Init(w *store.Workload) error {
 	runtime.LockOSThread() // Capabilities belong to a thread.
 	syscall.CloseOnExec(descriptor)
 	handshake := os.NewFile(descriptor, "handshake")
-	err := become(w, handshake)
+	err := setUpAndExec(w, handshake)
 	_, _ = handshake.WriteString(err.Error())
 	return err
 }
 
-func become(w *store.Workload, handshake *os.File) error {
+func setUpAndExec(w *store.Workload, handshake *os.File) error {
 	if w.OwnNetwork() {
 		// Any user may listen on low ports, as with docker.
 		err := os.WriteFile("/proc/sys/net/ipv4/ip_unprivileged_port_start", []byte("0"), 0o600)

@@ -67,7 +67,7 @@ func (p *child) wait(stdout, stderr io.Writer) int {
 		copying.Go(func() { pump(stderr, p.stderr) })
 	}
 	code := exitCode(p.cmd)
-	deadline := time.Now().Add(lastOutput)
+	deadline := time.Now().Add(drainTimeout)
 	_, _ = p.stdout.SetReadDeadline(deadline), p.stderr.SetReadDeadline(deadline)
 	copying.Wait()
 	return code

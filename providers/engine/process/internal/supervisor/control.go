@@ -23,11 +23,11 @@ func (s *supervisor) listen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	go accept(l, s.answer)
+	go accept(l, s.handle)
 	return nil
 }
 
-func (s *supervisor) answer(conn net.Conn) {
+func (s *supervisor) handle(conn net.Conn) {
 	stream, r := &wire.Stream{In: conn, Out: conn}, wire.Request{}
 	if err := stream.ReceiveJSON(&r); err != nil {
 		return

@@ -48,7 +48,7 @@ func (s *supervisor) connectNetwork(ctx context.Context) error {
 		log.Printf("slirp4netns exited with code %d, which ends the workload", exitCode(cmd))
 		_ = main.Kill()
 	}()
-	return s.closeHost()
+	return s.blockHostAddresses()
 }
 
 func listenOnPorts(ctx context.Context, publish map[uint16]netip.AddrPort) (map[uint16]net.Listener, error) {

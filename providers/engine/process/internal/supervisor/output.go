@@ -9,8 +9,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine/process/internal/logfile"
 )
 
-// lastOutput is how long to wait, after a process has exited, for a slow reader or for children that hold its output open.
-const lastOutput = 2 * time.Second
+// drainTimeout is how long to wait, after a process has exited, for a slow reader or for children that hold its output open.
+const drainTimeout = 2 * time.Second
 
 // output copies the main process's output to its log, and to the journal as long as that keeps up.
 type output struct {
@@ -53,5 +53,5 @@ func (o *output) collect(stream logfile.Stream, r *os.File) {
 func (o *output) drain() {
 	o.logging.Wait()
 	close(o.journal)
-	atMost(lastOutput, o.journaling.Wait)
+	atMost(drainTimeout, o.journaling.Wait)
 }

@@ -8,9 +8,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// closeHost blocks the workload's access to the host's IP addresses, and thereby to all published ports. It uses routes, because the unit's
+// blockHostAddresses blocks the workload's access to the host's IP addresses, and thereby to all published ports. It uses routes, because the unit's
 // IPAddressDeny would also block clients on the host.
-func (s *supervisor) closeHost() error {
+func (s *supervisor) blockHostAddresses() error {
 	addresses, err := net.InterfaceAddrs()
 	if err != nil {
 		return err

@@ -159,7 +159,7 @@ func (s *supervisor) wait() (code int, stopped bool) {
 }
 
 func (s *supervisor) finish(end store.Status) error {
-	atMost(lastOutput, s.answering.Lock)
+	atMost(drainTimeout, s.answering.Lock)
 	if end.Phase == store.Ended {
 		return nil
 	}

@@ -1,0 +1,129 @@
+package mcp
+
+import (
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/internal/display"
+)
+
+// A accessScope defines which environments the agent may access. It is fixed when the server starts.
+type accessScope struct {
+	// mark is the value of names.LabelAgent on the agent's own environments.
+	mark string
+	// scope contains the tenants in which the agent can create environments.
+	scope client.Scope
+	named []client.Ref
+}
+
+func newAccessScope(ctx context.Context, c *client.Client, o Options) (accessScope, error) {
+	user := &authenticationv1.SelfSubjectReview{}
+	if err := c.Create(ctx, client.Ref{Resource: authenticationv1.SchemeGroupVersion.WithResource("selfsubjectreviews")}, user); err != nil {
+		return accessScope{}, err
+	}
+	scope, err := c.Scope(ctx)
+	if err != nil {
+		return accessScope{}, err
+	}
+	r := accessScope{mark: fmt.Sprintf("%.16x", sha256.Sum256([]byte(user.Status.UserInfo.Username+"\x00"+o.Agent))), scope: scope}
+	for _, name := range o.Named {
+		e, err := c.Environment(ctx, name)
+		if err != nil {
+			return accessScope{}, err
+		}
+		r.named = append(r.named, client.RefOf(e))
+		if !r.scope.All && !slices.Contains(r.scope.Namespaces, e.Namespace) { // A clone is created in its source's namespace.
+			r.scope.Namespaces = append(r.scope.Namespaces, e.Namespace)
+		}
+	}
+	return r, nil
+}
+
+func (r accessScope) isOwn(e *steading.Environment) bool { return e.Labels[names.LabelAgent] == r.mark }
+
+// own lists the environments that the agent created.
+func (s *server) own(ctx context.Context) ([]*steading.Environment, error) {
+	var all []*steading.Environment
+	for _, ref := range s.reach.scope.Refs(client.Environments) {
+		ref.Labels = names.LabelAgent + "=" + s.reach.mark
+		found, err := client.List[*steading.Environment](ctx, s.caller, ref)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
+}
+
+// reachable lists the agent's own environments, and the named ones that still exist.
+func (s *server) reachable(ctx context.Context) ([]*steading.Environment, error) {
+	all, err := s.own(ctx)
+	if err != nil {
+		return nil, err
+	}
+	for _, ref := range s.reach.named {
+		switch e, err := client.Get[steading.Environment](ctx, s.caller, ref); {
+		case kerrors.IsNotFound(err):
+		case err != nil:
+			return nil, err
+		case !slices.ContainsFunc(all, func(other *steading.Environment) bool { return other.UID == e.UID }):
+			all = append(all, e)
+		}
+	}
+	return all, nil
+}
+
+// find returns an environment that the agent may use. The name is only compared with those environments and never looked up, so errors
+// reveal nothing about other environments.
+func (s *server) find(ctx context.Context, name string) (*steading.Environment, error) {
+	all, err := s.reachable(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var (
+		found []*steading.Environment
+		known []string
+	)
+	for _, e := range all {
+		known = append(known, client.NameOf(e))
+		if name == client.NameOf(e) || name == e.Name {
+			found = append(found, e)
+		}
+	}
+	switch {
+	case len(found) == 1:
+		return found[0], nil
+	case len(found) > 1:
+		return nil, fmt.Errorf("several environments are called %s: write %s or %s", name, client.NameOf(found[0]), client.NameOf(found[1]))
+	}
+	return nil, fmt.Errorf("you have no environment %.100q; you have %s. For one that you did not make, your user has to name it when "+
+		"starting kubectl steading mcp", name, display.List(known))
+}
+
+// namespaceFor returns the namespace for a new environment of a tenant. The tenant may be empty if there is only one.
+func (r accessScope) namespaceFor(tenant string) (string, error) {
+	switch namespace := names.TenantNamespace(tenant); {
+	case tenant == "" && len(r.scope.Namespaces) == 1:
+		return r.scope.Namespaces[0], nil
+	case tenant != "" && (r.scope.All || slices.Contains(r.scope.Namespaces, namespace)):
+		return namespace, nil
+	}
+	tenants := []string{"the one that your user chooses"}
+	if !r.scope.All {
+		tenants = nil
+	}
+	for _, namespace := range r.scope.Namespaces {
+		name, _ := names.TenantOf(namespace)
+		tenants = append(tenants, name)
+	}
+	return "", fmt.Errorf("write the name as TENANT/NAME, where TENANT is %s", strings.Join(tenants, " or "))
+}

@@ -1,0 +1,129 @@
+package up
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// RunAndFetch runs the command of run or exec, and then fetches the project files that the command has created, changed or deleted. Without a
+// terminal it only lists them, unless --back requested them. Outside of the project's directory and in a colleague's environment, it just
+// runs the command.
+func RunAndFetch(ctx context.Context, cmd enter.UserCommand, run func(terminal.Streams) error) error {
+	requested := cmd.Back != nil && *cmd.Back
+	if cmd.Back != nil && !requested {
+		return run(cmd.Streams)
+	}
+	c := &connection{Writer: change.Writer{Streams: cmd.Streams, Caller: cmd.Caller}, env: cmd.Environment}
+	defer c.close()
+	f, before, err := snapshotBefore(ctx, c, cmd)
+	if err != nil && requested {
+		return fmt.Errorf("the command has not run, since --back cannot fetch its files: %w", err)
+	}
+	if err != nil {
+		return run(cmd.Streams)
+	}
+	streams, takeBack := cmd.Streams, func() io.Reader { return cmd.In }
+	if canAsk(streams) {
+		streams.In, takeBack = terminal.Lend(cmd.In)
+	}
+	outcome := run(streams)
+	c.In = takeBack()
+	err = f.fetchAfter(ctx, c, before, requested || canAsk(c.Streams))
+	switch {
+	case err == nil, ctx.Err() != nil:
+	case requested && outcome == nil:
+		return err
+	default:
+		terminal.Sayf(c.Err, "Warning: %v. To try again: %s --back", err, c.syncCommand())
+	}
+	return outcome
+}
+
+// snapshotBefore takes a snapshot of the changes in the environment before the command runs, so that they are not attributed to the command.
+func snapshotBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*projectFolder, folder.Snapshot, error) {
+	if steading.SyncedVolume(c.env.Spec.Volumes) == nil {
+		return nil, nil, errors.New("the environment has no copy of the project's folder")
+	}
+	p, err := cmd.Files.Read(ctx)
+	if err != nil || p.Name != c.env.Annotations[names.AnnotationProject] {
+		return nil, nil, errors.New("this is not the folder of the environment's project")
+	}
+	if cmd.Back == nil && c.Caller.Colleague(ctx, c.env) != "" {
+		return nil, nil, errors.New("the environment has the files of another checkout")
+	}
+	if err := (&Options{Files: cmd.Files, Services: []string{cmd.Service}}).enableProfiles(ctx, p, c.env); err != nil {
+		return nil, nil, err
+	}
+	sync, err := syncOf(p, c.env, io.Discard)
+	if err != nil {
+		return nil, nil, err
+	}
+	f := newFolder(sync, c.env, nil)
+	if err := f.checkMounted(c, cmd); err != nil {
+		return nil, nil, err
+	}
+	err = c.dial(ctx)
+	if errors.Is(err, errNoReceiver) && c.reload(ctx) == nil { // The command may just have started the environment.
+		err = c.dial(ctx)
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	defer c.close() // The command may take hours.
+	before, err := f.Snapshot(ctx, c.client)
+	return f, before, err
+}
+
+// checkMounted returns an error for a service without a bind mount of the project. If the service uses develop.watch instead, it prints a
+// note, since the user may expect files to be fetched.
+func (f *projectFolder) checkMounted(c *connection, cmd enter.UserCommand) error {
+	i := slices.IndexFunc(c.env.Spec.Services, func(s steading.Service) bool { return s.Name == cmd.Service })
+	if i < 0 {
+		return nil
+	}
+	shows := func(overImage bool) bool {
+		return slices.ContainsFunc(c.env.Spec.Services[i].Mounts, func(m steading.Mount) bool {
+			return m.Volume == names.ProjectVolume &&
+				slices.ContainsFunc(f.Sources, func(s folder.Source) bool { return s.OverImage == overImage && filesync.Within(m.SubPath, s.To) })
+		})
+	}
+	if shows(false) {
+		return nil
+	}
+	if cmd.OneOff && cmd.Back == nil && shows(true) {
+		terminal.Sayf(c.Err, "Note: what the command changes in %s does not come back here, since develop.watch only sends. A bind mount does both.", cmd.Service)
+	}
+	return fmt.Errorf("%s has no bind mount of the project's folder", cmd.Service)
+}
+
+func (f *projectFolder) fetchAfter(ctx context.Context, c *connection, before folder.Snapshot, fetches bool) error {
+	if err := c.dial(ctx); err != nil {
+		return fmt.Errorf("cannot tell what the command has changed: %w", err)
+	}
+	scanned := make(chan error)
+	go func() { scanned <- f.scan(ctx) }()
+	changes, err := f.Since(ctx, c.client, before)
+	if err := errors.Join(<-scanned, err); err != nil {
+		return fmt.Errorf("cannot tell what the command has changed: %w", err)
+	}
+	if unsent := f.Unsent(ctx, c.client, f.tree); len(unsent) > 0 {
+		terminal.Sayf(c.Err, "Warning: the command has not seen your edits of %s. %s sends them.", f.count(unsent), c.syncCommand())
+	}
+	if !fetches {
+		f.printRemoteChanges(c, changes)
+		return nil
+	}
+	_, err = f.fetch(ctx, c, changes, f.askAtTerminal(ctx, c.Streams), c.Err) // Standard output is reserved for the command.
+	return err
+}

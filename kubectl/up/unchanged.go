@@ -1,0 +1,73 @@
+package up
+
+import (
+	"context"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// unchangedServices are the running services that an up of the whole project leaves unchanged, as docker compose does: those in a disabled
+// profile, and those from compose files that this up does not read.
+type unchangedServices struct {
+	// services lists the unchanged services and their dependencies, by their names in the claim.
+	services []string
+	// enabled are the services that this up does change, by their names in the compose files.
+	enabled []string
+}
+
+// findUnchangedServices finds the running services that this up leaves unchanged. It also enables their profiles, so that their secret values and
+// files are still sent.
+func (o *Options) findUnchangedServices(ctx context.Context, p *project.Project, e *steading.Environment) error {
+	if len(o.Services) > 0 {
+		return nil
+	}
+	o.bystanders = nil // A watch deploys more than once.
+	o.selection = nil
+	if p.Compose == nil || p.DevContainer != nil || o.Project != nil || e.Spec.State != steading.StateRunning {
+		return nil
+	}
+	enabled, sources := p.Compose.ServiceNames(), sourcesOf(e)
+	removeOrphans, _ := strconv.ParseBool(p.Compose.Environment["COMPOSE_REMOVE_ORPHANS"]) // Unset is false.
+	var behindProfile, profiles, orphans []string
+	for _, s := range e.Spec.Services {
+		switch written := writtenName(p, e, s.Name); {
+		case power.IsStopped(e, s.Name), slices.Contains(enabled, written):
+		case written != "":
+			behindProfile = append(behindProfile, s.Name)
+			profiles = append(profiles, p.Compose.DisabledServices[written].Profiles...)
+		case !o.RemoveOrphans && !removeOrphans && hasUnreadFile(p, sources[s.Name]) && isSelfContained(s):
+			orphans = append(orphans, s.Name)
+		}
+	}
+	if len(orphans) > 0 && !o.watching {
+		terminal.Sayf(o.Err, "Leaving %s unchanged: from compose files that this up does not read. To remove such services, pass --remove-orphans.", abbreviateList(orphans))
+	}
+	if len(behindProfile)+len(orphans) > 0 {
+		o.bystanders = &unchangedServices{services: power.Needed(e.Spec, slices.Concat(behindProfile, orphans)), enabled: enabled}
+	}
+	return o.addProfiles(ctx, p, profiles)
+}
+
+// hasUnreadFile reports whether a service comes from an existing compose file that this up does not read, as opposed to having been deleted
+// from the files.
+func hasUnreadFile(p *project.Project, s source) bool {
+	return slices.ContainsFunc(s.Files, func(file string) bool {
+		_, err := os.Stat(filepath.Join(p.Folder, filepath.FromSlash(file)))
+		return err == nil && !slices.Contains(filesOf(p), file)
+	})
+}
+
+// isSelfContained reports whether a service can be kept although up has not read its definition. It must use neither the synced volume nor
+// a member's Secret, since each up replaces those entirely.
+func isSelfContained(s steading.Service) bool {
+	return !slices.Contains(s.MountedVolumes(), names.ProjectVolume) &&
+		!slices.ContainsFunc(s.References(), func(from steading.VariablesFrom) bool { return names.IsPersonal(from.Name) })
+}

@@ -1,0 +1,143 @@
+// Package overwrite is the only code path through which a bundle replaces the data of whole stores. It creates a safety copy of that data
+// first.
+package overwrite
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/steading-dev/steading/apis/backup/v1alpha1"
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/bundle"
+	"github.com/steading-dev/steading/providers/backup/mover"
+	"github.com/steading-dev/steading/providers/backup/transfer/decide"
+	"github.com/steading-dev/steading/providers/backup/transfer/dump"
+	"github.com/steading-dev/steading/providers/backup/transfer/failure"
+	"github.com/steading-dev/steading/providers/backup/transfer/load"
+	"github.com/steading-dev/steading/providers/backup/transfer/run"
+)
+
+// A Restorer runs the safety copy and then the restore, for a restore in place or a clone, during one reconcile.
+type Restorer struct {
+	*run.Run
+	// From holds the options that the owner has agreed to.
+	From steading.BackupSource
+	// InPlace is false for a clone.
+	InPlace bool
+	// Safety is the progress of this attempt's safety copy, and SafetyExport names the export that undoes the restore. The caller stores
+	// both in its status.
+	Safety       *v1alpha1.EnvironmentExport
+	SafetyExport string
+}
+
+// Begin starts an attempt. Each attempt creates its own safety copy, since the environment has run in between. SafetyExport continues to
+// name the last copy from before any data was changed.
+func (d *Restorer) Begin(ctx context.Context) error {
+	d.Safety = nil
+	if !decide.Touched(d.Status.Stores) {
+		d.SafetyExport = ""
+	}
+	return d.loader().Begin(ctx)
+}
+
+// Step takes the next step of [decide.Overwrite].
+func (d *Restorer) Step(ctx context.Context) error {
+	loader := d.loader()
+	if err := loader.Sort(); err != nil {
+		return err
+	}
+	d.noteSafetyCopy()
+	atRisk := d.atRisk()
+	saves := len(atRisk.Stores) > 0 && !d.From.SkipSafetyCopy
+	loader.Saved = atRisk.Stores
+	if d.Safety != nil {
+		loader.Saved = d.Safety.Stores
+	}
+	switch decide.Overwriting(d.Status.Stores, d.TaskObject(), saves, d.Safety) {
+	case decide.Prepare:
+		err := loader.Prepare(ctx, saves)
+		if saves && failure.Reason(err) == mover.StoreRefused {
+			return offerToSkip(err)
+		}
+		return err
+	case decide.Plan:
+		d.Safety = &v1alpha1.EnvironmentExport{Name: d.Claim.Name, UID: d.Claim.UID}
+		d.writer().Plan(ctx, d.safetyName(), atRisk)
+		return nil
+	case decide.Copy:
+		return d.save(ctx)
+	case decide.Verify:
+		return d.verify(ctx)
+	case decide.Load:
+		return loader.Load(ctx)
+	case decide.Check:
+		return loader.Check(ctx)
+	default:
+		return loader.Hooks(ctx)
+	}
+}
+
+func (d *Restorer) loader() load.Loader {
+	return load.Loader{Run: d.Run, InPlace: d.InPlace, ExternalBuckets: d.From.RestoreExternalBuckets, NoSafetyCopy: d.From.SkipSafetyCopy}
+}
+
+// atRisk returns the contents of the safety copy.
+func (d *Restorer) atRisk() decide.Dump {
+	if d.InPlace {
+		return decide.SafetyDump(d.Inventory(), d.Status.Stores)
+	}
+	return decide.BucketsDump(d.Inventory(), d.Status.Stores)
+}
+
+func (d *Restorer) writer() dump.Writer {
+	return dump.Writer{Run: d.Run, Export: d.Safety, Mode: dump.Safety, Annotations: map[string]string{bundle.SafetyAnnotation: d.Owner.GetName()}}
+}
+
+func (d *Restorer) safetyName() string {
+	name := names.SafetyExport(d.Owner.GetName(), string(d.Owner.GetUID()))
+	if d.Status.Attempts > 1 {
+		return fmt.Sprint(name, "-", d.Status.Attempts)
+	}
+	return name
+}
+
+func (d *Restorer) save(ctx context.Context) error {
+	d.Task.Close(decide.ServersForDump(d.Inventory(), d.Safety.Progress))
+	err := d.writer().Next(ctx)
+	if reason := failure.Reason(err); reason == mover.StoreRefused || reason == mover.TooLarge || failure.OfServer(err) {
+		return offerToSkip(err)
+	}
+	return err
+}
+
+// verify reads the safety copy back. It accepts a copy with a defect, because a lost volume has no data to save, and the restore is the way
+// to recover it.
+func (d *Restorer) verify(ctx context.Context) error {
+	err := d.writer().Verify(ctx)
+	if failure.Reason(err) == mover.StoreRefused {
+		return offerToSkip(err)
+	}
+	if err != nil || !d.Safety.Sealed() {
+		return err
+	}
+	d.SafetyExport = cmp.Or(d.SafetyExport, d.safetyName())
+	return nil
+}
+
+// noteSafetyCopy adds a note if the safety copy is incomplete. It also adds a note that names a clone's safety copy, since owners cannot read
+// an Origin.
+func (d *Restorer) noteSafetyCopy() {
+	if d.Safety != nil && d.Safety.Defect != nil {
+		d.Status.Note("the safety copy is incomplete, since %s", d.Safety.Defect.Message)
+	}
+	if !d.InPlace && d.SafetyExport != "" {
+		d.Status.Note("the objects of outside buckets were saved first; to get them back: kubectl steading restore %s/%s --from %s --restore-external-buckets",
+			d.Tenant(), d.Claim.Name, d.SafetyExport)
+	}
+}
+
+func offerToSkip(err error) error {
+	return failure.New(failure.Reason(err), "cannot make the safety copy: %v; to restore without one, pass --skip-safety-copy (from.skipSafetyCopy)", err)
+}

@@ -1,0 +1,242 @@
+package instance
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
+	"github.com/steading-dev/steading/providers/forgejo/api"
+	"github.com/steading-dev/steading/providers/forgejo/child"
+)
+
+const (
+	// grace is how long a child gets to exit by itself, and the server to catch up. The server shows a runner as active for ten seconds
+	// after its last report.
+	grace = 10 * time.Second
+	// exit is how long a runner may keep running once its registration is seen to be gone. A runner exits right after its last report, but
+	// continues a job that was canceled. Together with the watch's interval and the two seconds that the kubelet takes to kill it, this
+	// stays below ten seconds.
+	exit = 5 * time.Second
+	// shutdown is how long a guest or a machine's container may take from its last report until its exit is observed.
+	shutdown = time.Minute
+	// idleConfirmation is the time between the two readings that prove a runner idle. One is not enough: a runner shows as idle
+	// for a second after taking a job.
+	idleConfirmation = 12 * time.Second
+)
+
+// evidence is everything that a runner's result depends on.
+type evidence struct {
+	now, created time.Time
+	// state is the latest state on the server, or empty if unknown.
+	state v1alpha1.ForgejoState
+	// online and active mean that the runner was ever seen in that state. job is when it was first seen active.
+	online, active bool
+	job            time.Time
+	child          child.State
+	// inPod means that the runner's exit is seen within seconds.
+	inPod bool
+	// credentialsLost means that a starting child's Secret is gone.
+	credentialsLost bool
+	// drain is true if the pool no longer needs the runner.
+	drain bool
+	// goneFor, endedFor and idleFor are how long the runner has been seen deregistered, exited, and without a job.
+	goneFor, endedFor, idleFor time.Duration
+	// startup limits the time to first contact. lifetime limits the wait for a job, and separately the job itself.
+	startup, lifetime time.Duration
+	// excused is the time until which the startup timeout is suspended after a server outage. It is zero if there was no outage.
+	excused time.Time
+}
+
+// A runnerResult is a runner's final outcome. An empty reason means undecided.
+type runnerResult struct {
+	reason  v1alpha1.RunnerReason
+	message string
+	// free means that the result applies only if the runner certainly has no job.
+	free bool
+	// again is the longest delay until the next reconcile of an undecided runner.
+	again time.Duration
+}
+
+func (v runnerResult) phase() v1alpha1.RunnerPhase {
+	switch v.reason {
+	case "":
+		return v1alpha1.RunnerPending
+	case v1alpha1.RunnerConsumed, v1alpha1.Drained, v1alpha1.JobGone, v1alpha1.JobCancelled:
+		return v1alpha1.RunnerCompleted
+	default:
+		return v1alpha1.RunnerFailed
+	}
+}
+
+// evaluate returns the result of the first rule that applies.
+func (s evidence) evaluate() runnerResult {
+	for _, rule := range []func(evidence) (runnerResult, bool){evidence.gone, evidence.ended, evidence.tooOld, evidence.neverStarted, evidence.drained} {
+		if v, ok := rule(s); ok {
+			return v
+		}
+	}
+	return runnerResult{again: s.deadline()}
+}
+
+// gone evaluates a runner whose registration has disappeared. The server deletes the registration when the job is reported, and when it is
+// canceled. Only a runner that has reported its job exits.
+func (s evidence) gone() (runnerResult, bool) {
+	switch wait := s.exitWait(); {
+	case s.state != v1alpha1.StateGone:
+		return runnerResult{}, false
+	case s.online && s.child.Evicted != "", s.active && s.child.Phase == child.Missing:
+		return s.evicted(), true
+	case s.child.ExitedZero, s.active && s.over():
+		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "it took a job and reported it"}, true
+	case !s.over() && s.goneFor < wait:
+		return runnerResult{again: wait - s.goneFor}, true
+	case s.active && s.inPod:
+		return runnerResult{reason: v1alpha1.JobCancelled, message: "it went on after the server had ended its job, so it is stopped"}, true
+	case s.active:
+		// A guest that is slow to shut down looks the same as one whose job was cancelled.
+		return runnerResult{reason: v1alpha1.RunnerConsumed, message: "its job has ended on the server, so it is stopped"}, true
+	case s.online:
+		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before it was seen to have a job", s.child.Message)}, true
+	default:
+		return runnerResult{reason: v1alpha1.RegistrationLost, message: explain("its registration was deleted before the server had ever heard of it", s.child.Message)}, true
+	}
+}
+
+// exitWait returns how long a runner without a registration gets to exit. For a runner that was never seen active, only a clean exit shows
+// that it ran a short job, so it gets longer wherever its exit is observed late.
+func (s evidence) exitWait() time.Duration {
+	switch {
+	case s.active, s.online && s.inPod && s.child.Phase == child.Running:
+		return exit
+	case s.online:
+		return shutdown
+	default:
+		return grace
+	}
+}
+
+func (s evidence) over() bool { return s.child.Phase == child.Ended || s.child.Phase == child.Missing }
+
+func (s evidence) evicted() runnerResult {
+	return runnerResult{reason: v1alpha1.RunnerEvicted, message: explain("its job was cut short", cmp.Or(s.child.Evicted, s.ending()))}
+}
+
+// ended evaluates a runner that exited but is still registered, and so reported no job.
+func (s evidence) ended() (runnerResult, bool) {
+	switch {
+	case !s.over(), s.state == "":
+		return runnerResult{}, false
+	case !s.active && s.drain:
+		return runnerResult{reason: v1alpha1.Drained, message: "it ended without a job when its pool did not want it any more", free: true}, true
+	case !s.active:
+		return runnerResult{reason: v1alpha1.RunnerExited, message: explain("it ended without having reported a job", s.ending())}, true
+	case s.endedFor < grace:
+		return runnerResult{again: grace - s.endedFor}, true
+	case s.child.Evicted != "", s.child.Phase == child.Missing:
+		return s.evicted(), true
+	default:
+		return runnerResult{reason: v1alpha1.RunnerLost, message: explain("it ended during a job", s.ending())}, true
+	}
+}
+
+// excused replaces the result with JobGone unless the runner's job is still waiting.
+func (v runnerResult) excused(job int64, status api.JobStatus) runnerResult {
+	switch status {
+	case api.JobWaiting:
+		return v
+	case api.JobRunning:
+		return runnerResult{reason: v1alpha1.JobGone, message: fmt.Sprintf("job %d was taken by another runner before this one could", job)}
+	default:
+		return runnerResult{reason: v1alpha1.JobGone, message: fmt.Sprintf("job %d was cancelled, or another runner was through with it, before this one could take it", job)}
+	}
+}
+
+func (s evidence) ending() string {
+	if s.child.Phase == child.Missing {
+		return "what it ran in was deleted"
+	}
+	return s.child.Message
+}
+
+// tooOld evaluates a runner that exceeded its lifetime. A runner without a known job may just have taken one, so it times out only once it
+// is certainly idle, or after maxLifetimes.
+func (s evidence) tooOld() (runnerResult, bool) {
+	switch {
+	case s.state == "":
+		return runnerResult{}, false
+	case s.active && s.now.Sub(s.job) >= s.lifetime:
+		return runnerResult{reason: v1alpha1.JobTimeout, message: fmt.Sprintf("it had its job for longer than jobTimeoutSeconds, %d", seconds(s.lifetime))}, true
+	case s.active, !s.expired(), s.drain && s.idle():
+		return runnerResult{}, false
+	case s.idle(), s.age() >= maxLifetimes*s.lifetime:
+		msg := fmt.Sprintf("it lived longer than jobTimeoutSeconds, %d, without a job", seconds(s.lifetime))
+		return runnerResult{reason: v1alpha1.JobTimeout, message: msg, free: s.age() < maxLifetimes*s.lifetime}, true
+	default:
+		return runnerResult{}, false
+	}
+}
+
+// maxLifetimes bounds a runner that is never certainly idle. It may have waited one lifetime for a job, and run it for another.
+const maxLifetimes = 2
+
+func (s evidence) expired() bool { return s.age() >= s.lifetime }
+
+// idle reports whether a runner that was never seen active certainly has no job: it never connected, or stayed idle for
+// idleConfirmation.
+func (s evidence) idle() bool {
+	return s.state == v1alpha1.StateOffline && !s.online || s.idleFor >= idleConfirmation
+}
+
+// neverStarted evaluates a runner that lost its credential or timed out before it connected.
+func (s evidence) neverStarted() (runnerResult, bool) {
+	switch {
+	case s.online || s.state == "":
+		return runnerResult{}, false
+	case s.credentialsLost && s.child.Phase == child.Starting:
+		return runnerResult{reason: v1alpha1.CredentialsLost, message: "the Secret with its credential was deleted before it had started"}, true
+	case s.age() < s.startup, s.now.Before(s.excused):
+		return runnerResult{}, false
+	default:
+		msg := fmt.Sprintf("the server has not heard of it within startupTimeoutSeconds, %d", seconds(s.startup))
+		return runnerResult{reason: v1alpha1.StartupTimeout, message: explain(msg, s.child.Message)}, true
+	}
+}
+
+// drained retires an unwanted runner once it is certainly idle. A runner that was ever active is left to finish.
+func (s evidence) drained() (runnerResult, bool) {
+	switch {
+	case s.active || s.state == "" || !s.drain && !s.expired():
+		return runnerResult{}, false
+	case s.drain && s.idle():
+		return runnerResult{reason: v1alpha1.Drained, message: "its pool did not want it any more", free: true}, true
+	default:
+		return runnerResult{again: min(idleConfirmation-s.idleFor, s.deadline())}, true
+	}
+}
+
+// deadline returns the time until the next timeout.
+func (s evidence) deadline() time.Duration {
+	left := s.lifetime - s.age()
+	switch {
+	case s.active:
+		left = s.lifetime - s.now.Sub(s.job)
+	case s.expired():
+		left = maxLifetimes*s.lifetime - s.age()
+	}
+	if !s.online {
+		left = min(left, max(s.startup-s.age(), s.excused.Sub(s.now)))
+	}
+	return max(left, time.Second)
+}
+
+func (s evidence) age() time.Duration { return s.now.Sub(s.created) }
+
+func seconds(d time.Duration) int { return int(d / time.Second) }
+
+func explain(what, why string) string {
+	if why == "" {
+		return what
+	}
+	return what + ": " + why
+}

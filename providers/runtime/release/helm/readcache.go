@@ -1,0 +1,126 @@
+package helm
+
+import (
+	"bytes"
+	"io"
+	"maps"
+	"net/http"
+	"strings"
+	"sync"
+
+	"k8s.io/client-go/rest"
+)
+
+// maxCachedBytes is the maximum size in bytes of the responses that one upgrade caches. Further objects are read each time.
+const maxCachedBytes = 4 << 20
+
+// readCache caches the responses to an upgrade's repeated reads. Helm reads each object three times in a row, and lists its records five
+// times before it writes one.
+type readCache struct {
+	mu sync.Mutex
+	// answers is nil outside of an upgrade.
+	answers map[read]cachedResponse
+	// written contains the paths that the upgrade has changed. They are never cached, since the upgrade may be waiting for an object's
+	// deletion.
+	written map[string]bool
+	size    int
+}
+
+// A read identifies a GET request.
+type read struct {
+	path, query, format string
+	list                bool
+}
+
+type cachedResponse struct {
+	header http.Header
+	body   []byte
+}
+
+// of returns a config whose requests pass through r.
+func (r *readCache) of(cfg *rest.Config) *rest.Config {
+	cfg = rest.CopyConfig(cfg)
+	cfg.Wrap(func(next http.RoundTripper) http.RoundTripper { return cachingTransport{next: next, rereads: r} })
+	return cfg
+}
+
+// enable enables caching until forget is called.
+func (r *readCache) enable() (forget func()) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.answers = map[read]cachedResponse{}
+	r.written = map[string]bool{}
+	r.size = 0
+	return func() {
+		r.mu.Lock()
+		defer r.mu.Unlock()
+		r.answers = nil
+	}
+}
+
+// invalidate clears the cache.
+func (r *readCache) invalidate() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	clear(r.answers)
+}
+
+// lookup returns the cached response, or nil. It also reports whether a new response should be cached.
+func (r *readCache) lookup(key read) (_ *cachedResponse, keeps bool) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if earlier, ok := r.answers[key]; ok {
+		return &earlier, false
+	}
+	return nil, r.answers != nil && r.size < maxCachedBytes && !r.written[key.path] && (!key.list || len(r.written) == 0)
+}
+
+func (r *readCache) keep(key read, a cachedResponse) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.answers != nil {
+		r.answers[key] = a
+		r.size += len(a.body)
+	}
+}
+
+// wrote invalidates the responses that a write may have changed: the object, and all lists.
+func (r *readCache) wrote(path string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.answers != nil {
+		r.written[path] = true
+		maps.DeleteFunc(r.answers, func(key read, _ cachedResponse) bool { return key.list || key.path == path })
+	}
+}
+
+type cachingTransport struct {
+	next    http.RoundTripper
+	rereads *readCache
+}
+
+// RoundTrip sends a request, unless its response is cached.
+func (t cachingTransport) RoundTrip(req *http.Request) (*http.Response, error) {
+	if req.Method != http.MethodGet {
+		t.rereads.wrote(req.URL.Path)
+		return t.next.RoundTrip(req)
+	}
+	format, _, _ := strings.Cut(req.Header.Get("Accept"), ",")
+	key := read{path: req.URL.Path, query: req.URL.RawQuery, format: format, list: req.URL.Query().Has("labelSelector")}
+	earlier, keeps := t.rereads.lookup(key)
+	if earlier != nil {
+		return &http.Response{StatusCode: http.StatusOK, Header: earlier.header.Clone(), Body: io.NopCloser(bytes.NewReader(earlier.body)), Request: req}, nil
+	}
+	res, err := t.next.RoundTrip(req)
+	if err != nil || !keeps || res.StatusCode != http.StatusOK {
+		return res, err
+	}
+	body, err := io.ReadAll(res.Body)
+	_ = res.Body.Close() // It has been read.
+	if err != nil {
+		return nil, err
+	}
+	t.rereads.keep(key, cachedResponse{header: res.Header.Clone(), body: body})
+	res.Body = io.NopCloser(bytes.NewReader(body))
+	return res, nil
+}

@@ -1,0 +1,57 @@
+package helm
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+)
+
+// numbering responds to each request with its sequence number. Paths under /missing are not found.
+type numbering struct{ sent int }
+
+func (n *numbering) RoundTrip(req *http.Request) (*http.Response, error) {
+	n.sent++
+	res := httptest.NewRecorder()
+	if req.URL.Path == "/missing" {
+		res.WriteHeader(http.StatusNotFound)
+	}
+	_, err := fmt.Fprint(res, n.sent)
+	return res.Result(), err
+}
+
+func TestAnUpgradeReadsEachObjectOnce(t *testing.T) {
+	const list = "GET /secrets?labelSelector=owner"
+	for name, tc := range map[string]struct{ steps, want string }{
+		"Repeated":     {"GET /a,GET /b,GET /a," + list + "," + list, "1 2 1 3 3"},
+		"Written":      {"GET /a,GET /b,DELETE /a,GET /a,GET /a,GET /b", "1 2 3 4 5 2"},
+		"ListsEnd":     {list + ",POST /secrets," + list + "," + list, "1 2 3 4"},
+		"NotFound":     {"GET /missing,GET /missing", "1 2"},
+		"Outdated":     {"GET /a,outdated,GET /a,GET /a", "1 2 2"},
+		"AfterUpgrade": {"GET /a,forget,GET /a,GET /a", "1 2 3"},
+	} {
+		memory := &readCache{}
+		forget, transport := memory.enable(), cachingTransport{next: &numbering{}, rereads: memory}
+		var answers []string
+		for step := range strings.SplitSeq(tc.steps, ",") {
+			switch method, target, _ := strings.Cut(step, " "); method {
+			case "forget":
+				forget()
+			case "outdated":
+				memory.invalidate()
+			default:
+				res, err := transport.RoundTrip(httptest.NewRequestWithContext(t.Context(), method, target, nil))
+				must(t, err)
+				body, err := io.ReadAll(res.Body)
+				must(t, err)
+				must(t, res.Body.Close())
+				answers = append(answers, string(body))
+			}
+		}
+		if got := strings.Join(answers, " "); got != tc.want {
+			t.Errorf("%s: the answers are %s, want %s", name, got, tc.want)
+		}
+	}
+}

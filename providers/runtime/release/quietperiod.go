@@ -1,0 +1,96 @@
+package release
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+)
+
+// quietChange is how long a change or a new stack may take before its progress is written to the status. Until then the composition
+// function infers from the Release's generation that a deployment is in progress, and users watch the pods.
+const quietChange = 15 * time.Second
+
+// quietPeriodOf returns how long status updates for a deployment's normal progress are suppressed. It returns zero if the status has to change
+// immediately: to clear Ready, to clear a failure, or because admission depends on it.
+func quietPeriodOf(mg *v1alpha1.Release) time.Duration {
+	p, st := mg.Spec.ForProvider, mg.Status.AtProvider
+	seen, stack := cmp.Or(st.Workspace, &v1alpha1.WorkspaceObservation{}), p.Workspace.GetStack()
+	installing := st.Deployed == nil && (st.State == "" || st.State == v1alpha1.ReleaseDeploying && st.Reason == string(steading.ReasonRollingOut))
+	switch {
+	case st.Paused != "", st.Volumes.GetLoss() != "", seen.Idle, seen.VariablesWait:
+		return 0
+	case p.Component != nil && st.Repositories == nil: // Only a full reconcile reads them.
+		return 0
+	case steading.SyncedVolume(stack.Volumes) != nil && seen.Services == nil: // The plugin sends no files until the status lists a service.
+		return 0
+	case installing && len(stack.Services) == 0:
+		return quietNew
+	case installing, p.Component == nil && st.State == v1alpha1.ReleaseDeployed && kit.Behind(mg):
+		return quietChange
+	default:
+		return 0
+	}
+}
+
+// starting returns how long the Release can skip reconciles that query the API server, or 0. This matters because every status change of
+// every pod enqueues the Release.
+//
+// The cache is trusted only while it shows normal progress. It may still show the previous revision, so a full reconcile confirms the end
+// of a rollout and each failure.
+func (e *external) starting(ctx context.Context, s observation) time.Duration {
+	op := s.operation
+	if op == nil || op.kind != deploying || op.err != nil || op.asked != s.want() {
+		return 0
+	}
+	left := op.began.Add(s.silence).Sub(s.now)
+	switch {
+	case left <= 0, op.running && s.parameters.Component != nil: // A component's hooks report their own progress.
+		return 0
+	case op.running:
+		return left
+	}
+	w, err := rollout.Read(ctx, e.cache, s.parameters, s.parameters.Power)
+	if err != nil || w.MissingPods() {
+		return 0
+	}
+	r, err := w.Evaluate(0, s.parameters.Power, s.now)
+	if err != nil || r.Reason != steading.ReasonRollingOut || r.Missing || r.Renew {
+		return 0
+	}
+	return min(left, cmp.Or(r.Recheck, left))
+}
+
+// silentFor returns how long status updates are suppressed after a full reconcile with this decision, or 0.
+func (s observation) silentFor(v decision) time.Duration {
+	switch {
+	case v.reason != steading.ReasonRollingOut, s.parameters.Component != nil, s.volumes.GetLoss() != "":
+		return 0
+	case s.status.Deployed == nil && !v.quiet: // A delayed first install has used up its quiet period.
+		return 0
+	case v.act == deploy:
+		return s.silence
+	case s.operation != nil:
+		return max(0, s.operation.began.Add(s.silence).Sub(s.now))
+	default:
+		return 0
+	}
+}
+
+// begun returns the later of the Release's creation and its Boundary's readiness.
+func (e *external) begun(ctx context.Context, mg *v1alpha1.Release) time.Time {
+	id, b := mg.Spec.ForProvider.Identity, &v1alpha1.Boundary{}
+	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)
+	if ready := b.GetCondition(xpv2.TypeReady).LastTransitionTime; err == nil && kit.IsReady(b) && mg.CreationTimestamp.Before(&ready) {
+		return ready.Time
+	}
+	return mg.CreationTimestamp.Time
+}
