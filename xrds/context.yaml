@@ -52,29 +52,29 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Context is a cluster or a machine that a tenant's environments can be placed on: its address, what proves it, a
-          credential for it, and how many environments it takes. It lives in its tenant's namespace.
+          A Context is a cluster or a machine on which a tenant's environments can be placed. It specifies the endpoint, how to verify its
+          identity, a credential, and the maximum number of environments. It is created in its tenant's namespace.
         properties:
           spec:
-            description: ContextSpec says how the cluster or machine is reached and
-              how it is used.
+            description: ContextSpec specifies how to connect to the cluster or machine,
+              and how it is used.
             properties:
               caBundle:
                 description: |-
-                  CABundle is the CA that signed the API server's certificate, as PEM, or as PEM in base64. The server is always verified
-                  against it. While a new one does not work, the last one that worked stays in use. Default: none; server needs it.
+                  CABundle is the CA that signed the API server's certificate, as PEM, or as PEM in base64. The server is always verified against it.
+                  If a new bundle does not work, the last working bundle stays in use. Default: none; it is required with server.
                 maxLength: 262144
                 minLength: 1
                 type: string
               credentials:
                 description: |-
-                  Credentials for it, given in exactly one of three ways. While a new credential does not work, the last one
-                  that worked stays in use.
+                  Credentials for the cluster or machine, specified in exactly one of three ways. If a new credential does not work, the last working
+                  credential stays in use.
                 properties:
                   age:
                     description: |-
-                      Age is the credential, encrypted with age for the platform's recipient, armored. It is safe to commit to git: it is
-                      accepted only for the tenant, context, server and CA, or endpoint and host keys, that it was made for.
+                      Age is the credential, encrypted with age for the platform's recipient, and armored. It is safe to commit to git, because it is
+                      accepted only for the tenant, context, server and CA (or endpoint and host keys) that it was encrypted for.
                     maxLength: 65536
                     minLength: 1
                     type: string
@@ -83,8 +83,8 @@ spec:
                       store of the tenant, through External Secrets.
                     properties:
                       key:
-                        description: 'Key in the store. It has the properties that
-                          a Secret would have as keys: token, or tls.crt and tls.key.'
+                        description: 'Key in the store. Its properties must match
+                          the keys of a Secret: token, or tls.crt and tls.key.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -94,8 +94,8 @@ spec:
                         properties:
                           kind:
                             default: SecretStore
-                            description: Kind of the store. Only SecretStore is allowed,
-                              which is of the tenant's own namespace. It is the default.
+                            description: Kind of the store. Only SecretStore, in the
+                              tenant's own namespace, is allowed. Default SecretStore.
                             enum:
                             - SecretStore
                             type: string
@@ -118,9 +118,9 @@ spec:
                     type: object
                   secretRef:
                     description: |-
-                      SecretRef names a Secret of the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig
-                      is not accepted, since it can run programs and read files. A changed Secret is tried at once. For a machine the keys are
-                      ca.crt, tls.crt and tls.key (docker), or ssh-privatekey (systemd).
+                      SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
+                      because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
+                      tls.key (docker), or ssh-privatekey (systemd).
                     properties:
                       name:
                         description: Name of the Secret.
@@ -143,20 +143,19 @@ spec:
                     x)'
               drain:
                 description: |-
-                  Drain keeps the environments that the context has, but places no more there until it is false again. Unlike
-                  kubectl drain, it evicts nothing. Default false.
+                  Drain stops new environments from being placed on the context while it is true. Existing environments stay: unlike kubectl drain, it
+                  evicts nothing. Default false.
                 type: boolean
               ingress:
                 description: |-
-                  Ingress says by which ingress class or Gateway, and at which addresses, exposed services are reached. It needs zone.
-                  Default: none, and nothing is exposed on this context. A change also applies to what is exposed already. But if
-                  ingress is removed, that stays exposed until its Environment's spec.expose.enabled is false.
+                  Ingress specifies the ingress class or Gateway, and its addresses, through which exposed services are reached. It requires zone.
+                  Default: none, and nothing is exposed on this context. A change also applies to services that are already exposed. If ingress is
+                  removed, however, they stay exposed until their Environment's spec.expose.enabled is false.
                 properties:
                   addresses:
                     description: |-
-                      Addresses that the names of exposed services resolve to: the IP addresses, v4 or v6, of the ingress controller or
-                      Gateway, or the one host name of its load balancer. After a change, clients that looked up a name before may take a
-                      minute to follow.
+                      Addresses that the hostnames of exposed services resolve to: the IPv4 or IPv6 addresses of the ingress controller or Gateway, or the
+                      single hostname of its load balancer. After a change, clients that have already resolved a hostname may take a minute to switch.
                     items:
                       maxLength: 254
                       type: string
@@ -177,16 +176,15 @@ spec:
                     additionalProperties:
                       type: string
                     description: |-
-                      Annotations that each Ingress or HTTPRoute gets, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Those that give out
-                      hosts or certificates, or hold a controller's configuration, are refused with the route. Default: none. A change also applies to
-                      what is exposed already.
+                      Annotations to add to each Ingress or HTTPRoute, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Annotations that assign
+                      hostnames or certificates, or that contain a controller's configuration, cause the route to be rejected. Default: none. A change also
+                      applies to services that are already exposed.
                     maxProperties: 32
                     type: object
                   className:
                     description: |-
-                      ClassName is the IngressClass of the Ingresses, of which each environment gets one, such as nginx or traefik. The
-                      cluster needs a controller for it. Default: none; set either this or gatewayRef. A change also applies to what is
-                      exposed already.
+                      ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
+                      Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
                     maxLength: 253
                     minLength: 1
                     type: string
@@ -197,9 +195,9 @@ spec:
                       rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$")
                   gatewayRef:
                     description: |-
-                      GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's
-                      listeners have to accept routes from the environments' namespaces, and need certificates of their own. Default: none;
-                      set either this or className. A change also applies to what is exposed already.
+                      GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's listeners must
+                      accept routes from the environments' namespaces, and need their own certificates. Default: none; set either this or className. A
+                      change also applies to services that are already exposed.
                     properties:
                       name:
                         description: Name of the Gateway.
@@ -225,17 +223,17 @@ spec:
                     - namespace
                     type: object
                   port:
-                    description: |-
-                      Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
-                      certificate.
+                    description: 'Port at which browsers reach the ingress controller
+                      or Gateway. It is used only in URLs. Default: 443, or 80 without
+                      a certificate.'
                     format: int32
                     maximum: 65535
                     minimum: 1
                     type: integer
                   requestTimeout:
                     description: |-
-                      RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is
-                      15 seconds at Envoy Gateway. A change also applies to what is exposed already.
+                      RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is 15
+                      seconds for Envoy Gateway. A change also applies to services that are already exposed.
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
@@ -244,14 +242,14 @@ spec:
                       rule: self.matches("^([0-9]{1,5}(h|m|s|ms)){1,4}$")
                   wildcardCertificate:
                     description: |-
-                      WildcardCertificate says that the ingress controller or Gateway has a certificate for *.<zone>. Hosts then have one label,
-                      <service>--<tenant>-<environment>.<zone>, and Steading orders no certificates. Default false. What is exposed already keeps its
-                      hosts and its certificate after a change, as long as the zone stays.
+                      WildcardCertificate declares that the ingress controller or Gateway has a certificate for *.<zone>. Hostnames then have a single
+                      label below the zone, <service>--<tenant>-<environment>.<zone>, and Steading requests no certificates. Default false. After a change,
+                      services that are already exposed keep their hostnames and certificates, as long as the zone is unchanged.
                     type: boolean
                   wildcardRecord:
                     description: |-
-                      WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
-                      external-dns. Default false. A change to true removes the records that Steading has made.
+                      WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
+                      external-dns. Default false. A change to true removes the records that Steading has created.
                     type: boolean
                 required:
                 - addresses
@@ -261,14 +259,14 @@ spec:
                   rule: has(self.className) != has(self.gatewayRef)
               machine:
                 description: |-
-                  Machine is a host without Kubernetes. It takes only environments that name it in contextRef. Default: none; set either
-                  this or server. It cannot be added or removed later.
+                  Machine is a host without Kubernetes. It accepts only environments that name it in contextRef. Default: none; set either this or
+                  server. It cannot be added or removed later.
                 properties:
                   address:
                     default: 127.0.0.1
                     description: |-
-                      Address is the machine's IP address that the exposed ports of environments are bound to. Whoever reaches it reaches
-                      them, without a login. Default 127.0.0.1. It cannot be changed.
+                      Address is the machine's IP address to which the exposed ports of environments are bound. Anyone who can reach this address can
+                      connect to those ports without signing in. Default 127.0.0.1. It cannot be changed.
                     maxLength: 45
                     type: string
                     x-kubernetes-validations:
@@ -280,8 +278,8 @@ spec:
                       rule: self == oldSelf
                   endpoint:
                     description: |-
-                      Endpoint is tcp://host:port for a docker daemon that serves TLS, or process://[user@]host[:port] for systemd over SSH.
-                      Loopback and link-local addresses are refused unless the operator allows them. It cannot be changed.
+                      Endpoint is tcp://host:port for a docker daemon that serves TLS, or process://[user@]host[:port] for systemd over SSH. Loopback and
+                      link-local IP addresses are rejected unless the operator allows them. It cannot be changed.
                     maxLength: 300
                     type: string
                     x-kubernetes-validations:
@@ -294,8 +292,8 @@ spec:
                       rule: self == oldSelf
                   hostKeys:
                     description: |-
-                      HostKeys are the public keys that the SSH server may show, each as "ssh-ed25519 AAAA...". A change applies at once.
-                      Default: none, and a process:// endpoint is refused with the key that it showed.
+                      HostKeys are the public keys that the SSH server may present, each as "ssh-ed25519 AAAA...". A change applies immediately. Default:
+                      none, and a process:// endpoint is rejected with a message that shows the key that it presented.
                     items:
                       maxLength: 4096
                       type: string
@@ -312,17 +310,17 @@ spec:
               maxEnvironments:
                 default: 20
                 description: |-
-                  MaxEnvironments is how many environments the context takes. If it is lowered below what is there, they stay, and the
-                  context takes no more. Default 20.
+                  MaxEnvironments is the maximum number of environments on the context. If it is lowered below the current number, the existing
+                  environments stay, and no new ones are placed. Default 20.
                 format: int32
                 maximum: 100000
                 minimum: 0
                 type: integer
               server:
                 description: |-
-                  Server is the API server's URL, https://host:port, without a path. Loopback and link-local addresses are refused
-                  unless the operator allows them. Redirects are not followed. It cannot be changed while environments are on the
-                  context. Default: none; set either this or machine.
+                  Server is the API server's URL, https://host:port, without a path. Loopback and link-local IP addresses are rejected unless the
+                  operator allows them. Redirects are not followed. It cannot be changed while environments are on the context. Default: none; set
+                  either this or machine.
                 maxLength: 512
                 type: string
                 x-kubernetes-validations:
@@ -337,11 +335,10 @@ spec:
                     >= 1 && int(url(self).getPort()) <= 65535)'
               zone:
                 description: |-
-                  Zone is the DNS zone of exposed services, such as services.example.com. Their names are
-                  <service>.<tenant>-<environment>.<zone>, unless ingress.wildcardCertificate is set. The platform's external-dns and
-                  certificate issuer have to serve the zone.
-                  Default: none, and nothing is exposed on this context. A change gives what is exposed already new names and
-                  certificates, and removes the old names. Capitals and a final dot make no difference.
+                  Zone is the DNS zone of exposed services, such as services.example.com. Their hostnames are <service>.<tenant>-<environment>.<zone>,
+                  unless ingress.wildcardCertificate is set. The platform's external-dns and certificate issuer must serve the zone. Default: none, and
+                  nothing is exposed on this context. After a change, services that are already exposed get new hostnames and certificates, and the old
+                  hostnames are removed. Case and a trailing dot are ignored.
                 maxLength: 180
                 type: string
                 x-kubernetes-validations:
@@ -366,19 +363,20 @@ spec:
                 to where ports are published
               rule: '!has(self.machine) || !(has(self.ingress) || has(self.zone))'
           status:
-            description: ContextStatus is what is true of a context.
+            description: ContextStatus is the observed state of a context.
             properties:
               environments:
-                description: Environments says how many are on the context, and how
-                  many more it takes.
+                description: Environments reports how many environments are on the
+                  context, and how many more it accepts.
                 properties:
                   free:
-                    description: Free places, up to maxEnvironments.
+                    description: Free is the number of environments that can still
+                      be added, up to maxEnvironments.
                     format: int32
                     type: integer
                   used:
-                    description: Used places, those of environments being deleted
-                      included.
+                    description: Used is the number of environments on the context,
+                      including those that are being deleted.
                     format: int32
                     type: integer
                 required:
@@ -386,16 +384,17 @@ spec:
                 - used
                 type: object
               guarded:
-                description: Guarded is whether the admission policies are installed
+                description: Guarded is true if the admission policies are installed
                   on the cluster. Absent for a machine.
                 type: boolean
               message:
-                description: Message says what is wrong. Absent when all is well.
+                description: Message describes the current problem. Absent if there
+                  is none.
                 type: string
               phase:
                 description: |-
-                  Phase sums up the context in a word. While it is being deleted, the status no longer says how full it is, nor whether it has
-                  the admission policies.
+                  Phase summarizes the state of the context. While the context is being deleted, the status no longer reports its capacity or whether
+                  it has the admission policies.
                 enum:
                 - Pending
                 - Running
@@ -406,7 +405,7 @@ spec:
                 type: string
               version:
                 description: Version of the cluster's API server or the machine's
-                  engine, as it was seen last.
+                  engine, as last observed.
                 type: string
             type: object
         required:

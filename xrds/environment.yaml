@@ -57,14 +57,14 @@ spec:
     schema:
       openAPIV3Schema:
         description: "An Environment is a namespace with a quota, <tenant>-<name>,
-          on one cluster, with the runtime deployed in it. It lives in\nits tenant's
-          namespace. Its name has at most 42 characters and no \"--\". Five lines
-          are enough:\n\n\tapiVersion: steading.dev/v1alpha1\n\tkind: Environment\n\tmetadata:
-          {name: dev, namespace: tenant-globex}\n\tspec:\n\t  {type: runtime, runtime:
-          {image: \"node:22\"}}"
+          on one cluster, with the runtime deployed in it. It is created in its\ntenant's
+          namespace. Its name has at most 42 characters and no \"--\". A minimal example:\n\n\tapiVersion:
+          steading.dev/v1alpha1\n\tkind: Environment\n\tmetadata: {name: dev, namespace:
+          tenant-globex}\n\tspec:\n\t  {type: runtime, runtime: {image: \"node:22\"}}"
         properties:
           spec:
-            description: EnvironmentSpec says what should run, how large, and where.
+            description: EnvironmentSpec specifies what runs in an environment, its
+              size, and where it runs.
             properties:
               backup:
                 description: 'Backup sets the environment''s own schedule, if the
@@ -72,7 +72,7 @@ spec:
                 properties:
                   schedule:
                     description: |-
-                      Schedule as a cron expression in the tenant's time zone. The tenant's holds instead if this one cannot be read, or is more
+                      Schedule as a cron expression in the tenant's time zone. The tenant's schedule applies instead if this one is invalid, or is more
                       frequent than the Tenant's backup.minInterval allows.
                     maxLength: 128
                     type: string
@@ -81,12 +81,12 @@ spec:
                 type: object
               builder:
                 description: |-
-                  Builder makes the environment a builder of images, which the Tenant's spec.builds has to allow. kubectl steading up creates and
-                  starts it. It cannot be added, changed or removed later. Default: none.
+                  Builder runs the environment as an image builder, which the Tenant's spec.builds must allow. kubectl steading up creates and starts
+                  builders. It cannot be added, changed or removed later. Default: none.
                 properties:
                   scope:
                     description: |-
-                      Scope tells one person's builders apart, such as that of a pull request: shop-pr-12. Each has its own cache and its own
+                      Scope distinguishes the builders of one user, such as shop-pr-12 for a pull request. Each scope has its own cache and its own
                       repositories. Default: none.
                     maxLength: 63
                     type: string
@@ -97,9 +97,9 @@ spec:
                 type: object
               class:
                 description: |-
-                  Class names one of the operator's classes, which says on which nodes and volumes the environment runs, in which sandbox, and with
-                  how many GPUs. The Tenant's status.classes lists them. A change takes effect when the environment next stops. Default: the
-                  Tenant's default class, or none.
+                  Class names one of the operator's classes, which determines the environment's nodes, storage, sandbox and number of GPUs. The
+                  Tenant's status.classes lists the available classes. A change takes effect when the environment next stops. Default: the Tenant's
+                  default class, or none.
                 maxLength: 63
                 type: string
                 x-kubernetes-validations:
@@ -108,11 +108,12 @@ spec:
                   rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
               components:
                 description: |-
-                  Components are Helm charts deployed beside the runtime, in the same namespace and within the same size. A change has
-                  to be admitted again; if it is refused, what runs stays as it is. A component that is removed from the list is
-                  uninstalled. Default: none.
+                  Components are Helm charts that are deployed alongside the runtime, in the same namespace and within the same size. A change must be
+                  admitted again; if it is rejected, the running deployment is unchanged. A component that is removed from the list is uninstalled.
+                  Default: none.
                 items:
-                  description: A Component is a Helm chart deployed beside the runtime.
+                  description: A Component is a Helm chart that is deployed alongside
+                    the runtime.
                   properties:
                     chart:
                       description: |-
@@ -131,8 +132,8 @@ spec:
                       properties:
                         afterBackup:
                           description: |-
-                            AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-                            It must be safe to repeat, and to run without beforeBackup. Default: none.
+                            AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+                            restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -142,8 +143,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         afterRestore:
                           description: |-
-                            AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-                            name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+                            AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+                            STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -169,8 +170,8 @@ spec:
                           type: string
                         needs:
                           description: |-
-                            Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                            dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+                            Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+                            services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -179,7 +180,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         timeoutSeconds:
                           description: TimeoutSeconds is how long each command may
-                            take. Its container is then restarted. Default 300.
+                            take. After a timeout, its container is restarted. Default
+                            300.
                           format: int32
                           maximum: 21600
                           minimum: 1
@@ -197,8 +199,8 @@ spec:
                         rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                     keepVolumes:
                       description: |-
-                        KeepVolumes keeps the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes,
-                        and a component of the same name finds them again. Set it before you remove the component. Default false.
+                        KeepVolumes retains the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes, and
+                        a later component of the same name reuses them. Set it before you remove the component. Default false.
                       type: boolean
                     name:
                       description: |-
@@ -216,11 +218,12 @@ spec:
                         rule: self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")
                     stores:
                       description: |-
-                        Stores say how to back up the component's databases. Default: what its chart declares; other volumes are copied as they
-                        are. A change holds from the next export on.
+                        Stores specify how to back up the component's databases. Default: the stores that its chart declares; other volumes are copied as
+                        they are. A change applies from the next export.
                       items:
-                        description: 'A Store says how to back up a component''s data:
-                          by a recipe, or by a pair of commands in its image.'
+                        description: 'A Store specifies how to back up a component''s
+                          data: with a recipe, or with a pair of commands in the component''s
+                          image.'
                         properties:
                           check:
                             description: 'Check is a command that fails unless the
@@ -238,7 +241,8 @@ spec:
                             type: string
                           down:
                             description: 'Down runs the commands on the workload''s
-                              volumes while it is at zero. Default false: it runs.'
+                              volumes while the workload is scaled to zero. Default
+                              false: the workload keeps running.'
                             type: boolean
                           dump:
                             description: Dump is a command that writes the data to
@@ -281,8 +285,9 @@ spec:
                             maxLength: 253
                             type: string
                           volumes:
-                            description: 'Volumes of the pod that need no copy beside
-                              this store. Default: all.'
+                            description: 'Volumes of the pod whose data this store
+                              covers, so that they are not copied separately. Default:
+                              all.'
                             items:
                               maxLength: 4096
                               type: string
@@ -303,13 +308,15 @@ spec:
                       x-kubernetes-list-type: atomic
                     update:
                       description: |-
-                        Update moves the component to newer versions of its chart, and back if one fails. The claim is not written: status.updates says
-                        what runs. Removing it, or naming another version, deploys what the claim names, even if that is older. Default: no updates.
+                        Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. The claim is not
+                        modified; status.updates shows what runs. Removing update, or naming another version, deploys the version in the claim, even if it is
+                        older. Default: no updates.
                       properties:
                         range:
                           description: |-
-                            Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
-                            to 16.3-alpine. With runtime.image or a service, a new image under the same tag is an update too. Default: only that.
+                            Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
+                            updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
+                            under the same tag.
                           maxLength: 128
                           type: string
                           x-kubernetes-validations:
@@ -319,8 +326,8 @@ spec:
                               ]*$')
                         when:
                           description: |-
-                            When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
-                            a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                            When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update
+                            or a new value of the annotation steading.dev/update requests it. Default OnRequest.
                           enum:
                           - Immediately
                           - InWindow
@@ -375,9 +382,9 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
                     valuesFrom:
                       description: |-
-                        ValuesFrom are Secrets or ConfigMaps of the tenant's namespace that hold values for the chart. Later ones override
-                        earlier ones, and values overrides them all. Together they may have 1 MiB. Default: none. When one of them changes, the
-                        component is redeployed. Admission does not read them: if they make the chart need more, leave room for it in spec.size.
+                        ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later ones override earlier ones,
+                        and values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of them changes, the component is
+                        redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for that in spec.size.
                       items:
                         description: ValuesFrom names a key that holds chart values
                           as YAML.
@@ -411,9 +418,9 @@ spec:
                       maxItems: 8
                       type: array
                     version:
-                      description: Version of the chart, exactly. It is pinned by
-                        digest when it is admitted. A new version that fails is rolled
-                        back.
+                      description: Version is the exact version of the chart. It is
+                        pinned by digest when it is admitted. A new version that fails
+                        is rolled back.
                       maxLength: 128
                       minLength: 1
                       type: string
@@ -432,9 +439,9 @@ spec:
                 x-kubernetes-list-type: map
               contextRef:
                 description: |-
-                  ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context
-                  with room, in order of name, or the platform's cluster while the tenant has no Context and may use it. An environment
-                  that was placed cannot move. A machine is used only if it is named here.
+                  ContextRef names the Context to run on; "platform" is the platform's own cluster. Default: the first running Context with free
+                  capacity, in order of name, or the platform's cluster if the tenant has no Context and may use that cluster. An environment cannot
+                  move after it is placed. A machine is used only if it is named here.
                 properties:
                   name:
                     description: Name of the Context, or "platform".
@@ -446,19 +453,19 @@ spec:
                 type: object
               docker:
                 default: {}
-                description: 'Docker asks for the docker sidecar, which the operator
-                  has to allow in the Tenant. Default: none.'
+                description: 'Docker requests the docker sidecar, which the operator
+                  must allow in the Tenant. Default: none.'
                 properties:
                   enabled:
                     description: |-
-                      Enabled runs a privileged docker daemon beside the runtime. The environment then needs a larger size. Default false. A
-                      change has to be admitted again, and restarts the runtime.
+                      Enabled runs a privileged docker daemon as a sidecar of the runtime. The environment then needs a larger size. Default false. A
+                      change must be admitted again, and restarts the runtime.
                     type: boolean
                 type: object
               expireAfter:
                 description: |-
-                  ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but no sooner than a day after
-                  status.schedule.expiresAt announced it. The claim stays, as Expired. Default: the tenant's, or else never.
+                  ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but at least a day after status.schedule.expiresAt
+                  has announced the deletion. The claim remains, with the phase Expired. Default: the tenant's default, or else never.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -471,8 +478,9 @@ spec:
                   - enum:
                     - 'a date with time and zone: 2027-01-31T18:00:00Z'
                   - minLength: 20
-                description: 'ExpireAt is like expireAfter, with a time: 2027-01-31T18:00:00Z.
-                  If both are set, the earlier one holds. Default: none.'
+                description: |-
+                  ExpireAt is like expireAfter, but takes a time, such as 2027-01-31T18:00:00Z. If both are set, the earlier one applies. Default:
+                  none.
                 format: date-time
                 type: string
               expose:
@@ -483,10 +491,9 @@ spec:
                 properties:
                   access:
                     description: |-
-                      Access says who may open the addresses: Owners (the Tenant's, with person and sharedWith), Team (also all its members and
-                      viewers), SignedIn (everybody who can sign in to the platform) or
-                      Public. The Tenant may narrow it; status.access says what holds. A change restarts nothing. Default: the tenant's, or else
-                      Public.
+                      Access specifies who may open the URLs: Owners (the Tenant's owners, person and sharedWith), Team (also all members and viewers),
+                      SignedIn (every user who can sign in to the platform) or Public. The Tenant may restrict it; status.access shows the effective value.
+                      A change restarts nothing. Default: the tenant's default, or else Public.
                     enum:
                     - Owners
                     - Team
@@ -501,16 +508,17 @@ spec:
                     type: boolean
                   routes:
                     description: |-
-                      Routes give single hosts another access, make paths public, and lead paths to other services. A change restarts nothing.
-                      Default: none.
+                      Routes override the access of single hosts, make paths public, and route paths to other services. A change restarts nothing. Default:
+                      none.
                     items:
-                      description: A Route gives one host of an environment, or a
-                        path of it, a service or an access of its own.
+                      description: A Route overrides the service or the access of
+                        one host of an environment, or of a path on that host.
                       properties:
                         access:
                           description: |-
-                            Access of a whole host replaces expose.access. A path can only be Public, as for a webhook. A Tenant that forbids public addresses
-                            forbids that too; status.addresses says what holds. Default: the host's, or else expose.access.
+                            Access overrides expose.access for a whole host. For a path, it can only be Public, such as for a webhook. A Tenant that forbids
+                            public URLs also forbids public paths; status.addresses shows the effective access. Default: the host's access, or else
+                            expose.access.
                           enum:
                           - Owners
                           - Team
@@ -526,7 +534,7 @@ spec:
                         path:
                           default: /
                           description: |-
-                            Path matches by whole segments: /api matches /api and /api/orders, and not /apis. The longest match holds, and the service gets
+                            Path matches whole segments: /api matches /api and /api/orders, but not /apis. The longest match applies, and the service receives
                             the path unchanged. Default /, which is the whole host.
                           maxLength: 128
                           type: string
@@ -536,8 +544,8 @@ spec:
                             rule: self.matches("^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$")
                         service:
                           description: |-
-                            Service that answers the path, written as in expose.services: api or api:8080. It needs no host of its own. Default: that of the
-                            path above, or else the host's.
+                            Service that serves the path, written as in expose.services: api or api:8080. It does not need its own host. Default: the service of
+                            the parent path, or else of the host.
                           maxLength: 127
                           type: string
                           x-kubernetes-validations:
@@ -546,8 +554,8 @@ spec:
                             rule: self.matches("^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$")
                         wake:
                           description: |-
-                            Wake is whether a request starts the environment after it was stopped as idle. Default: false if the route sets the access
-                            Public, and otherwise as the host or expose.wake says.
+                            Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets the access Public, and
+                            otherwise the value of the host or of expose.wake.
                           type: boolean
                       required:
                       - host
@@ -577,12 +585,11 @@ spec:
                     default:
                     - mcp
                     description: |-
-                      Services to expose, each as <service> or <service>:<port>, with the port's number or name. The name
-                      <service>.<tenant>-<environment>.<zone> leads to the Service <tenant>-<service> in the environment's namespace. A
-                      component is exposed by its own name. Without a port it is 80, or else the one called http. An entry of spec.services is exposed
-                      by its own name too, by default with its port 80 or else its first.
-                      Default [mcp]. A service that is removed from the list loses its name and route. With runtime.image, [mcp] stands
-                      for the first of runtime.ports, unless one of them is called mcp.
+                      Services to expose, each as <service> or <service>:<port>, with the port's number or name. The hostname
+                      <service>.<tenant>-<environment>.<zone> routes to the Service <tenant>-<service> in the environment's namespace. A component is
+                      exposed under its own name. The default port is 80, or else the port named http. An entry of spec.services is also exposed under its
+                      own name, by default with its port 80, or else its first port. Default [mcp]. A service that is removed from the list loses its
+                      hostname and route. With runtime.image, [mcp] means the first of runtime.ports, unless one of them is named mcp.
                     items:
                       maxLength: 127
                       type: string
@@ -599,8 +606,8 @@ spec:
                       rule: self.all(a, self.exists_one(b, a.find('^[^:]*') == b.find('^[^:]*')))
                   wake:
                     description: |-
-                      Wake lets a request start the environment after it was stopped as idle. The request is answered once it runs. Default: the
-                      tenant's, or else false.
+                      Wake lets a request start the environment after it was stopped as idle. The request is served once the environment is running.
+                      Default: the tenant's default, or else false.
                     type: boolean
                 type: object
                 x-kubernetes-validations:
@@ -610,12 +617,12 @@ spec:
                     self.services.exists(s, s.find(''^[^:]*'') == r.host))'
               from:
                 description: |-
-                  From names the backup that a new environment starts with. Nothing but its databases runs until the data is in place. It
-                  cannot be added later. Changing or removing it has no effect once the restore has begun. Default: none, and it starts empty.
+                  From names the backup that a new environment starts with. Only its databases run until the data is restored. It cannot be added
+                  later. Changing or removing it has no effect once the restore has begun. Default: none, and the environment starts empty.
                 properties:
                   environment:
                     description: 'Environment that was exported. Default: the name
-                      of the one that is restored.'
+                      of the environment that is being restored.'
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -631,8 +638,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                   keySecretRef:
                     description: |-
-                      KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
-                      cannot open. It may be deleted after the restore. Default: the platform's keys.
+                      KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
+                      cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -648,12 +655,13 @@ spec:
                     - name
                     type: object
                   requester:
-                    description: 'Requester is required of members, who get only the
-                      bundles that are open to them. Default: none, as for an owner.'
+                    description: 'Requester must be set by members, who can restore
+                      only the bundles that they have access to. Default: none, as
+                      for an owner.'
                     properties:
                       groups:
-                        description: 'Groups of that user. Default: none, and what
-                          is shared with a group stays closed.'
+                        description: 'Groups of that user. Default: none, and anything
+                          that is shared through a group is not accessible.'
                         items:
                           maxLength: 512
                           type: string
@@ -661,8 +669,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       user:
-                        description: User as kubectl auth whoami prints it. Any other
-                          name is refused.
+                        description: User is the requester's name, as kubectl auth
+                          whoami prints it. Any other name is rejected.
                         maxLength: 512
                         type: string
                     required:
@@ -675,8 +683,8 @@ spec:
                     type: boolean
                   restorePersonalSecrets:
                     description: |-
-                      RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
-                      no effect for a member. Default false: a clone that needs one is refused.
+                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
+                      effect for a member. Default false: a clone that needs such an object is rejected.
                     type: boolean
                   skipSafetyCopy:
                     description: SkipSafetyCopy replaces data without saving it first,
@@ -684,14 +692,14 @@ spec:
                       Default false.
                     type: boolean
                   skipVersionCheck:
-                    description: 'SkipVersionCheck restores data also under a chart
-                      or image that is older than the one that wrote it. Default false:
-                      that is refused.'
+                    description: |-
+                      SkipVersionCheck allows restoring data to a chart or image that is older than the one that wrote the data. Default false: such a
+                      restore is rejected.
                     type: boolean
                   tenant:
-                    description: 'Tenant that had it. An operator allows another tenant''s
-                      bundles with steading.dev/adopt-from on this Tenant. Default:
-                      this one.'
+                    description: |-
+                      Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
+                      Tenant. Default: this tenant.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -736,13 +744,13 @@ spec:
                 x-kubernetes-list-type: atomic
               network:
                 description: |-
-                  Network can isolate the environment, for code that you do not trust. A change holds for new connections, and restarts
-                  nothing. Default: its pods reach everything but the metadata services of clouds.
+                  Network can isolate the environment, for code that you do not trust. A change applies to new connections, and restarts nothing.
+                  Default: the pods can connect to everything except the metadata services of clouds.
                 properties:
                   allow:
                     description: |-
-                      Allow lists what isolated pods reach besides, such as a git server with a private address. The metadata services of
-                      clouds stay closed. Default: nothing.
+                      Allow lists additional destinations for isolated pods, such as a git server with a private IP address. The metadata services of
+                      clouds stay blocked. Default: none.
                     items:
                       description: A Destination is a network or a namespace that
                         isolated pods may connect to.
@@ -757,7 +765,7 @@ spec:
                               for one address
                             rule: isCIDR(self)
                         namespace:
-                          description: Namespace stands for all pods of that namespace
+                          description: Namespace selects all pods of that namespace
                             on the environment's cluster. Their own network policies
                             still apply.
                           maxLength: 63
@@ -784,8 +792,8 @@ spec:
                   isolated:
                     default: false
                     description: |-
-                      Isolated pods reach only each other, DNS, public IPv4 addresses and what allow lists. Other environments and private
-                      networks are closed to them. Default false.
+                      Isolated pods can connect only to each other, DNS, public IPv4 addresses and the destinations in allow. They cannot connect to other
+                      environments or private networks. Default false.
                     type: boolean
                 type: object
                 x-kubernetes-validations:
@@ -794,15 +802,15 @@ spec:
                   rule: '!has(self.allow) || has(self.isolated) && self.isolated'
               person:
                 description: |-
-                  Person is the user whose environment it is, as kubectl auth whoami prints the name. Members have to name themselves. Only an
-                  owner can change it, which hands the environment over with the Secrets that it names, and restarts nothing. Default: none, and
-                  it is the owners'.
+                  Person is the user to whom the environment belongs, as kubectl auth whoami prints the name. Members must name themselves. Only an
+                  owner can change it, which transfers the environment together with the Secrets that it references, and restarts nothing. Default:
+                  none, and the environment belongs to the owners.
                 maxLength: 512
                 minLength: 1
                 type: string
               repository:
                 description: |-
-                  Repository is cloned into the home at the first start, and never over what is there. A change restarts the runtime.
+                  Repository is cloned into the home at the first start. The clone never overwrites existing files. A change restarts the runtime.
                   Default: none.
                 properties:
                   ref:
@@ -816,8 +824,8 @@ spec:
                       rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9_./+@#=-]*$")
                   secretRef:
                     description: |-
-                      SecretRef names a Secret of the tenant's namespace with the keys that the server needs: password (or a token there), username
-                      and ca.crt, or for SSH ssh-privatekey, known_hosts and passphrase. Everything in the runtime can read them. Default: none.
+                      SecretRef names a Secret in the tenant's namespace with the keys that the server needs: password (which may be a token), username and
+                      ca.crt, or ssh-privatekey, known_hosts and passphrase for SSH. Every process in the runtime can read them. Default: none.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -834,8 +842,8 @@ spec:
                     type: object
                   url:
                     description: |-
-                      URL of the repository as git clone takes it, by https, http or SSH, without a password. The clone's folder is called as its
-                      last part, without .git. Another spelling of the same repository keeps the clone.
+                      URL of the repository as git clone accepts it, with https, http or SSH, and without a password. The clone's folder is named after the
+                      last part of the URL, without .git. Changing to another URL of the same repository keeps the clone.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
@@ -858,13 +866,14 @@ spec:
                   rule: has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')
               runtime:
                 description: |-
-                  Runtime says what runs: image, command, variables, ports and home. With it, the runtime gets what components and docker
-                  leave of the size. A change has to be admitted again, and restarts the runtime; if it is refused, what runs stays as it
-                  is. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
+                  Runtime configures the main container: image, command, variables, ports and home. If it is set, the runtime gets the part of the size
+                  that components and docker do not use. A change must be admitted again, and restarts the runtime; if it is rejected, the running
+                  deployment is unchanged. Default: the tenant's or the platform's image at version, with 4 CPU and 16Gi.
                 properties:
                   aliases:
-                    description: 'Aliases are further host names at which the services
-                      and the runtime reach it, such as root_db. Default: none.'
+                    description: 'Aliases are additional hostnames at which the services
+                      and the runtime reach this container, such as root_db. Default:
+                      none.'
                     items:
                       maxLength: 128
                       type: string
@@ -886,8 +895,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   command:
                     description: |-
-                      Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
-                      in env. All else is passed as written. Default: the image's.
+                      Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
+                      variable sets from in env. Everything else is passed as written. Default: the image's.
                     items:
                       maxLength: 4096
                       type: string
@@ -895,15 +904,16 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   dependsOn:
-                    description: 'DependsOn are the services that it waits for at
-                      each start. Default: none.'
+                    description: 'DependsOn lists the services that this container
+                      waits for at each start. Default: none.'
                     items:
-                      description: A Dependency is a service that has to come first.
+                      description: A Dependency is a service that a container waits
+                        for.
                       properties:
                         restart:
                           description: |-
-                            Restart replaces this container's pod whenever that of the service is replaced. A new pod has a new address,
-                            and programs such as nginx look a name up only once. Default false.
+                            Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
+                            nginx resolve a hostname only once. Default false.
                           type: boolean
                         service:
                           description: Service by its name. The runtime is called
@@ -912,8 +922,8 @@ spec:
                           type: string
                         until:
                           description: |-
-                            Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has exited with 0). Default: Started, or
-                            Completed for a service with once.
+                            Until is Started, Healthy (the service passes its ready check) or Completed (the service has once set, and has exited with 0).
+                            Default: Started, or Completed for a service with once.
                           enum:
                           - Started
                           - Healthy
@@ -928,15 +938,15 @@ spec:
                     - service
                     x-kubernetes-list-type: map
                   env:
-                    description: 'Env are its variables. They override those of envFrom.
-                      Default: none.'
+                    description: 'Env are the runtime''s environment variables. They
+                      override those of envFrom. Default: none.'
                     items:
                       description: A Variable of a runtime's or a runner's processes.
                       properties:
                         from:
-                          description: From is the key that holds the value, for spec.runtime
-                            alone. Changed data restart the runtime once nobody uses
-                            it.
+                          description: |-
+                            From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
+                            longer in use.
                           properties:
                             key:
                               description: Key in the object.
@@ -968,7 +978,7 @@ spec:
                           type: object
                         name:
                           description: Name of the variable. Names that begin with
-                            STEADING_ are the platform's.
+                            STEADING_ are reserved for the platform.
                           maxLength: 128
                           type: string
                           x-kubernetes-validations:
@@ -996,8 +1006,8 @@ spec:
                     x-kubernetes-list-type: map
                   envFrom:
                     description: |-
-                      EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables, 256 KiB at most. Later ones
-                      override earlier ones. Changed data restart the runtime once nobody uses it. Default: none.
+                      EnvFrom are Secrets or ConfigMaps in the tenant's namespace whose keys become variables, 256 KiB at most. Later ones override earlier
+                      ones. A change of their data restarts the runtime once it is no longer in use. Default: none.
                     items:
                       description: VariablesFrom names an object whose keys become
                         variables.
@@ -1025,13 +1035,13 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   extraHosts:
-                    description: 'ExtraHosts are further lines of its /etc/hosts.
-                      Default: none.'
+                    description: 'ExtraHosts are additional entries in the container''s
+                      /etc/hosts. Default: none.'
                     items:
-                      description: An ExtraHost gives a host name a fixed address.
+                      description: An ExtraHost maps a hostname to a fixed IP address.
                       properties:
                         ip:
-                          description: IP is its IPv4 or IPv6 address.
+                          description: IP is the host's IPv4 or IPv6 address.
                           maxLength: 45
                           type: string
                         name:
@@ -1051,14 +1061,15 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   files:
-                    description: 'Files of settings, read-only. Changed data of a
-                      Secret or ConfigMap restart the runtime once nobody uses it.
-                      Default: none.'
+                    description: |-
+                      Files are read-only configuration files. A change of the data in a Secret or ConfigMap restarts the runtime once it is no longer in
+                      use. Default: none.
                     items:
-                      description: A File of settings.
+                      description: A File is a configuration file in a container.
                       properties:
                         content:
-                          description: 'Content that is not secret. Default: empty.'
+                          description: 'Content of the file. Do not put secrets here.
+                            Default: empty.'
                           maxLength: 65536
                           type: string
                         executable:
@@ -1117,18 +1128,18 @@ spec:
                     - path
                     x-kubernetes-list-type: map
                   home:
-                    description: 'Home is the volume that outlives stops and restarts.
-                      Default: 2Gi at /home/steading.'
+                    description: 'Home is the volume that persists across stops and
+                      restarts. Default: 2Gi at /home/steading.'
                     properties:
                       keepUserHome:
                         description: |-
-                          KeepUserHome also keeps the home of the runtime's user on the volume, such as /root, where path is another folder. Its files
-                          follow a new image in the same way. Default false.
+                          KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume if path is a different folder. Its
+                          unmodified files are also updated with a new image. Default false.
                         type: boolean
                       path:
                         description: |-
-                          Path at which the volume is mounted, such as the home of the image's user. The volume starts with the files that the image
-                          has there, and those that nobody changed follow a new image. Default: /home/steading, which is then HOME too.
+                          Path at which the volume is mounted, such as the home of the image's user. The volume is initialized with the image's files at that
+                          path, and unmodified files are updated with a new image. Default: /home/steading, which is then also HOME.
                         maxLength: 255
                         type: string
                         x-kubernetes-validations:
@@ -1146,8 +1157,8 @@ spec:
                         - type: integer
                         - type: string
                         description: |-
-                          Size of the volume, which counts in spec.size.storage. It can grow where the storage class allows that, and never
-                          shrinks. Default: 2Gi, or what it has.
+                          Size of the volume, which counts toward spec.size.storage. It can grow if the storage class allows that, and never shrinks. Default:
+                          2Gi, or the volume's current size.
                         x-kubernetes-int-or-string: true
                         x-kubernetes-validations:
                         - message: a home's size is a number from 1 with a unit, such
@@ -1164,8 +1175,8 @@ spec:
                     properties:
                       afterBackup:
                         description: |-
-                          AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-                          It must be safe to repeat, and to run without beforeBackup. Default: none.
+                          AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+                          restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
                         items:
                           maxLength: 4096
                           type: string
@@ -1175,8 +1186,8 @@ spec:
                         x-kubernetes-list-type: atomic
                       afterRestore:
                         description: |-
-                          AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-                          name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+                          AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+                          STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
                         items:
                           maxLength: 4096
                           type: string
@@ -1197,8 +1208,8 @@ spec:
                         x-kubernetes-list-type: atomic
                       needs:
                         description: |-
-                          Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                          dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+                          Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+                          services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
                         items:
                           maxLength: 63
                           type: string
@@ -1207,7 +1218,7 @@ spec:
                         x-kubernetes-list-type: atomic
                       timeoutSeconds:
                         description: TimeoutSeconds is how long each command may take.
-                          Its container is then restarted. Default 300.
+                          After a timeout, its container is restarted. Default 300.
                         format: int32
                         maximum: 21600
                         minimum: 1
@@ -1219,8 +1230,9 @@ spec:
                       rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                   hostname:
                     description: |-
-                      Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-                      name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
+                      Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
+                      service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
+                      chart before 0.5.0.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -1229,8 +1241,8 @@ spec:
                       rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                   image:
                     description: |-
-                      Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without a token of the
-                      cluster. Each VOLUME that it declares is kept. Default: the tenant's or the platform's image at spec.version.
+                      Image to run, such as node:22, from a registry that the operator allows. It runs as the image's own user, without a Kubernetes API
+                      token. Each VOLUME that the image declares is persistent. Default: the tenant's or the platform's image at spec.version.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
@@ -1239,13 +1251,14 @@ spec:
                       rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
                   init:
                     description: |-
-                      Init says whether an init is the container's first process, as with docker run --init. An init reaps orphans, and lets a
-                      stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
-                      Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                      Init specifies whether an init process is the container's first process, as with docker run --init. An init reaps orphaned processes,
+                      and lets a stop terminate commands that ignore signals when they are the first process. Set it to false for a command that must be
+                      the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
                     type: boolean
                   localhost:
-                    description: 'Localhost names services whose ports also answer
-                      at its 127.0.0.1, as if they shared a network. Default: none.'
+                    description: 'Localhost names services whose ports are also reachable
+                      at this container''s 127.0.0.1, as if they shared a network.
+                      Default: none.'
                     items:
                       maxLength: 30
                       type: string
@@ -1253,16 +1266,16 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   mounts:
-                    description: 'Mounts are its volumes, and its folders of the clone.
-                      Default: none.'
+                    description: 'Mounts lists the volumes and the folders of the
+                      clone that this container mounts. Default: none.'
                     items:
                       description: A Mount puts a volume, a part of the clone, or
                         a folder in memory at a path.
                       properties:
                         followsImage:
                           description: |-
-                            FollowsImage adds the files that the image has at path to a subPath of a synced volume. A file that nobody has changed is replaced
-                            or removed with the image's. Default false.
+                            FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
+                            changes them. Default false.
                           type: boolean
                         path:
                           description: Path in the container.
@@ -1293,8 +1306,8 @@ spec:
                           maxLength: 255
                           type: string
                         temporary:
-                          description: Temporary is an empty folder in memory, as
-                            docker's tmpfs.
+                          description: Temporary mounts an empty folder in memory,
+                            like docker's tmpfs.
                           type: boolean
                         volume:
                           description: Volume of spec.volumes. Several services may
@@ -1336,7 +1349,7 @@ spec:
                             rule: self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")
                         port:
                           description: Port is the TCP port's number. The Service
-                            has it under this number, and as port 80.
+                            exposes it under this number, and also as port 80.
                           format: int32
                           maximum: 65535
                           minimum: 1
@@ -1356,12 +1369,12 @@ spec:
                       after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
                     items:
                       description: A LifecycleHook is a command that runs in a container
-                        beside its own command.
+                        in addition to the container's own command.
                       properties:
                         command:
                           description: Command with its arguments. Here and in env,
-                            $(NAME) stands for the container's variable NAME if that
-                            has from.
+                            $(NAME) is replaced with the container's variable NAME
+                            if that variable sets from.
                           items:
                             maxLength: 4096
                             type: string
@@ -1408,12 +1421,12 @@ spec:
                       stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
                     items:
                       description: A LifecycleHook is a command that runs in a container
-                        beside its own command.
+                        in addition to the container's own command.
                       properties:
                         command:
                           description: Command with its arguments. Here and in env,
-                            $(NAME) stands for the container's variable NAME if that
-                            has from.
+                            $(NAME) is replaced with the container's variable NAME
+                            if that variable sets from.
                           items:
                             maxLength: 4096
                             type: string
@@ -1490,8 +1503,8 @@ spec:
                         type: integer
                       withinSeconds:
                         description: |-
-                          WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
-                          until the check passes, and a change is rolled back. Default: 120.
+                          WithinSeconds is how long after its start the runtime may take to pass the check. After that, the environment counts as failed until
+                          the check passes, and a change is rolled back. Default: 120.
                         format: int32
                         maximum: 1500
                         minimum: 1
@@ -1502,15 +1515,15 @@ spec:
                       rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                   setup:
                     description: |-
-                      Setup are commands that run in order before the runtime's own, in its container and as its user. They start in the clone, or
-                      else in the working directory, and their output is in the log. If one fails, the container exits and is tried again. The
-                      runtime is ready only after them. Default: none.
+                      Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the clone,
+                      or else in the working directory, and their output goes to the log. If one fails, the container exits and is restarted. The runtime
+                      is ready only after they have succeeded. Default: none.
                     items:
                       description: A SetupStep is a command that prepares the runtime
                         or a service.
                       properties:
                         command:
-                          description: Command that has to exit with 0. It runs without
+                          description: Command that must exit with 0. It runs without
                             a shell, and is passed as written.
                           items:
                             maxLength: 4096
@@ -1528,8 +1541,8 @@ spec:
                               and dots, which begins with a letter or digit
                             rule: self.matches("^[A-Za-z0-9][A-Za-z0-9_.-]*$")
                         timeoutSeconds:
-                          description: 'TimeoutSeconds is how long the step may take
-                            before it is killed and has failed. Default: 900.'
+                          description: 'TimeoutSeconds is how long the step may run
+                            before it is killed and counts as failed. Default: 900.'
                           format: int32
                           maximum: 7200
                           minimum: 1
@@ -1562,8 +1575,8 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: 'ShmSize is the size of /dev/shm. What is written
-                      there counts as the runtime''s memory. Default: 64Mi.'
+                    description: 'ShmSize is the size of /dev/shm. Data that is written
+                      there counts toward the runtime''s memory. Default: 64Mi.'
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: shmSize is a number from 1 with a unit, such as 256Mi
@@ -1574,19 +1587,20 @@ spec:
                       rule: string(self).matches("^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$")
                   stopTimeoutSeconds:
                     description: |-
-                      StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
-                      soon as all have ended. Default: 30 on a cluster, and on a machine the operator's setting or 10.
+                      StopTimeoutSeconds is how long processes may take to exit at a stop or a change, before they are killed. A stop finishes as soon as
+                      all of them have exited. Default: 30 on a cluster, and the operator's setting or 10 on a machine.
                     format: int32
                     maximum: 600
                     minimum: 1
                     type: integer
                   stores:
                     description: |-
-                      Stores say how to back up a database that runs in the runtime, as a service's stores do. Its data has to be on a volume of mounts.
+                      Stores specify how to back up a database that runs in the runtime, like a service's stores. Its data must be on a volume in mounts.
                       Default: the volumes are copied as they are.
                     items:
-                      description: 'A Store says how to back up a component''s data:
-                        by a recipe, or by a pair of commands in its image.'
+                      description: 'A Store specifies how to back up a component''s
+                        data: with a recipe, or with a pair of commands in the component''s
+                        image.'
                       properties:
                         check:
                           description: 'Check is a command that fails unless the restored
@@ -1604,7 +1618,8 @@ spec:
                           type: string
                         down:
                           description: 'Down runs the commands on the workload''s
-                            volumes while it is at zero. Default false: it runs.'
+                            volumes while the workload is scaled to zero. Default
+                            false: the workload keeps running.'
                           type: boolean
                         dump:
                           description: Dump is a command that writes the data to its
@@ -1646,8 +1661,8 @@ spec:
                           maxLength: 253
                           type: string
                         volumes:
-                          description: 'Volumes of the pod that need no copy beside
-                            this store. Default: all.'
+                          description: 'Volumes of the pod whose data this store covers,
+                            so that they are not copied separately. Default: all.'
                           items:
                             maxLength: 4096
                             type: string
@@ -1667,7 +1682,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   user:
-                    description: 'User that runs the command, as docker takes it:
+                    description: 'User that runs the command, in docker''s format:
                       1000, 1000:1000 or node. Default: the image''s.'
                     maxLength: 65
                     type: string
@@ -1703,16 +1718,17 @@ spec:
                   rule: '!has(self.user) || has(self.image)'
               services:
                 description: |-
-                  Services are further containers, which reach each other by name and start in order. They run on the runtime's node and within
-                  the same size. With neither version nor runtime.image, the environment consists of them alone. A change has to be admitted again,
-                  restarts only the services that it touches, and is rolled back as a whole if it fails. Default: none.
+                  Services are additional containers, which reach each other by name and start in order. They run on the runtime's node and within the
+                  same size. If neither version nor runtime.image is set, the environment consists only of the services. A change must be admitted
+                  again, restarts only the affected services, and is rolled back as a whole if it fails. Default: none.
                 items:
-                  description: A Service is a container beside the runtime, as a service
-                    of a compose file is. It answers to its name on every port.
+                  description: A Service is an additional container, like a service
+                    of a compose file. It is reachable by its name on every port.
                   properties:
                     aliases:
-                      description: 'Aliases are further host names at which the services
-                        and the runtime reach it, such as root_db. Default: none.'
+                      description: 'Aliases are additional hostnames at which the
+                        services and the runtime reach this container, such as root_db.
+                        Default: none.'
                       items:
                         maxLength: 128
                         type: string
@@ -1734,8 +1750,8 @@ spec:
                       x-kubernetes-list-type: atomic
                     command:
                       description: |-
-                        Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
-                        in env. All else is passed as written. Default: the image's.
+                        Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
+                        variable sets from in env. Everything else is passed as written. Default: the image's.
                       items:
                         maxLength: 16384
                         type: string
@@ -1756,20 +1772,22 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: 'CPU is its limit, in cores (2) or millicores (500m).
-                        At least 50m are given. Default: by its share.'
+                      description: 'CPU is the service''s limit, in cores (2) or millicores
+                        (500m). The service gets at least 50m. Default: determined
+                        by share.'
                       maxLength: 10
                       x-kubernetes-int-or-string: true
                     dependsOn:
-                      description: 'DependsOn are the services that it waits for at
-                        each start. Default: none.'
+                      description: 'DependsOn lists the services that this container
+                        waits for at each start. Default: none.'
                       items:
-                        description: A Dependency is a service that has to come first.
+                        description: A Dependency is a service that a container waits
+                          for.
                         properties:
                           restart:
                             description: |-
-                              Restart replaces this container's pod whenever that of the service is replaced. A new pod has a new address,
-                              and programs such as nginx look a name up only once. Default false.
+                              Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
+                              nginx resolve a hostname only once. Default false.
                             type: boolean
                           service:
                             description: Service by its name. The runtime is called
@@ -1778,8 +1796,8 @@ spec:
                             type: string
                           until:
                             description: |-
-                              Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has exited with 0). Default: Started, or
-                              Completed for a service with once.
+                              Until is Started, Healthy (the service passes its ready check) or Completed (the service has once set, and has exited with 0).
+                              Default: Started, or Completed for a service with once.
                             enum:
                             - Started
                             - Healthy
@@ -1794,8 +1812,8 @@ spec:
                       - service
                       x-kubernetes-list-type: map
                     env:
-                      description: 'Env are its variables. They override those of
-                        envFrom. Default: none.'
+                      description: 'Env are the service''s environment variables.
+                        They override those of envFrom. Default: none.'
                       items:
                         description: A ServiceVariable is a variable of a service's
                           processes.
@@ -1833,7 +1851,7 @@ spec:
                             type: object
                           name:
                             description: Name of the variable. Names that begin with
-                              STEADING_ are the platform's.
+                              STEADING_ are reserved for the platform.
                             maxLength: 128
                             type: string
                             x-kubernetes-validations:
@@ -1841,8 +1859,8 @@ spec:
                                 which may not begin with a digit
                               rule: self.matches("^[A-Za-z_][A-Za-z0-9_.-]*$")
                           value:
-                            description: 'Value that is not secret, passed as written.
-                              Default: empty.'
+                            description: 'Value of the variable, passed as written.
+                              Do not put secrets here. Default: empty.'
                             maxLength: 16384
                             type: string
                         required:
@@ -1858,8 +1876,8 @@ spec:
                       x-kubernetes-list-type: map
                     envFrom:
                       description: |-
-                        EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables. Later ones override earlier ones. Changed
-                        data restart the services that use them. Default: none.
+                        EnvFrom are Secrets or ConfigMaps in the tenant's namespace whose keys become variables. Later ones override earlier ones. A change
+                        of their data restarts the services that use them. Default: none.
                       items:
                         description: VariablesFrom names an object whose keys become
                           variables.
@@ -1891,18 +1909,18 @@ spec:
                         format: int64
                         type: integer
                       description: |-
-                        ExtendedResources are its part of those that spec.class gives the environment, such as {nvidia.com/gpu: 1}. The runtime gets the
-                        rest. Default: none.
+                        ExtendedResources are the service's part of the extended resources that spec.class gives the environment, such as {nvidia.com/gpu:
+                        1}. The runtime gets the rest. Default: none.
                       maxProperties: 8
                       type: object
                     extraHosts:
-                      description: 'ExtraHosts are further lines of its /etc/hosts.
-                        Default: none.'
+                      description: 'ExtraHosts are additional entries in the container''s
+                        /etc/hosts. Default: none.'
                       items:
-                        description: An ExtraHost gives a host name a fixed address.
+                        description: An ExtraHost maps a hostname to a fixed IP address.
                         properties:
                           ip:
-                            description: IP is its IPv4 or IPv6 address.
+                            description: IP is the host's IPv4 or IPv6 address.
                             maxLength: 45
                             type: string
                           name:
@@ -1922,13 +1940,14 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     files:
-                      description: 'Files of settings, read-only. Changed content
-                        restarts the service. Default: none.'
+                      description: 'Files are read-only configuration files. A change
+                        of their content restarts the service. Default: none.'
                       items:
-                        description: A File of settings.
+                        description: A File is a configuration file in a container.
                         properties:
                           content:
-                            description: 'Content that is not secret. Default: empty.'
+                            description: 'Content of the file. Do not put secrets
+                              here. Default: empty.'
                             maxLength: 65536
                             type: string
                           executable:
@@ -1992,8 +2011,8 @@ spec:
                       properties:
                         afterBackup:
                           description: |-
-                            AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-                            It must be safe to repeat, and to run without beforeBackup. Default: none.
+                            AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+                            restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -2003,8 +2022,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         afterRestore:
                           description: |-
-                            AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-                            name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+                            AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+                            STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -2025,8 +2044,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         needs:
                           description: |-
-                            Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                            dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+                            Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+                            services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -2035,7 +2054,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         timeoutSeconds:
                           description: TimeoutSeconds is how long each command may
-                            take. Its container is then restarted. Default 300.
+                            take. After a timeout, its container is restarted. Default
+                            300.
                           format: int32
                           maximum: 21600
                           minimum: 1
@@ -2047,8 +2067,9 @@ spec:
                         rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                     hostname:
                       description: |-
-                        Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-                        name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
+                        Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
+                        service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
+                        chart before 0.5.0.
                       maxLength: 63
                       type: string
                       x-kubernetes-validations:
@@ -2056,9 +2077,9 @@ spec:
                           with a letter or digit at both ends
                         rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                     image:
-                      description: Image to run, from a registry that the operator
-                        allows. Each VOLUME that it declares and mounts does not name
-                        is kept on the home's volume.
+                      description: |-
+                        Image to run, from a registry that the operator allows. Each VOLUME that the image declares and that is not in mounts is stored on
+                        the home's volume.
                       maxLength: 512
                       type: string
                       x-kubernetes-validations:
@@ -2066,11 +2087,12 @@ spec:
                           with its name in lower case and without https://
                         rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
                     init:
-                      description: Init is as spec.runtime.init.
+                      description: Init works like spec.runtime.init.
                       type: boolean
                     localhost:
-                      description: 'Localhost names services whose ports also answer
-                        at its 127.0.0.1, as if they shared a network. Default: none.'
+                      description: 'Localhost names services whose ports are also
+                        reachable at this container''s 127.0.0.1, as if they shared
+                        a network. Default: none.'
                       items:
                         maxLength: 30
                         type: string
@@ -2078,8 +2100,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: set
                     memory:
-                      description: 'Memory is its limit, such as 512Mi. At least 64Mi
-                        are given. Default: by its share.'
+                      description: 'Memory is the service''s limit, such as 512Mi.
+                        The service gets at least 64Mi. Default: determined by share.'
                       maxLength: 12
                       type: string
                       x-kubernetes-validations:
@@ -2087,16 +2109,16 @@ spec:
                           final B, such as 512Mi or 4Gi
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     mounts:
-                      description: 'Mounts are its volumes, and its folders of the
-                        clone. Default: none.'
+                      description: 'Mounts lists the volumes and the folders of the
+                        clone that this container mounts. Default: none.'
                       items:
                         description: A Mount puts a volume, a part of the clone, or
                           a folder in memory at a path.
                         properties:
                           followsImage:
                             description: |-
-                              FollowsImage adds the files that the image has at path to a subPath of a synced volume. A file that nobody has changed is replaced
-                              or removed with the image's. Default false.
+                              FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
+                              changes them. Default false.
                             type: boolean
                           path:
                             description: Path in the container.
@@ -2128,8 +2150,8 @@ spec:
                             maxLength: 255
                             type: string
                           temporary:
-                            description: Temporary is an empty folder in memory, as
-                              docker's tmpfs.
+                            description: Temporary mounts an empty folder in memory,
+                              like docker's tmpfs.
                             type: boolean
                           volume:
                             description: Volume of spec.volumes. Several services
@@ -2166,13 +2188,14 @@ spec:
                         rule: self.matches("^[a-z]([-a-z0-9]*[a-z0-9])?$")
                     once:
                       description: |-
-                        Once runs the command to its end, once for each change of the service, as for a migration. It also runs when a service that it
-                        depends on has lost its data, and never in a rollback. If it fails it is tried again, and the deployment fails. Default false.
+                        Once runs the command to completion, once for each change of the service, such as for a migration. The command also runs when a
+                        service that it depends on has lost its data, but never in a rollback. If it fails, it is retried, and the deployment fails. Default
+                        false.
                       type: boolean
                     ports:
                       description: |-
-                        Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment every
-                        port answers, listed or not. Default: none.
+                        Ports are the TCP ports that expose.services and localhost can reach. The first is the default. Within the environment, every port is
+                        reachable, whether or not it is listed. Default: none.
                       items:
                         format: int32
                         maximum: 65535
@@ -2187,12 +2210,12 @@ spec:
                         after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
                       items:
                         description: A LifecycleHook is a command that runs in a container
-                          beside its own command.
+                          in addition to the container's own command.
                         properties:
                           command:
                             description: Command with its arguments. Here and in env,
-                              $(NAME) stands for the container's variable NAME if
-                              that has from.
+                              $(NAME) is replaced with the container's variable NAME
+                              if that variable sets from.
                             items:
                               maxLength: 4096
                               type: string
@@ -2239,12 +2262,12 @@ spec:
                         stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
                       items:
                         description: A LifecycleHook is a command that runs in a container
-                          beside its own command.
+                          in addition to the container's own command.
                         properties:
                           command:
                             description: Command with its arguments. Here and in env,
-                              $(NAME) stands for the container's variable NAME if
-                              that has from.
+                              $(NAME) is replaced with the container's variable NAME
+                              if that variable sets from.
                             items:
                               maxLength: 4096
                               type: string
@@ -2321,8 +2344,8 @@ spec:
                           type: integer
                         withinSeconds:
                           description: |-
-                            WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
-                            until the check passes, and a change is rolled back. Default: 120.
+                            WithinSeconds is how long after its start the runtime may take to pass the check. After that, the environment counts as failed until
+                            the check passes, and a change is rolled back. Default: 120.
                           format: int32
                           maximum: 1500
                           minimum: 1
@@ -2333,32 +2356,33 @@ spec:
                         rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                     restart:
                       description: |-
-                        Restart is Always or OnFailure, for a service without once. With OnFailure, a command that exits with 0 by itself has completed,
-                        and runs again only when one with once would. Unlike once, nothing waits for that end. It needs an init. Default: Always.
+                        Restart is Always or OnFailure, for a service without once. With OnFailure, a command that exits with 0 by itself has completed, and
+                        runs again only in the cases in which a service with once would. Unlike with once, nothing waits for its completion. OnFailure
+                        requires an init. Default: Always.
                       enum:
                       - Always
                       - OnFailure
                       type: string
                     retries:
                       description: |-
-                        Retries is how often a command with once or restart: OnFailure is started again after it has failed. After that the service is
-                        Failed until it gets a new pod, as after a change, a restart or a stop. A container that is killed for exceeding its memory limit is
-                        always started again. Default: no limit.
+                        Retries is how many times a command with once or restart: OnFailure is restarted after a failure. After that, the service is Failed
+                        until it gets a new pod, such as after a change, a restart or a stop. A container that is killed for exceeding its memory limit is
+                        always restarted. Default: no limit.
                       format: int32
                       maximum: 1000
                       minimum: 0
                       type: integer
                     setup:
                       description: |-
-                        Setup are commands that run in order before the service's own, in its container and as its user. If one fails, the container exits
-                        and is tried again. The service is ready only after them. Default: none.
+                        Setup lists commands that run in order before the service's own command, in its container and as its user. If one fails, the
+                        container exits and is restarted. The service is ready only after they have succeeded. Default: none.
                       items:
                         description: A SetupStep is a command that prepares the runtime
                           or a service.
                         properties:
                           command:
-                            description: Command that has to exit with 0. It runs
-                              without a shell, and is passed as written.
+                            description: Command that must exit with 0. It runs without
+                              a shell, and is passed as written.
                             items:
                               maxLength: 4096
                               type: string
@@ -2376,7 +2400,8 @@ spec:
                               rule: self.matches("^[A-Za-z0-9][A-Za-z0-9_.-]*$")
                           timeoutSeconds:
                             description: 'TimeoutSeconds is how long the step may
-                              take before it is killed and has failed. Default: 900.'
+                              run before it is killed and counts as failed. Default:
+                              900.'
                             format: int32
                             maximum: 7200
                             minimum: 1
@@ -2402,16 +2427,17 @@ spec:
                       x-kubernetes-list-type: map
                     share:
                       description: |-
-                        Share says how much of the size the service gets beside the others, unless it sets cpu and memory: Small for a proxy, Medium, or
-                        Large for a database. status.services has the amounts. Default: Large with stores, or else Medium.
+                        Share is the service's relative part of the size, unless it sets cpu and memory: Small for a proxy, Medium, or Large for a database.
+                        status.services shows the resulting amounts. Default: Large if stores is set, or else Medium.
                       enum:
                       - Small
                       - Medium
                       - Large
                       type: string
                     shmSize:
-                      description: 'ShmSize is the size of /dev/shm. What is written
-                        there counts as the service''s memory. Default: 64Mi.'
+                      description: 'ShmSize is the size of /dev/shm. Data that is
+                        written there counts toward the service''s memory. Default:
+                        64Mi.'
                       maxLength: 12
                       type: string
                       x-kubernetes-validations:
@@ -2419,19 +2445,22 @@ spec:
                           final B, such as 512Mi or 4Gi
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     stopTimeoutSeconds:
-                      description: 'StopTimeoutSeconds is how long its processes may
-                        take to end, before they are killed. Default: 10.'
+                      description: 'StopTimeoutSeconds is how long the service''s
+                        processes may take to exit before they are killed. Default:
+                        10.'
                       format: int32
                       maximum: 600
                       minimum: 1
                       type: integer
                     stores:
                       description: |-
-                        Stores say how to back up its databases, such as [{name: db, recipe: postgres}]. Their data has to be on a volume of mounts; with
-                        several, the store's volumes names those that the dump replaces. Leave out workload, container and service. Default: its volumes are copied as they are.
+                        Stores specify how to back up the service's databases, such as [{name: db, recipe: postgres}]. Their data must be on a volume in
+                        mounts. If the service mounts several volumes, list those that the dump replaces in the store's volumes. Omit workload, container and
+                        service. Default: the service's volumes are copied as they are.
                       items:
-                        description: 'A Store says how to back up a component''s data:
-                          by a recipe, or by a pair of commands in its image.'
+                        description: 'A Store specifies how to back up a component''s
+                          data: with a recipe, or with a pair of commands in the component''s
+                          image.'
                         properties:
                           check:
                             description: 'Check is a command that fails unless the
@@ -2449,7 +2478,8 @@ spec:
                             type: string
                           down:
                             description: 'Down runs the commands on the workload''s
-                              volumes while it is at zero. Default false: it runs.'
+                              volumes while the workload is scaled to zero. Default
+                              false: the workload keeps running.'
                             type: boolean
                           dump:
                             description: Dump is a command that writes the data to
@@ -2492,8 +2522,9 @@ spec:
                             maxLength: 253
                             type: string
                           volumes:
-                            description: 'Volumes of the pod that need no copy beside
-                              this store. Default: all.'
+                            description: 'Volumes of the pod whose data this store
+                              covers, so that they are not copied separately. Default:
+                              all.'
                             items:
                               maxLength: 4096
                               type: string
@@ -2519,8 +2550,9 @@ spec:
                       type: boolean
                     unsetEnv:
                       description: |-
-                        UnsetEnv names variables of the image, or of envFrom, that are removed for its command, its ready check, postStart, preStop and
-                        kubectl steading exec. The command keeps them if command is not set and the platform cannot read the image. Default: none.
+                        UnsetEnv names variables of the image, or of envFrom, that are removed for the service's command, its ready check, postStart, preStop
+                        and kubectl steading exec. They are not removed for the command if command is not set and the platform cannot read the image.
+                        Default: none.
                       items:
                         maxLength: 128
                         type: string
@@ -2533,14 +2565,15 @@ spec:
                       x-kubernetes-list-type: set
                     update:
                       description: |-
-                        Update moves the service to newer images, and back if one fails. The claim is not written: status.updates says what runs. The
-                        digest is pinned, so adding update restarts the service once. Removing it, or naming another image, deploys what the claim
-                        names, even if that is older. Default: no updates.
+                        Update automatically updates the service to newer images, and rolls back an image that fails. The claim is not modified;
+                        status.updates shows what runs. The digest is pinned, so adding update restarts the service once. Removing update, or naming another
+                        image, deploys the image in the claim, even if it is older. Default: no updates.
                       properties:
                         range:
                           description: |-
-                            Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
-                            to 16.3-alpine. With runtime.image or a service, a new image under the same tag is an update too. Default: only that.
+                            Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
+                            updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
+                            under the same tag.
                           maxLength: 128
                           type: string
                           x-kubernetes-validations:
@@ -2550,8 +2583,8 @@ spec:
                               ]*$')
                         when:
                           description: |-
-                            When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
-                            a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                            When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update
+                            or a new value of the annotation steading.dev/update requests it. Default OnRequest.
                           enum:
                           - Immediately
                           - InWindow
@@ -2594,7 +2627,7 @@ spec:
                         rule: has(self.window) == (has(self.when) && self.when ==
                           'InWindow')
                     user:
-                      description: 'User that runs the command, as docker takes it:
+                      description: 'User that runs the command, in docker''s format:
                         1000, 1000:1000 or postgres. Default: the image''s.'
                       maxLength: 65
                       type: string
@@ -2632,8 +2665,8 @@ spec:
                 x-kubernetes-list-type: map
               sharedWith:
                 description: |-
-                  SharedWith lets more of the Tenant's members and viewers in. It gives nothing to anybody else. A change restarts nothing.
-                  Default: none.
+                  SharedWith gives more of the Tenant's members and viewers access to the environment. It has no effect for anyone else. A change
+                  restarts nothing. Default: none.
                 items:
                   description: A Colleague is a user or a group with whom an environment
                     is shared.
@@ -2647,9 +2680,10 @@ spec:
                     may:
                       default: Open
                       description: |-
-                        May is Open, Copy, Work or Logs. Open: they pass the login of its addresses. Copy: members also read the backups that are made from
-                        then on. Work: members also enter and change it, and so can read the Secrets that it names. Logs: members read the logs of its
-                        containers, and get nothing else, not even Open. Default Open. A change holds for new connections.
+                        May is Open, Copy, Work or Logs. Open: the colleague can sign in to the environment's URLs. Copy: members can also read the backups
+                        that are taken from then on. Work: members can also enter and change the environment, and can therefore read the Secrets that it
+                        references. Logs: members can read the logs of its containers, and get no other permission, not even Open. Default Open. A change
+                        applies to new connections.
                       enum:
                       - Open
                       - Copy
@@ -2674,8 +2708,9 @@ spec:
                 x-kubernetes-list-type: map
               size:
                 description: |-
-                  Size is what the environment may use, at most the tenant's quota.perEnvironment. Default: all of that, but no more than
-                  its person may have. A change has to be admitted again; if it is refused, the old size stays.
+                  Size is the amount of resources that the environment may use, at most the tenant's quota.perEnvironment. Default:
+                  quota.perEnvironment, but no more than the limit of the environment's person. A change must be admitted again; if it is rejected, the
+                  old size stays.
                 properties:
                   cpu:
                     allOf:
@@ -2738,9 +2773,9 @@ spec:
               state:
                 default: Running
                 description: |-
-                  State is Running, Stopped or Planned. Stopped: it is scaled to zero, keeps its volumes, and still counts against the
-                  quota unless the Tenant says otherwise. Planned: nothing is created or changed, and status.plan says what would
-                  happen. Default Running.
+                  State is Running, Stopped or Planned. Stopped: the environment is scaled to zero, keeps its volumes, and still counts against the
+                  quota unless the Tenant specifies otherwise. Planned: nothing is created or changed, and status.plan shows what would happen. Default
+                  Running.
                 enum:
                 - Running
                 - Stopped
@@ -2748,8 +2783,9 @@ spec:
                 type: string
               stopAfterIdle:
                 description: |-
-                  StopAfterIdle stops the environment after this long without a shell, a connection or work, such as 2h. It starts again
-                  with its next hours, a change of what runs, or the annotation steading.dev/awake-until. Default: the tenant's, or else never.
+                  StopAfterIdle stops the environment after this long without a shell, a connection or other activity, such as 2h. The environment
+                  starts again at the beginning of its next hours, after a change to its workloads, or through the annotation steading.dev/awake-until.
+                  Default: the tenant's default, or else never.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -2771,14 +2807,15 @@ spec:
                   rule: self == oldSelf
               update:
                 description: |-
-                  Update moves the runtime to newer images, and back if one fails. The claim is not written: status.updates says what runs. With
-                  runtime.image the digest is pinned, so adding update restarts the runtime once. Removing it, or naming another image or
-                  version, deploys what the claim names, even if that is older. Default: no updates.
+                  Update automatically updates the runtime to newer images, and rolls back an image that fails. The claim is not modified;
+                  status.updates shows what runs. With runtime.image the digest is pinned, so adding update restarts the runtime once. Removing update,
+                  or naming another image or version, deploys the image in the claim, even if it is older. Default: no updates.
                 properties:
                   range:
                     description: |-
-                      Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
-                      to 16.3-alpine. With runtime.image or a service, a new image under the same tag is an update too. Default: only that.
+                      Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
+                      updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
+                      under the same tag.
                     maxLength: 128
                     type: string
                     x-kubernetes-validations:
@@ -2788,8 +2825,8 @@ spec:
                         ]*$')
                   when:
                     description: |-
-                      When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
-                      a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                      When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update
+                      or a new value of the annotation steading.dev/update requests it. Default OnRequest.
                     enum:
                     - Immediately
                     - InWindow
@@ -2831,9 +2868,9 @@ spec:
                   rule: has(self.window) == (has(self.when) && self.when == 'InWindow')
               version:
                 description: |-
-                  Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version has to be
-                  admitted again. It is then rolled out, and rolled back if it fails. Removing the version leaves what runs.
-                  With runtime.image it chooses nothing: it only names the deployment in status, and defaults to the image's tag.
+                  Version is the tag of the runtime image. Default: none, and the environment stays Registered. A new version must be admitted again.
+                  It is then rolled out, and rolled back if it fails. Removing the version leaves the running deployment unchanged. With runtime.image,
+                  it does not select an image: it only names the deployment in the status, and defaults to the image's tag.
                 maxLength: 128
                 type: string
                 x-kubernetes-validations:
@@ -2842,11 +2879,11 @@ spec:
                   rule: self.matches("^[A-Za-z0-9_][A-Za-z0-9._-]*$")
               volumes:
                 description: |-
-                  Volumes that services and the runtime can mount. One that is removed from the list is kept, and listed in status.keptVolumes.
-                  Default: none.
+                  Volumes that services and the runtime can mount. A volume that is removed from the list is retained, and listed in
+                  status.keptVolumes. Default: none.
                 items:
-                  description: A Volume holds data of services. It outlives stops,
-                    and its own removal from the claim.
+                  description: A Volume stores data of services. It persists across
+                    stops, and after its removal from the claim.
                   properties:
                     name:
                       description: Name of the volume.
@@ -2857,9 +2894,9 @@ spec:
                           with a letter or digit at both ends
                         rule: self.matches("^[a-z0-9]([-a-z0-9]*[a-z0-9])?$")
                     size:
-                      description: 'Size, which counts in spec.size.storage. It can
-                        grow where the storage class allows that, and never shrinks.
-                        Default: 2Gi.'
+                      description: |-
+                        Size of the volume, which counts toward spec.size.storage. It can grow if the storage class allows that, and never shrinks. Default:
+                        2Gi.
                       maxLength: 12
                       type: string
                       x-kubernetes-validations:
@@ -2868,9 +2905,9 @@ spec:
                         rule: self.matches("^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$")
                     synced:
                       description: |-
-                        Synced makes it the copy of a project's folder, which kubectl steading up and sync send. A container starts only once the files
-                        that it mounts have arrived. A further pod receives them, with 128Mi of memory and the CPU of a Small service. One volume may be
-                        synced. Default false.
+                        Synced marks the volume as the copy of a project's folder, which kubectl steading up and sync upload. A container starts only once
+                        the files that it mounts have arrived. An additional pod receives the files, with 128Mi of memory and the CPU of a Small service.
+                        Only one volume may be synced. Default false.
                       type: boolean
                   required:
                   - name
@@ -2937,12 +2974,12 @@ spec:
                 && has(self.builder.scope) == has(oldSelf.builder.scope) && (!has(self.builder.scope)
                 || self.builder.scope == oldSelf.builder.scope))
           status:
-            description: EnvironmentStatus is what is true of an environment.
+            description: EnvironmentStatus is the observed state of an environment.
             properties:
               access:
                 description: |-
-                  Access says who may open the addresses, after the tenant's default and limit. With routes it is the narrowest, and
-                  addresses has that of each host. Absent: everybody.
+                  Access specifies who may open the URLs, with the tenant's default and limit applied. With routes, it is the narrowest access, and
+                  addresses shows the access of each host. Absent if the URLs are public.
                 enum:
                 - Owners
                 - Team
@@ -2954,14 +2991,15 @@ spec:
                   an environment on a machine has one.
                 type: string
               addresses:
-                description: Addresses are the hosts that are routed, in the order
-                  of expose.services.
+                description: Addresses lists the URLs of the routed hosts, in the
+                  order of expose.services.
                 items:
-                  description: An Address is one host of an environment.
+                  description: An Address is the URL and the access of one host of
+                    an environment.
                   properties:
                     access:
-                      description: Access says who may open it, after the tenant's
-                        default and limit.
+                      description: Access specifies who may open the URL, with the
+                        tenant's default and limit applied.
                       enum:
                       - Owners
                       - Team
@@ -2969,11 +3007,11 @@ spec:
                       - Public
                       type: string
                     name:
-                      description: Name of its entry in expose.services.
+                      description: Name of the host's entry in expose.services.
                       type: string
                     publicPaths:
-                      description: PublicPaths need no login, although the host has
-                        one.
+                      description: PublicPaths are the paths that require no sign-in,
+                        although the host does.
                       items:
                         type: string
                       type: array
@@ -3028,21 +3066,21 @@ spec:
                 description: Components as they are deployed, in the order of the
                   spec; those that are being uninstalled come last.
                 items:
-                  description: ComponentStatus is what is true of a component.
+                  description: ComponentStatus is the observed state of a component.
                   properties:
                     chart:
-                      description: Chart it is deployed from, with its repository.
-                        Absent until it was admitted.
+                      description: Chart from which the component is deployed, with
+                        its repository. Absent until the component is admitted.
                       type: string
                     message:
-                      description: Message says what the component waits for or why
-                        it failed. Absent when all is well.
+                      description: Message describes what the component is waiting
+                        for, or why it failed. Absent if there is no problem.
                       type: string
                     name:
                       description: Name of the component.
                       type: string
                     state:
-                      description: State in a word.
+                      description: State of the component.
                       enum:
                       - Pending
                       - Deploying
@@ -3096,15 +3134,15 @@ spec:
                 description: FullStarts are the containers that cannot start quickly
                   after a stop, as seen when they last ran.
                 items:
-                  description: A FullStart names a container whose every start runs
-                    init containers, which take some seconds.
+                  description: A FullStart names a container that runs its init containers
+                    at every start, which takes a few seconds.
                   properties:
                     container:
                       description: Container is the name of a service, or devops for
                         the runtime.
                       type: string
                     message:
-                      description: Message says what prevents a quick start.
+                      description: Message explains what prevents a quick start.
                       type: string
                   required:
                   - container
@@ -3143,8 +3181,9 @@ spec:
                 - ref
                 type: object
               keepDeleted:
-                description: 'KeepDeleted is how long the last backup stays, which
-                  is made when the claim is deleted. Absent: none is made.'
+                description: |-
+                  KeepDeleted is how long the final backup, which is taken when the claim is deleted, is retained. If it is absent, no final backup is
+                  taken.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -3152,11 +3191,12 @@ spec:
                     as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               keptAwakeBy:
-                description: KeptAwakeBy are the signs of use that were seen within
-                  the last stopAfterIdle. Absent without that period, and while stopped.
+                description: |-
+                  KeptAwakeBy lists the kinds of activity that were observed within the last stopAfterIdle. Absent if stopAfterIdle is not set, and
+                  while the environment is stopped.
                 items:
-                  description: A SignOfUse keeps an environment from being stopped
-                    as idle.
+                  description: A SignOfUse is a kind of activity that prevents an
+                    environment from being stopped as idle.
                   enum:
                   - Sessions
                   - Connections
@@ -3167,15 +3207,16 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               keptVolumes:
-                description: KeptVolumes are those that removed components have left,
-                  or that were removed from spec.volumes. They count towards the storage
-                  of the size until they are purged.
+                description: |-
+                  KeptVolumes are the volumes that are retained from removed components, or that were removed from spec.volumes. They count toward the
+                  storage of the size until they are purged.
                 items:
-                  description: A KeptVolume is a volume claim that a removed component
-                    has left, or that was removed from spec.volumes.
+                  description: A KeptVolume is a volume claim that is retained from
+                    a removed component, or that was removed from spec.volumes.
                   properties:
                     component:
-                      description: 'Component that had it. Empty: it was one of spec.volumes.'
+                      description: Component that the volume belonged to. Empty if
+                        it was an entry of spec.volumes.
                       type: string
                     name:
                       description: Name of the volume claim.
@@ -3184,7 +3225,7 @@ spec:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: Size that it requests.
+                      description: Size that the volume claim requests.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     uid:
@@ -3201,8 +3242,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
-                description: Message says what the environment waits for or why it
-                  failed, or what is worth knowing about one that runs.
+                description: Message describes what the environment is waiting for
+                  or why it failed, or gives a note about a running environment.
                 type: string
               namespace:
                 description: Namespace is where the environment runs, on the cluster
@@ -3223,8 +3264,9 @@ spec:
                 - name
                 type: object
               phase:
-                description: Phase sums up the environment in a word. While it is
-                  being deleted, the status no longer says what runs.
+                description: Phase summarizes the state of the environment. While
+                  the environment is being deleted, the status no longer reports what
+                  runs.
                 enum:
                 - Registered
                 - Pending
@@ -3236,16 +3278,16 @@ spec:
                 - DeletionBlocked
                 type: string
               plan:
-                description: Plan says, while state is Planned, what would happen,
-                  in order.
+                description: Plan lists, while state is Planned, the actions that
+                  would be taken, in order.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               planVerdict:
-                description: PlanVerdict says, while state is Planned, whether the
-                  environment would be admitted. Programs read it in place of the
-                  plan's text.
+                description: |-
+                  PlanVerdict reports, while state is Planned, whether the environment would be admitted. Tools should read it instead of the plan's
+                  text.
                 properties:
                   addresses:
                     additionalProperties:
@@ -3255,8 +3297,8 @@ spec:
                       They are absent if nothing would be exposed.
                     type: object
                   admitted:
-                    description: Admitted is false if admission would refuse. The
-                      plan's last step is then the refusal.
+                    description: Admitted is false if admission would reject the request.
+                      The plan's last step is then the refusal.
                     type: boolean
                   message:
                     description: Message of the refusal.
@@ -3269,11 +3311,11 @@ spec:
                 - admitted
                 type: object
               ports:
-                description: Ports has the address of each exposed port of an environment
-                  on a machine.
+                description: Ports lists the host:port of each exposed port of an
+                  environment on a machine.
                 items:
-                  description: A PortAddress says where an exposed port of an environment
-                    on a machine is reached.
+                  description: A PortAddress is the host and port at which an exposed
+                    port of an environment on a machine is reached.
                   properties:
                     address:
                       description: Address on the machine, as host:port.
@@ -3289,7 +3331,7 @@ spec:
                 x-kubernetes-list-type: atomic
               power:
                 description: |-
-                  Power is Running, or Stopped when what is deployed is scaled to zero. Absent while nothing is, and while the environment is
+                  Power is Running, or Stopped if the deployment is scaled to zero. Absent while nothing is deployed, and while the environment is
                   being deleted.
                 enum:
                 - Running
@@ -3301,8 +3343,8 @@ spec:
                   While the annotation has another value, the environment stops. It then starts again.
                 type: string
               rollback:
-                description: Rollback says why the last change of the runtime or the
-                  services was rolled back. Absent once another change is tried.
+                description: Rollback explains why the last change of the runtime
+                  or the services was rolled back. Absent once another change is attempted.
                 properties:
                   message:
                     description: Message of the failure.
@@ -3315,8 +3357,8 @@ spec:
                 - reason
                 type: object
               schedule:
-                description: Schedule says what hours, idleness and expiry mean for
-                  the environment now. Absent if none of them applies.
+                description: Schedule shows the current effect of hours, idleness
+                  and expiry on the environment. Absent if none of them applies.
                 properties:
                   expiresAt:
                     description: ExpiresAt is when the environment's namespace and
@@ -3324,23 +3366,24 @@ spec:
                     format: date-time
                     type: string
                   expiring:
-                    description: Expiring is true during the last day before that.
+                    description: Expiring is true during the last day before expiresAt.
                     type: boolean
                   message:
-                    description: Message says why the environment does not run, and
-                      how to start it.
+                    description: Message explains why the environment is not running,
+                      and how to start it.
                     type: string
                   problem:
-                    description: Problem says which part of the schedule cannot be
-                      read. Hours and idleness then stop nothing.
+                    description: Problem describes which part of the schedule is invalid.
+                      Hours and idleness then do not stop the environment.
                     type: string
                   since:
                     description: Since is when the state began.
                     format: date-time
                     type: string
                   state:
-                    description: State is Awake while spec.state alone decides. OutsideHours,
-                      Idle and WaitingForRoom stop the environment. Expired is final.
+                    description: |-
+                      State is Awake if the schedule does not override spec.state. OutsideHours, Idle and WaitingForRoom stop the environment. Expired is
+                      final.
                     enum:
                     - Awake
                     - OutsideHours
@@ -3349,8 +3392,8 @@ spec:
                     - Expired
                     type: string
                   stopAfterIdle:
-                    description: StopAfterIdle is the period that holds, after the
-                      tenant's default and limit.
+                    description: StopAfterIdle is the effective period, with the tenant's
+                      default and limit applied.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -3369,33 +3412,33 @@ spec:
                 description: Services in the order of the spec, each with its part
                   of the size.
                 items:
-                  description: ServiceStatus is what is true of a service.
+                  description: ServiceStatus is the observed state of a service.
                   properties:
                     cpu:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: CPU is its part of the size. Absent until it was
-                        admitted.
+                      description: CPU is the service's part of the size. Absent until
+                        the service is admitted.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     memory:
                       anyOf:
                       - type: integer
                       - type: string
-                      description: Memory is its part of the size. Absent until it
-                        was admitted.
+                      description: Memory is the service's part of the size. Absent
+                        until the service is admitted.
                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-int-or-string: true
                     message:
-                      description: Message says what the service waits for or why
-                        it failed. Absent when all is well.
+                      description: Message describes what the service is waiting for,
+                        or why it failed. Absent if there is no problem.
                       type: string
                     name:
                       description: Name of the service.
                       type: string
                     state:
-                      description: State in a word.
+                      description: State of the service.
                       enum:
                       - Pending
                       - Waiting
@@ -3447,19 +3490,21 @@ spec:
                 - storage
                 type: object
               stages:
-                description: Stages say how long each step of the first start took.
-                  Admission appears when it ends, the others once the runtime serves.
+                description: |-
+                  Stages report how long each step of the first start took. The admission stage appears when it finishes, and the others once the
+                  runtime is ready.
                 items:
                   description: A Stage is a finished step of an environment's first
                     start.
                   properties:
                     endedAt:
-                      description: EndedAt is when its provider saw it end.
+                      description: EndedAt is when the provider observed that the
+                        stage had finished.
                       format: date-time
                       type: string
                     name:
                       description: Name is admission, namespace, runtime or component/<name>.
-                        The runtime and the components start side by side.
+                        The runtime and the components start in parallel.
                       type: string
                     startedAt:
                       description: StartedAt is when the stage began.
@@ -3473,32 +3518,32 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               stale:
-                description: Stale is true while the message says that the environment's
-                  cluster cannot be read. The rest of the status is as it was last
-                  seen.
+                description: |-
+                  Stale is true while the message reports that the environment's cluster cannot be read. The rest of the status shows the last observed
+                  state.
                 type: boolean
               unlistedImages:
                 description: |-
-                  UnlistedImages are the repositories of its own and its components' images that the operator's allowedImages does not cover. Their pods are
-                  refused once the operator sets allowedImagesFor to AllPods.
+                  UnlistedImages are the repositories of the environment's and its components' images that the operator's allowedImages does not cover.
+                  Their pods are rejected once the operator sets allowedImagesFor to AllPods.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               updates:
-                description: Updates has the version and digest of each part that
-                  has an update policy, and what is newer.
+                description: Updates lists the version and digest of each part that
+                  has an update policy, and the available updates.
                 properties:
                   parts:
                     description: Parts are the components and the services that have
                       update, and then the runtime if spec.update is set.
                     items:
-                      description: A PartUpdate is where the updates of the runtime,
-                        of one service or of one component stand.
+                      description: A PartUpdate is the update status of the runtime,
+                        one service or one component.
                       properties:
                         available:
                           description: Available is the newest build in the range,
-                            if that is another.
+                            if it differs from the running build.
                           properties:
                             digest:
                               description: Digest of the manifest. Absent while it
@@ -3524,8 +3569,8 @@ spec:
                             not known.
                           type: string
                         message:
-                          description: Message says what an update waits for, what
-                            it does, or why it failed.
+                          description: Message describes what an update is waiting
+                            for, what it is doing, or why it failed.
                           type: string
                         service:
                           description: Service by name. Absent for the runtime and
@@ -3553,7 +3598,7 @@ spec:
                     x-kubernetes-list-type: atomic
                   request:
                     description: Request is the last value of the annotation steading.dev/update
-                      for which the registries were asked, up to 64 characters.
+                      for which the registries were queried, up to 64 characters.
                     type: string
                 type: object
               url:

@@ -43,56 +43,57 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Tenant is a customer of the platform: who owns it, how much it may use, and what happens when it is deleted. It lives in
-          the namespace steading-system and gets a namespace of its own, tenant-<name>, in which its owners apply Environments,
-          Contexts and RunnerPools. Its name has at most 20 lower-case letters and digits, begins with a letter, and has no hyphens.
+          A Tenant is a customer of the platform. It specifies the owners, the quota, and what happens when it is deleted. It is created in the
+          namespace steading-system and gets its own namespace, tenant-<name>, in which its owners apply Environments, Contexts and RunnerPools.
+          Its name has at most 20 lower-case letters and digits, begins with a letter, and has no hyphens.
         properties:
           spec:
-            description: TenantSpec says who the tenant is and what it may use.
+            description: TenantSpec specifies the tenant's users, quota and policies.
             properties:
               backup:
                 description: |-
-                  Backup backs the tenant's environments up on a schedule. Default: none, and there are only exports on request. Removing it
-                  deletes no bundle.
+                  Backup backs up the tenant's environments on a schedule. Default: none, and exports run only on request. Removing it deletes no
+                  bundle.
                 properties:
                   keep:
                     default:
                       daily: 7
                       weekly: 4
                     description: |-
-                      Keep says which scheduled bundles of each environment stay. The newest always does. Default: 7 daily and 4 weekly.
-                      Lowering it deletes bundles at once.
+                      Keep specifies which scheduled bundles of each environment are retained. The newest is always retained. Default: 7 daily and 4
+                      weekly. Lowering it deletes bundles immediately.
                     properties:
                       daily:
-                        description: Daily keeps the newest of each of this many days.
-                          Default 0.
+                        description: Daily retains the newest backup of each day,
+                          for this many days. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       last:
-                        description: Last keeps this many of the newest. Default 0.
+                        description: Last retains this many of the newest backups.
+                          Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       monthly:
-                        description: Monthly keeps the newest of each of this many
-                          months. Default 0.
+                        description: Monthly retains the newest backup of each month,
+                          for this many months. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       weekly:
-                        description: Weekly keeps the newest of each of this many
-                          weeks. Default 0.
+                        description: Weekly retains the newest backup of each week,
+                          for this many weeks. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       yearly:
-                        description: Yearly keeps the newest of each of this many
-                          years. Default 0.
+                        description: Yearly retains the newest backup of each year,
+                          for this many years. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
@@ -120,7 +121,8 @@ spec:
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   recipients:
                     description: 'Recipients are age public keys of the tenant that
-                      can open its new bundles, beside the platform''s. Default: none.'
+                      can decrypt its new bundles, in addition to the platform''s
+                      keys. Default: none.'
                     items:
                       maxLength: 2048
                       type: string
@@ -137,8 +139,8 @@ spec:
                     type: boolean
                   rehearse:
                     description: |-
-                      Rehearse is a cron expression. Each time, the newest bundle of one environment is restored into a scratch environment, which
-                      needs room in the quota and has to be done within the window. Default: never.
+                      Rehearse is the cron schedule of test restores. Each time, the newest bundle of one environment is restored into a scratch
+                      environment, which needs room in the quota. The restore must finish within the window. Default: never.
                     maxLength: 128
                     type: string
                   schedule:
@@ -153,8 +155,9 @@ spec:
                     type: string
                   window:
                     default: 4h
-                    description: Window is how late an export may start. Later it
-                      counts as missed, so that nobody is paused by day. Default 4h.
+                    description: |-
+                      Window is how long after its scheduled time an export may start. After that, it counts as missed, so that no environment is paused
+                      during the day. Default 4h.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -168,13 +171,14 @@ spec:
                     > 0'
               builds:
                 description: |-
-                  Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp
-                  and AppArmor. Default: none, and each developer's docker builds. After its removal nothing is pushed, and no builder is added.
+                  Builds lets kubectl steading up build images in the cluster; {} is enough. Builders run without root, but also without seccomp and
+                  AppArmor. Default: none, and each developer's local docker builds the images. After it is removed, no image is pushed and no builder
+                  is added.
                 properties:
                   class:
                     description: |-
-                      Class says on which nodes builders run. It is one that spec.classes allows. A builder takes a change up when it next stops.
-                      Default: the tenant's default class, or none.
+                      Class selects the nodes on which builders run. spec.classes must allow it. A change applies when a builder next stops. Default: the
+                      tenant's default class, or none.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -184,7 +188,7 @@ spec:
                   pushSecretRef:
                     description: |-
                       PushSecretRef names a Secret of type kubernetes.io/dockerconfigjson in steading-system with a credential that can push below
-                      spec.registry.prefix. It never leaves that namespace. Default: none, for a registry without logins.
+                      spec.registry.prefix. The credential never leaves that namespace. Default: none, for a registry without authentication.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -266,8 +270,8 @@ spec:
                       rule: '[self.cpu, self.memory, self.storage].all(q, string(q).matches(''^[0-9]{1,30}([.][0-9]{1,9})?([KMGTPE]i|[numkMGTPE])?$'')
                         && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
                   stopAfterIdle:
-                    description: StopAfterIdle is how long a builder runs on after
-                      a build. Default 10m.
+                    description: StopAfterIdle is how long a builder keeps running
+                      after a build. Default 10m.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -277,13 +281,13 @@ spec:
                 type: object
                 x-kubernetes-map-type: atomic
               classes:
-                description: 'Classes says which of the operator''s classes environments
-                  may have, and which one they have by default. Default: none.'
+                description: 'Classes specifies which of the operator''s classes environments
+                  may use, and the default class. Default: none.'
                 properties:
                   allowed:
                     description: |-
-                      Allowed are the classes that spec.class of an Environment may name. Removing one stops nothing, but an environment that names it
-                      gets no new version or size.
+                      Allowed are the classes that spec.class of an Environment may name. Removing a class stops no environment, but an environment that
+                      names it can no longer change its version or size.
                     items:
                       maxLength: 63
                       type: string
@@ -296,8 +300,8 @@ spec:
                     x-kubernetes-list-type: set
                   default:
                     description: |-
-                      Default is the class of an environment on a cluster that names none. It is allowed without being listed. An existing environment
-                      takes a change up when it next stops. Default: none, and such an environment has no class.
+                      Default is the class of environments on a cluster that name no class. It does not need to be listed in allowed. A change applies to
+                      an existing environment when it next stops. Default: none, and such environments have no class.
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -308,42 +312,41 @@ spec:
               deletionPolicy:
                 default: Retain
                 description: |-
-                  DeletionPolicy says what happens when the Tenant is deleted. Retain: the deletion waits until its environments,
-                  contexts and runner pools are gone. The namespace stays, but the owners lose their rights in it. Delete: environments,
-                  contexts and runner pools are deleted, and then the namespace. Default Retain. Once the Tenant is being deleted, a
-                  change has no effect.
+                  DeletionPolicy specifies what happens when the Tenant is deleted. Retain: the deletion waits until its environments, contexts and
+                  runner pools are gone. The namespace remains, but the owners lose their permissions in it. Delete: environments, contexts and runner
+                  pools are deleted, and then the namespace. Default Retain. Once the Tenant is being deleted, a change has no effect.
                 enum:
                 - Retain
                 - Delete
                 type: string
               displayName:
-                description: DisplayName is the name people read. It has no effect
-                  on anything else.
+                description: DisplayName is a human-readable name. It has no other
+                  effect.
                 maxLength: 253
                 type: string
               docker:
                 default: Denied
                 description: |-
-                  Docker says whether environments may have the privileged docker sidecar: Denied or Allowed. A privileged container can
-                  take over its node. Default Denied. A change to Denied stops no sidecar that runs, but its environment gets no new
-                  version or size until it gives up the sidecar.
+                  Docker specifies whether environments may have the privileged docker sidecar: Denied or Allowed. A privileged container can take over
+                  its node. Default Denied. A change to Denied stops no running sidecar, but its environment cannot change its version or size until it
+                  disables the sidecar.
                 enum:
                 - Denied
                 - Allowed
                 type: string
               environments:
                 description: |-
-                  Environments sets defaults and limits for the hours, idleness and expiry of the tenant's environments. A change holds
-                  for existing ones too; one whose use was never measured restarts once for that. Default: none.
+                  Environments sets defaults and limits for the hours, idleness and expiry of the tenant's environments. A change also applies to
+                  existing environments. An environment whose activity was never measured restarts once to begin measuring. Default: none.
                 properties:
                   defaults:
-                    description: 'Defaults hold where an environment does not set
-                      the field itself. Default: none.'
+                    description: 'Defaults apply to the fields that an environment
+                      does not set itself. Default: none.'
                     properties:
                       expireAfter:
                         description: |-
-                          ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but no sooner than a day after
-                          status.schedule.expiresAt announced it. The claim stays, as Expired. Default: the tenant's, or else never.
+                          ExpireAfter deletes the environment's namespace and data at this age, such as 14d, but at least a day after status.schedule.expiresAt
+                          has announced the deletion. The claim remains, with the phase Expired. Default: the tenant's default, or else never.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -388,8 +391,9 @@ spec:
                         x-kubernetes-list-type: atomic
                       stopAfterIdle:
                         description: |-
-                          StopAfterIdle stops the environment after this long without a shell, a connection or work, such as 2h. It starts again
-                          with its next hours, a change of what runs, or the annotation steading.dev/awake-until. Default: the tenant's, or else never.
+                          StopAfterIdle stops the environment after this long without a shell, a connection or other activity, such as 2h. The environment
+                          starts again at the beginning of its next hours, after a change to its workloads, or through the annotation steading.dev/awake-until.
+                          Default: the tenant's default, or else never.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -398,11 +402,11 @@ spec:
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                     type: object
                   expose:
-                    description: 'Expose sets who may open the environments'' addresses,
-                      and whether a request starts them. Default: none.'
+                    description: 'Expose sets who may open the environments'' URLs,
+                      and whether a request starts an environment. Default: none.'
                     properties:
                       access:
-                        description: Access holds where an environment does not set
+                        description: Access applies to environments that do not set
                           expose.access. Default Public.
                         enum:
                         - Owners
@@ -411,17 +415,18 @@ spec:
                         - Public
                         type: string
                       wake:
-                        description: Wake holds where an environment does not set
+                        description: Wake applies to environments that do not set
                           expose.wake. Default false.
                         type: boolean
                       wakeOutsideHours:
                         description: |-
-                          WakeOutsideHours lets a request also start an environment outside its hours. It then runs until no request has come for
-                          its stopAfterIdle, or for an hour if it has none. Default false.
+                          WakeOutsideHours lets a request also start an environment outside its hours. The environment then runs until it has received no
+                          request for its stopAfterIdle, or for an hour if that is not set. Default false.
                         type: boolean
                       widestAccess:
-                        description: WidestAccess replaces an access that is wider.
-                          SignedIn forbids public addresses. Default Public.
+                        description: WidestAccess is the widest access allowed, and
+                          replaces any wider setting. SignedIn forbids public URLs.
+                          Default Public.
                         enum:
                         - Owners
                         - Team
@@ -439,8 +444,8 @@ spec:
                         such as 90m or 14d; for no limit, leave the field out
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   maxIdle:
-                    description: 'MaxIdle replaces an environment''s stopAfterIdle
-                      that is longer or absent. Default: no limit.'
+                    description: 'MaxIdle is the upper limit of stopAfterIdle. It
+                      replaces a value that is longer or absent. Default: no limit.'
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -449,8 +454,8 @@ spec:
                       rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                   whileStopped:
                     description: |-
-                      WhileStopped says what becomes of a stopped environment's CPU and memory. Keep: they count in quota.total. GiveBack:
-                      others may use them, and a start waits until there is room. Default Keep.
+                      WhileStopped specifies how a stopped environment's CPU and memory are counted. Keep: they count toward quota.total. GiveBack: other
+                      environments may use them, and a start waits until the quota has room. Default Keep.
                     enum:
                     - Keep
                     - GiveBack
@@ -458,8 +463,8 @@ spec:
                 type: object
               members:
                 description: |-
-                  Members may create environments and Secrets of their own, work in environments that are shared with them, and do what viewers
-                  do. They read no Secrets. Default: none. A change holds within seconds, and leaves a removed member's environments as they are.
+                  Members may create their own environments and Secrets, work in environments that are shared with them, and do everything that viewers
+                  can. They cannot read Secrets. Default: none. A change applies within seconds, and leaves a removed member's environments unchanged.
                 items:
                   description: A Subject of RBAC that has a role in a tenant.
                   properties:
@@ -510,16 +515,14 @@ spec:
                 type: array
               operations:
                 description: |-
-                  Operations marks the tenant of the platform's own operators. It only changes what status.image of its environments
-                  reports: when the canonical image runs because the tenant's own does not exist, it also says whether an image exists
-                  under the name in platformTenant of the ClusterProviderConfig. Default false. An environment takes a change up with
-                  its next version.
+                  Operations marks the tenant of the platform's own operators. It only affects status.image of the tenant's environments: if the
+                  canonical image runs because the tenant's own image does not exist, the status also reports whether an image exists under the name in
+                  platformTenant of the ClusterProviderConfig. Default false. A change applies with an environment's next version.
                 type: boolean
               owners:
                 description: |-
-                  Owners are the RBAC subjects that may write claims and their Secrets in the tenant's namespace, and may read what runs
-                  in its environments, exec into it and port-forward to it. Default: none. A change reaches every environment within
-                  seconds.
+                  Owners are the RBAC subjects that may write claims and their Secrets in the tenant's namespace, and may read, exec into and
+                  port-forward to the workloads in its environments. Default: none. A change applies to every environment within seconds.
                 items:
                   description: A Subject of RBAC that has a role in a tenant.
                   properties:
@@ -571,9 +574,8 @@ spec:
               platformCluster:
                 default: Fallback
                 description: |-
-                  PlatformCluster says whether environments may be placed on the platform's own cluster. Fallback: only while the tenant
-                  has no Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies to later
-                  placements only.
+                  PlatformCluster specifies whether environments may be placed on the platform's own cluster. Fallback: only while the tenant has no
+                  Context. Allowed: also when an environment names it. Denied: never. Default Fallback. A change applies only to later placements.
                 enum:
                 - Fallback
                 - Allowed
@@ -582,16 +584,16 @@ spec:
               quota:
                 default: {}
                 description: |-
-                  Quota is what the tenant may use. Lowering it below what is in use stops nothing that runs, but new environments and
-                  larger sizes are refused. What runs still gets new versions.
+                  Quota limits the resources that the tenant may use. Lowering it below the current usage stops no environment, but new environments
+                  and larger sizes are rejected. Running environments can still get new versions.
                 properties:
                   extendedResources:
                     additionalProperties:
                       format: int64
                       type: integer
                     description: |-
-                      ExtendedResources is how many of each extended resource the classes of all environments may have together:
-                      {nvidia.com/gpu: 4}. Default: none of any. Lowering it takes nothing from existing environments.
+                      ExtendedResources is the total amount of each extended resource that the classes of all environments may have, such as
+                      {nvidia.com/gpu: 4}. Default: zero of each. Lowering it does not affect existing environments.
                     maxProperties: 32
                     type: object
                     x-kubernetes-validations:
@@ -600,8 +602,8 @@ spec:
                   maxEnvironments:
                     default: 10
                     description: |-
-                      MaxEnvironments is how many environments there may be, all types counted together. Those being deleted do not count. 0
-                      blocks creation. Default 10. Lowering it deletes none.
+                      MaxEnvironments is the maximum number of environments, of all types together. Environments that are being deleted do not count. 0
+                      blocks creation. Default 10. Lowering it deletes no environment.
                     format: int32
                     maximum: 100000
                     minimum: 0
@@ -612,8 +614,8 @@ spec:
                       memory: 36864Mi
                       storage: 72Gi
                     description: |-
-                      PerEnvironment is the largest size of one environment, and the size of an environment that sets none. Default 16 CPU,
-                      36864Mi memory, 72Gi storage. After a change, an environment keeps its size until it asks for another size or version.
+                      PerEnvironment is the maximum size of one environment, and the size of an environment that sets none. Default 16 CPU, 36864Mi memory,
+                      72Gi storage. After a change, an environment keeps its size until it requests another size or version.
                     properties:
                       cpu:
                         allOf:
@@ -678,21 +680,21 @@ spec:
                         && quantity(string(q)).compareTo(quantity(''1E'')) < 0)'
                   perPerson:
                     description: |-
-                      PerPerson limits the environments that have the same spec.person, as those of a member do. Default: none. A change takes nothing
-                      from existing environments.
+                      PerPerson limits the environments that have the same spec.person, such as those of one member. Default: none. A change does not
+                      affect existing environments.
                     properties:
                       maxEnvironments:
-                        description: 'MaxEnvironments is how many a person may have.
-                          Those being deleted do not count. Default: no limit. Lowering
-                          it deletes none.'
+                        description: |-
+                          MaxEnvironments is the maximum number of environments per user. Environments that are being deleted do not count. Default: no limit.
+                          Lowering it deletes no environment.
                         format: int32
                         maximum: 100000
                         minimum: 0
                         type: integer
                       total:
                         description: |-
-                          Total is the largest sum of their sizes, those that are stopped or being deleted included. Default: no limit. Lowering it takes
-                          nothing from existing environments.
+                          Total is the maximum sum of the sizes of a user's environments, including those that are stopped or being deleted. Default: no limit.
+                          Lowering it does not affect existing environments.
                         properties:
                           cpu:
                             allOf:
@@ -762,9 +764,8 @@ spec:
                       memory: 368640Mi
                       storage: 720Gi
                     description: |-
-                      Total is the largest sum of the sizes of all environments, those being deleted included. Default 160 CPU, 368640Mi
-                      memory, 720Gi storage. Lowering it takes nothing from existing environments, but none is added and none gets larger
-                      until the sum fits.
+                      Total is the maximum sum of the sizes of all environments, including those that are being deleted. Default 160 CPU, 368640Mi memory,
+                      720Gi storage. Lowering it does not shrink existing environments, but no environment can be added or enlarged until the sum fits.
                     properties:
                       cpu:
                         allOf:
@@ -868,8 +869,8 @@ spec:
                 type: object
               viewers:
                 description: |-
-                  Viewers may read the tenant's claims, and open addresses that have the access Team or are shared with them. Default: none. A
-                  change holds within seconds.
+                  Viewers may read the tenant's claims, and open URLs that have the access Team or are shared with them. Default: none. A change
+                  applies within seconds.
                 items:
                   description: A Subject of RBAC that has a role in a tenant.
                   properties:
@@ -929,15 +930,15 @@ spec:
                 || !has(self.registry.pullSecretRef) || self.registry.pullSecretRef.name
                 != self.builds.pushSecretRef.name'
           status:
-            description: TenantStatus is what is true of a tenant.
+            description: TenantStatus is the observed state of a tenant.
             properties:
               architectures:
                 description: |-
                   Architectures of the nodes on each of the tenant's contexts, for building images. Absent without spec.registry, and for a
                   context whose nodes cannot be read.
                 items:
-                  description: ContextArchitectures says which images can run on a
-                    context.
+                  description: ContextArchitectures lists the CPU architectures for
+                    which images can run on a context.
                   properties:
                     context:
                       description: Context is the name of a Context, or "platform".
@@ -956,11 +957,12 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               backup:
-                description: Backup sums up the scheduled backups. The condition BackedUp
-                  says what is wrong with them.
+                description: Backup summarizes the scheduled backups. The condition
+                  BackedUp reports any problem with them.
                 properties:
                   lastSuccess:
-                    description: LastSuccess is when the oldest of them was begun.
+                    description: LastSuccess is the start time of the oldest bundle
+                      among the newest bundles of each environment.
                     format: date-time
                     type: string
                   next:
@@ -968,20 +970,20 @@ spec:
                     format: date-time
                     type: string
                   rehearsal:
-                    description: Rehearsal is the last one that has ended.
+                    description: Rehearsal is the last finished test restore.
                     properties:
                       environment:
                         description: Environment whose bundle was restored.
                         type: string
                       message:
-                        description: Message names the export, or what went wrong.
+                        description: Message names the export, or describes the failure.
                         type: string
                       passed:
                         description: Passed is true if every store was restored, and
-                          every dumped database has answered.
+                          every dumped database responded.
                         type: boolean
                       startedAt:
-                        description: StartedAt is when.
+                        description: StartedAt is when the rehearsal began.
                         format: date-time
                         type: string
                     required:
@@ -991,10 +993,11 @@ spec:
                     - startedAt
                     type: object
                   size:
-                    description: 'Size of them together, for people: 1.2Gi.'
+                    description: Size is the human-readable total size of the newest
+                      bundles, such as 1.2Gi.
                     type: string
                   verified:
-                    description: Verified is when that one was read back.
+                    description: Verified is when that bundle was read back and verified.
                     format: date-time
                     type: string
                 type: object
@@ -1026,27 +1029,29 @@ spec:
                 description: Environments counts the tenant's environments.
                 properties:
                   refused:
-                    description: Refused have no grant.
+                    description: Refused is the number of environments that have no
+                      grant.
                     format: int32
                     type: integer
                   running:
-                    description: Running have a grant and are not stopped. Environments
-                      that are only records count here.
+                    description: Running is the number of environments that have a
+                      grant and are not stopped, including those that are only records.
                     format: int32
                     type: integer
                   stopped:
-                    description: Stopped have a grant and are scaled to zero. They
-                      still count.
+                    description: Stopped is the number of environments that have a
+                      grant and are scaled to zero. They still count toward the limit.
                     format: int32
                     type: integer
                   tearingDown:
-                    description: TearingDown are being deleted. They do not count
-                      for maxEnvironments, but their sizes count in the total.
+                    description: |-
+                      TearingDown is the number of environments that are being deleted. They do not count toward maxEnvironments, but their sizes count
+                      toward quota.total.
                     format: int32
                     type: integer
                   total:
-                    description: 'Total is what the environment limit counts: those
-                      that have a grant and are not being deleted.'
+                    description: 'Total is the number that counts toward maxEnvironments:
+                      the environments that have a grant and are not being deleted.'
                     format: int32
                     type: integer
                 required:
@@ -1057,15 +1062,16 @@ spec:
                 - total
                 type: object
               message:
-                description: Message says what the tenant waits for or what is wrong,
-                  empty when nothing is.
+                description: Message describes what the tenant is waiting for, or
+                  the current problem. Empty if there is none.
                 type: string
               namespace:
                 description: Namespace is where the tenant's owners write their claims.
                 type: string
               phase:
-                description: Phase sums up the tenant in a word. While it is being
-                  deleted, the status no longer says what the tenant has and uses.
+                description: Phase summarizes the state of the tenant. While the tenant
+                  is being deleted, the status no longer reports its environments
+                  and usage.
                 enum:
                 - Pending
                 - Ready
@@ -1076,13 +1082,14 @@ spec:
                 description: RecentUsageEvents are the tenant's last twenty usage
                   events, newest first.
                 items:
-                  description: UsageRecord is a usage event as a tenant reads it.
+                  description: UsageRecord is a usage event as it appears in a Tenant's
+                    status.
                   properties:
                     context:
-                      description: Context it ran on.
+                      description: Context on which the environment ran.
                       type: string
                     environment:
-                      description: Environment it happened to.
+                      description: Environment whose transition was recorded.
                       type: string
                     time:
                       description: Time of the transition.
@@ -1113,8 +1120,8 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Free is the limit less what is projected, never
-                          below zero.
+                        description: Free is limit minus projected, but never below
+                          zero.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       limit:
@@ -1138,8 +1145,8 @@ spec:
                     - projected
                     type: object
                   extendedResources:
-                    description: ExtendedResources that the tenant may have or has,
-                      by name.
+                    description: ExtendedResources that the tenant has a quota for
+                      or uses, by name.
                     items:
                       description: ExtendedUsage is a tenant's usage of one extended
                         resource.
@@ -1148,8 +1155,8 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: Free is the limit less what is projected, never
-                            below zero.
+                          description: Free is limit minus projected, but never below
+                            zero.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         limit:
@@ -1185,8 +1192,8 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Free is the limit less what is projected, never
-                          below zero.
+                        description: Free is limit minus projected, but never below
+                          zero.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       limit:
@@ -1216,8 +1223,8 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Free is the limit less what is projected, never
-                          below zero.
+                        description: Free is limit minus projected, but never below
+                          zero.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       limit:

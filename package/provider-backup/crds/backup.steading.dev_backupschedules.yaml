@@ -59,7 +59,7 @@ spec:
             description: BackupScheduleSpec is the desired state of the BackupSchedule.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   claim:
                     description: Claim that the BackupSchedule serves.
@@ -78,8 +78,8 @@ spec:
                     description: Identity of the tenant.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -92,47 +92,47 @@ spec:
                     - uid
                     type: object
                   settings:
-                    description: Settings as the Tenant has them.
+                    description: Settings are the backup settings of the Tenant.
                     properties:
                       keep:
                         default:
                           daily: 7
                           weekly: 4
                         description: |-
-                          Keep says which scheduled bundles of each environment stay. The newest always does. Default: 7 daily and 4 weekly.
-                          Lowering it deletes bundles at once.
+                          Keep specifies which scheduled bundles of each environment are retained. The newest is always retained. Default: 7 daily and 4
+                          weekly. Lowering it deletes bundles immediately.
                         properties:
                           daily:
-                            description: Daily keeps the newest of each of this many
-                              days. Default 0.
+                            description: Daily retains the newest backup of each day,
+                              for this many days. Default 0.
                             format: int32
                             maximum: 1000
                             minimum: 0
                             type: integer
                           last:
-                            description: Last keeps this many of the newest. Default
-                              0.
+                            description: Last retains this many of the newest backups.
+                              Default 0.
                             format: int32
                             maximum: 1000
                             minimum: 0
                             type: integer
                           monthly:
-                            description: Monthly keeps the newest of each of this
-                              many months. Default 0.
+                            description: Monthly retains the newest backup of each
+                              month, for this many months. Default 0.
                             format: int32
                             maximum: 1000
                             minimum: 0
                             type: integer
                           weekly:
-                            description: Weekly keeps the newest of each of this many
-                              weeks. Default 0.
+                            description: Weekly retains the newest backup of each
+                              week, for this many weeks. Default 0.
                             format: int32
                             maximum: 1000
                             minimum: 0
                             type: integer
                           yearly:
-                            description: Yearly keeps the newest of each of this many
-                              years. Default 0.
+                            description: Yearly retains the newest backup of each
+                              year, for this many years. Default 0.
                             format: int32
                             maximum: 1000
                             minimum: 0
@@ -160,8 +160,8 @@ spec:
                           rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
                       recipients:
                         description: 'Recipients are age public keys of the tenant
-                          that can open its new bundles, beside the platform''s. Default:
-                          none.'
+                          that can decrypt its new bundles, in addition to the platform''s
+                          keys. Default: none.'
                         items:
                           maxLength: 2048
                           type: string
@@ -178,8 +178,8 @@ spec:
                         type: boolean
                       rehearse:
                         description: |-
-                          Rehearse is a cron expression. Each time, the newest bundle of one environment is restored into a scratch environment, which
-                          needs room in the quota and has to be done within the window. Default: never.
+                          Rehearse is the cron schedule of test restores. Each time, the newest bundle of one environment is restored into a scratch
+                          environment, which needs room in the quota. The restore must finish within the window. Default: never.
                         maxLength: 128
                         type: string
                       schedule:
@@ -195,9 +195,9 @@ spec:
                         type: string
                       window:
                         default: 4h
-                        description: Window is how late an export may start. Later
-                          it counts as missed, so that nobody is paused by day. Default
-                          4h.
+                        description: |-
+                          Window is how long after its scheduled time an export may start. After that, it counts as missed, so that no environment is paused
+                          during the day. Default 4h.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -276,14 +276,15 @@ spec:
             description: BackupScheduleStatus is the observed state of the BackupSchedule.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   endedScratch:
                     description: EndedScratch names the environment of the last rehearsal,
                       until that environment is gone.
                     type: string
                   lastSuccess:
-                    description: LastSuccess is when the oldest of them was begun.
+                    description: LastSuccess is the start time of the oldest bundle
+                      among the newest bundles of each environment.
                     format: date-time
                     type: string
                   next:
@@ -291,20 +292,20 @@ spec:
                     format: date-time
                     type: string
                   rehearsal:
-                    description: Rehearsal is the last one that has ended.
+                    description: Rehearsal is the last finished test restore.
                     properties:
                       environment:
                         description: Environment whose bundle was restored.
                         type: string
                       message:
-                        description: Message names the export, or what went wrong.
+                        description: Message names the export, or describes the failure.
                         type: string
                       passed:
                         description: Passed is true if every store was restored, and
-                          every dumped database has answered.
+                          every dumped database responded.
                         type: boolean
                       startedAt:
-                        description: StartedAt is when.
+                        description: StartedAt is when the rehearsal began.
                         format: date-time
                         type: string
                     required:
@@ -314,14 +315,15 @@ spec:
                     - startedAt
                     type: object
                   scratch:
-                    description: Scratch is the environment of the rehearsal that
-                      runs.
+                    description: Scratch is the temporary environment of the running
+                      rehearsal.
                     properties:
                       name:
                         description: Name of the claim.
                         type: string
                       of:
-                        description: Of is the environment whose bundle it restores.
+                        description: Of is the name of the environment whose bundle
+                          is restored.
                         type: string
                       spec:
                         description: Spec of the claim, as JSON.
@@ -337,10 +339,11 @@ spec:
                     - startedAt
                     type: object
                   size:
-                    description: 'Size of them together, for people: 1.2Gi.'
+                    description: Size is the human-readable total size of the newest
+                      bundles, such as 1.2Gi.
                     type: string
                   verified:
-                    description: Verified is when that one was read back.
+                    description: Verified is when that bundle was read back and verified.
                     format: date-time
                     type: string
                 type: object

@@ -34,8 +34,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A BundleRequest asks what a bundle holds, or for the bundle as one file. kubectl steading creates it in the tenant's namespace.
-          The provider answers it once, and deletes it an hour later.
+          A BundleRequest requests a listing of a bundle's files, or the whole bundle as one file. kubectl steading creates it in the tenant's
+          namespace. The provider answers it once, and deletes it an hour later.
         properties:
           apiVersion:
             description: |-
@@ -55,20 +55,21 @@ spec:
           metadata:
             type: object
           spec:
-            description: BundleRequestSpec is what is asked for.
+            description: BundleRequestSpec describes the request.
             properties:
               component:
-                description: 'Component whose data is meant; devops is the runtime
-                  with all services. Default: all, or with a path the runtime.'
+                description: |-
+                  Component whose data is selected; devops selects the runtime with all services. Default: all components, or the runtime if path is
+                  set.
                 maxLength: 30
                 type: string
               encryption:
-                description: Encryption says who can open the file.
+                description: Encryption specifies the keys that can decrypt the file.
                 properties:
                   lockedIdentity:
-                    description: LockedIdentity is the private key of a recipient,
-                      as an armored age file that a passphrase opens. It is kept with
-                      the bundle.
+                    description: |-
+                      LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
+                      bundle.
                     maxLength: 2048
                     pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                     type: string
@@ -90,7 +91,7 @@ spec:
                 properties:
                   environment:
                     description: 'Environment that was exported. Default: the name
-                      of the one that is restored.'
+                      of the environment that is being restored.'
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -106,8 +107,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                   keySecretRef:
                     description: |-
-                      KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
-                      cannot open. It may be deleted after the restore. Default: the platform's keys.
+                      KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
+                      cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -119,12 +120,13 @@ spec:
                     - name
                     type: object
                   requester:
-                    description: 'Requester is required of members, who get only the
-                      bundles that are open to them. Default: none, as for an owner.'
+                    description: 'Requester must be set by members, who can restore
+                      only the bundles that they have access to. Default: none, as
+                      for an owner.'
                     properties:
                       groups:
-                        description: 'Groups of that user. Default: none, and what
-                          is shared with a group stays closed.'
+                        description: 'Groups of that user. Default: none, and anything
+                          that is shared through a group is not accessible.'
                         items:
                           maxLength: 512
                           type: string
@@ -132,8 +134,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       user:
-                        description: User as kubectl auth whoami prints it. Any other
-                          name is refused.
+                        description: User is the requester's name, as kubectl auth
+                          whoami prints it. Any other name is rejected.
                         maxLength: 512
                         type: string
                     required:
@@ -146,8 +148,8 @@ spec:
                     type: boolean
                   restorePersonalSecrets:
                     description: |-
-                      RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
-                      no effect for a member. Default false: a clone that needs one is refused.
+                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
+                      effect for a member. Default false: a clone that needs such an object is rejected.
                     type: boolean
                   skipSafetyCopy:
                     description: SkipSafetyCopy replaces data without saving it first,
@@ -155,14 +157,14 @@ spec:
                       Default false.
                     type: boolean
                   skipVersionCheck:
-                    description: 'SkipVersionCheck restores data also under a chart
-                      or image that is older than the one that wrote it. Default false:
-                      that is refused.'
+                    description: |-
+                      SkipVersionCheck allows restoring data to a chart or image that is older than the one that wrote the data. Default false: such a
+                      restore is rejected.
                     type: boolean
                   tenant:
-                    description: 'Tenant that had it. An operator allows another tenant''s
-                      bundles with steading.dev/adopt-from on this Tenant. Default:
-                      this one.'
+                    description: |-
+                      Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
+                      Tenant. Default: this tenant.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -170,9 +172,9 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 type: object
               path:
-                description: Path of one file or folder. In the runtime it is absolute,
-                  or begins at the home. In a component it begins at the volume's
-                  top.
+                description: |-
+                  Path of one file or folder. In the runtime, it is absolute or relative to the home. In a component, it is relative to the volume's
+                  root.
                 maxLength: 4096
                 type: string
               recipient:
@@ -181,8 +183,8 @@ spec:
                 maxLength: 62
                 type: string
               recursive:
-                description: 'Recursive lists all that is below the path. Default
-                  false: only what is in it.'
+                description: 'Recursive lists all files below the path. Default false:
+                  only its direct entries are listed.'
                 type: boolean
               type:
                 description: Type is List for the files at a path, or File for the
@@ -192,8 +194,8 @@ spec:
                 - File
                 type: string
               volume:
-                description: 'Volume of that component that has the path. Default:
-                  its only one.'
+                description: 'Volume of that component that contains the path. Default:
+                  the component''s only volume.'
                 maxLength: 253
                 type: string
             required:
@@ -209,7 +211,7 @@ spec:
             - message: set encryption for type File, and only for that
               rule: has(self.encryption) == (self.type == 'File')
           status:
-            description: BundleRequestStatus is how far the answer is.
+            description: BundleRequestStatus is the progress and the result of a BundleRequest.
             properties:
               answer:
                 description: 'Answer is JSON, encrypted with age: the names of files,
@@ -221,7 +223,7 @@ spec:
                 format: date-time
                 type: string
               message:
-                description: Message says what happens now, or what went wrong.
+                description: Message describes the current activity, or the failure.
                 type: string
               phase:
                 description: Phase is Pending, Running, Complete or Failed.

@@ -36,8 +36,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A FinalExport backs an environment up before its data is deleted. Components that are removed, and an environment that expires, wait
-          until it is ready. When the claim is deleted, the FinalExport makes the last backup, and the data stays until the FinalExport is gone.
+          A FinalExport backs up an environment before its data is deleted. The removal of a component and the expiry of an environment wait until
+          the FinalExport is ready. When the claim is deleted, the FinalExport creates a last backup, and the data is kept until the FinalExport is
+          gone.
         properties:
           apiVersion:
             description: |-
@@ -60,7 +61,7 @@ spec:
             description: FinalExportSpec is the desired state of the FinalExport.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   claim:
                     description: Claim that the FinalExport serves.
@@ -76,10 +77,10 @@ spec:
                     - namespace
                     type: object
                   components:
-                    description: Components that the claim no longer has.
+                    description: Components that were removed from the claim.
                     items:
-                      description: A Component is a Helm chart deployed beside the
-                        runtime.
+                      description: A Component is a Helm chart that is deployed alongside
+                        the runtime.
                       properties:
                         chart:
                           description: |-
@@ -95,8 +96,8 @@ spec:
                           properties:
                             afterBackup:
                               description: |-
-                                AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-                                It must be safe to repeat, and to run without beforeBackup. Default: none.
+                                AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+                                restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
                               items:
                                 maxLength: 4096
                                 type: string
@@ -106,8 +107,8 @@ spec:
                               x-kubernetes-list-type: atomic
                             afterRestore:
                               description: |-
-                                AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-                                name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+                                AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+                                STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
                               items:
                                 maxLength: 4096
                                 type: string
@@ -133,8 +134,8 @@ spec:
                               type: string
                             needs:
                               description: |-
-                                Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                                dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+                                Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+                                services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
                               items:
                                 maxLength: 63
                                 type: string
@@ -143,8 +144,8 @@ spec:
                               x-kubernetes-list-type: atomic
                             timeoutSeconds:
                               description: TimeoutSeconds is how long each command
-                                may take. Its container is then restarted. Default
-                                300.
+                                may take. After a timeout, its container is restarted.
+                                Default 300.
                               format: int32
                               maximum: 21600
                               minimum: 1
@@ -162,8 +163,8 @@ spec:
                             rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                         keepVolumes:
                           description: |-
-                            KeepVolumes keeps the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes,
-                            and a component of the same name finds them again. Set it before you remove the component. Default false.
+                            KeepVolumes retains the component's volumes and Secrets when it is removed from the list. They are listed in status.keptVolumes, and
+                            a later component of the same name reuses them. Set it before you remove the component. Default false.
                           type: boolean
                         name:
                           description: |-
@@ -179,11 +180,12 @@ spec:
                             rule: '!(self in [''devops'', ''mcp'', ''edge'']) && !self.startsWith(''devops-'')'
                         stores:
                           description: |-
-                            Stores say how to back up the component's databases. Default: what its chart declares; other volumes are copied as they
-                            are. A change holds from the next export on.
+                            Stores specify how to back up the component's databases. Default: the stores that its chart declares; other volumes are copied as
+                            they are. A change applies from the next export.
                           items:
-                            description: 'A Store says how to back up a component''s
-                              data: by a recipe, or by a pair of commands in its image.'
+                            description: 'A Store specifies how to back up a component''s
+                              data: with a recipe, or with a pair of commands in the
+                              component''s image.'
                             properties:
                               check:
                                 description: 'Check is a command that fails unless
@@ -201,7 +203,8 @@ spec:
                                 type: string
                               down:
                                 description: 'Down runs the commands on the workload''s
-                                  volumes while it is at zero. Default false: it runs.'
+                                  volumes while the workload is scaled to zero. Default
+                                  false: the workload keeps running.'
                                 type: boolean
                               dump:
                                 description: Dump is a command that writes the data
@@ -244,8 +247,9 @@ spec:
                                 maxLength: 253
                                 type: string
                               volumes:
-                                description: 'Volumes of the pod that need no copy
-                                  beside this store. Default: all.'
+                                description: 'Volumes of the pod whose data this store
+                                  covers, so that they are not copied separately.
+                                  Default: all.'
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -266,13 +270,15 @@ spec:
                           x-kubernetes-list-type: atomic
                         update:
                           description: |-
-                            Update moves the component to newer versions of its chart, and back if one fails. The claim is not written: status.updates says
-                            what runs. Removing it, or naming another version, deploys what the claim names, even if that is older. Default: no updates.
+                            Update automatically updates the component to newer versions of its chart, and rolls back a version that fails. The claim is not
+                            modified; status.updates shows what runs. Removing update, or naming another version, deploys the version in the claim, even if it is
+                            older. Default: no updates.
                           properties:
                             range:
                               description: |-
-                                Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
-                                to 16.3-alpine. With runtime.image or a service, a new image under the same tag is an update too. Default: only that.
+                                Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
+                                updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
+                                under the same tag.
                               maxLength: 128
                               type: string
                               x-kubernetes-validations:
@@ -283,8 +289,8 @@ spec:
                                   ]*$')
                             when:
                               description: |-
-                                When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
-                                a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                                When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update
+                                or a new value of the annotation steading.dev/update requests it. Default OnRequest.
                               enum:
                               - Immediately
                               - InWindow
@@ -340,9 +346,9 @@ spec:
                           x-kubernetes-preserve-unknown-fields: true
                         valuesFrom:
                           description: |-
-                            ValuesFrom are Secrets or ConfigMaps of the tenant's namespace that hold values for the chart. Later ones override
-                            earlier ones, and values overrides them all. Together they may have 1 MiB. Default: none. When one of them changes, the
-                            component is redeployed. Admission does not read them: if they make the chart need more, leave room for it in spec.size.
+                            ValuesFrom are Secrets or ConfigMaps in the tenant's namespace that contain values for the chart. Later ones override earlier ones,
+                            and values overrides them all. Their total size is limited to 1 MiB. Default: none. When one of them changes, the component is
+                            redeployed. Admission does not read them, so if they increase the chart's resource needs, leave room for that in spec.size.
                           items:
                             description: ValuesFrom names a key that holds chart values
                               as YAML.
@@ -372,9 +378,9 @@ spec:
                           maxItems: 8
                           type: array
                         version:
-                          description: Version of the chart, exactly. It is pinned
-                            by digest when it is admitted. A new version that fails
-                            is rolled back.
+                          description: Version is the exact version of the chart.
+                            It is pinned by digest when it is admitted. A new version
+                            that fails is rolled back.
                           maxLength: 128
                           minLength: 1
                           pattern: ^[A-Za-z0-9_][A-Za-z0-9._+-]*$
@@ -395,8 +401,8 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -409,7 +415,7 @@ spec:
                     - uid
                     type: object
                   keepFor:
-                    description: KeepFor is how long the bundle stays.
+                    description: KeepFor is how long the bundle is retained.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -483,15 +489,16 @@ spec:
             description: FinalExportStatus is the observed state of the FinalExport.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   export:
-                    description: Export is the TenantExport that has the data. Absent
-                      until it is complete, and if there was nothing to export.
+                    description: Export is the TenantExport that contains the data.
+                      Absent until the export is complete, and if there was nothing
+                      to export.
                     type: string
                   waitingSince:
-                    description: 'WaitingSince is when the first export for this deletion
-                      was asked for. Absent: nothing waits.'
+                    description: WaitingSince is when the first export for this deletion
+                      was requested. Absent if no deletion is waiting.
                     format: date-time
                     type: string
                 type: object

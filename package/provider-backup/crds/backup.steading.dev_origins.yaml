@@ -35,8 +35,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An Origin fills a new environment from a bundle. It is Pending
-          until the bundle was checked, and ready once the data is in place.
+        description: An Origin restores a bundle into a new environment. It is Pending
+          until the bundle has been checked, and ready once the data is restored.
         properties:
           apiVersion:
             description: |-
@@ -59,7 +59,7 @@ spec:
             description: OriginSpec is the desired state of the Origin.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   claim:
                     description: Claim that the Origin serves.
@@ -79,7 +79,7 @@ spec:
                     properties:
                       environment:
                         description: 'Environment that was exported. Default: the
-                          name of the one that is restored.'
+                          name of the environment that is being restored.'
                         maxLength: 63
                         type: string
                         x-kubernetes-validations:
@@ -96,8 +96,8 @@ spec:
                           rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                       keySecretRef:
                         description: |-
-                          KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
-                          cannot open. It may be deleted after the restore. Default: the platform's keys.
+                          KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
+                          cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                         properties:
                           name:
                             description: Name of the Secret.
@@ -109,13 +109,13 @@ spec:
                         - name
                         type: object
                       requester:
-                        description: 'Requester is required of members, who get only
-                          the bundles that are open to them. Default: none, as for
-                          an owner.'
+                        description: 'Requester must be set by members, who can restore
+                          only the bundles that they have access to. Default: none,
+                          as for an owner.'
                         properties:
                           groups:
                             description: 'Groups of that user. Default: none, and
-                              what is shared with a group stays closed.'
+                              anything that is shared through a group is not accessible.'
                             items:
                               maxLength: 512
                               type: string
@@ -123,8 +123,8 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           user:
-                            description: User as kubectl auth whoami prints it. Any
-                              other name is refused.
+                            description: User is the requester's name, as kubectl
+                              auth whoami prints it. Any other name is rejected.
                             maxLength: 512
                             type: string
                         required:
@@ -137,8 +137,8 @@ spec:
                         type: boolean
                       restorePersonalSecrets:
                         description: |-
-                          RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
-                          no effect for a member. Default false: a clone that needs one is refused.
+                          RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
+                          effect for a member. Default false: a clone that needs such an object is rejected.
                         type: boolean
                       skipSafetyCopy:
                         description: SkipSafetyCopy replaces data without saving it
@@ -146,14 +146,14 @@ spec:
                           in the bucket. Default false.
                         type: boolean
                       skipVersionCheck:
-                        description: 'SkipVersionCheck restores data also under a
-                          chart or image that is older than the one that wrote it.
-                          Default false: that is refused.'
+                        description: |-
+                          SkipVersionCheck allows restoring data to a chart or image that is older than the one that wrote the data. Default false: such a
+                          restore is rejected.
                         type: boolean
                       tenant:
-                        description: 'Tenant that had it. An operator allows another
-                          tenant''s bundles with steading.dev/adopt-from on this Tenant.
-                          Default: this one.'
+                        description: |-
+                          Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
+                          Tenant. Default: this tenant.
                         maxLength: 20
                         type: string
                         x-kubernetes-validations:
@@ -164,8 +164,8 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -178,8 +178,8 @@ spec:
                     - uid
                     type: object
                   revision:
-                    description: Revision changes with what the claim runs. A restore
-                      that has failed then starts again.
+                    description: Revision changes when the claim's workloads change.
+                      A failed restore is then retried.
                     type: string
                 required:
                 - claim
@@ -248,28 +248,29 @@ spec:
             description: OriginStatus is the observed state of the Origin.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   attempts:
-                    description: Attempts counts the starts. A new attempt copies
-                      every store again.
+                    description: Attempts is the number of attempts so far. Each new
+                      attempt copies every store again.
                     format: int32
                     type: integer
                   bundle:
                     description: Bundle is the bundle's folder in the bucket.
                     type: string
                   completedAt:
-                    description: CompletedAt is when it ended.
+                    description: CompletedAt is when the work finished.
                     format: date-time
                     type: string
                   differences:
-                    description: Differences between the environment that a restore
-                      fills and the one that wrote the data.
+                    description: Differences between the environment that is restored
+                      and the environment that was exported.
                     items:
-                      description: A Difference did not keep a bundle from being restored.
+                      description: A Difference is a mismatch between the exported
+                        and the restored environment that did not prevent the restore.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         reason:
                           description: Reason is OlderVersion, VersionsUnknown or
@@ -282,22 +283,22 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   message:
-                    description: Message says what happens now, or what went wrong.
+                    description: Message describes the current activity, or the failure.
                     type: string
                   notIncluded:
-                    description: NotIncluded is what is left out, and why.
+                    description: NotIncluded lists the omitted data, with the reasons.
                     items:
                       description: An Omission is something that an export or a restore
                         leaves out.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         name:
-                          description: Name of what is left out.
+                          description: Name of the omitted item.
                           type: string
                         reason:
-                          description: Reason in a word.
+                          description: Reason is a machine-readable, one-word cause.
                           type: string
                       required:
                       - message
@@ -307,19 +308,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   notes:
-                    description: Notes say what to look at after a transfer that has
-                      succeeded.
+                    description: Notes list things to check after a successful transfer.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   pausedSeconds:
                     description: PausedSeconds is how long workloads were frozen or
-                      held at zero. Their restart comes on top.
+                      scaled to zero. It does not include the time that they took
+                      to restart.
                     format: int64
                     type: integer
                   phase:
-                    description: Phase in a word.
+                    description: Phase of the export or restore.
                     enum:
                     - Pending
                     - Running
@@ -330,7 +331,7 @@ spec:
                     type: string
                   queued:
                     description: Queued is true while an export waits for other exports
-                      to end.
+                      to finish.
                     type: boolean
                   reason:
                     description: Reason for the phase.
@@ -343,79 +344,88 @@ spec:
                     description: Stores are the volumes and databases, in the order
                       in which they are copied.
                     items:
-                      description: StoreProgress is how far one store is.
+                      description: StoreProgress is the progress of one store.
                       properties:
                         ahead:
-                          description: Ahead is the full copy that was made before
+                          description: Ahead is the full copy that was taken before
                             the pause. Its size is zero if none was needed.
                           properties:
                             dataSize:
-                              description: DataSize is its bytes before compression.
+                              description: DataSize is the file's size in bytes, before
+                                compression.
                               format: int64
                               type: integer
                             sha256:
-                              description: SHA256 of those.
+                              description: SHA256 is the digest of the stored bytes.
                               type: string
                             size:
-                              description: Size is its bytes in the bucket.
+                              description: Size is the number of bytes stored in the
+                                bucket.
                               format: int64
                               type: integer
                           type: object
                         amended:
-                          description: Amended is true if the archive ends with what
-                            changed while it was written.
+                          description: Amended is true if changes that occurred while
+                            the archive was being written were appended to it.
                           type: boolean
                         base:
-                          description: Base is the earlier bundle with the full copy
-                            of this volume. This bundle has what changed since.
+                          description: Base is the earlier bundle that contains the
+                            full copy of this volume. This bundle contains only the
+                            changes since then.
                           type: string
                         component:
-                          description: Component that has it, or devops for the runtime.
+                          description: Component that contains the store, or devops
+                            for the runtime.
                           type: string
                         damage:
-                          description: Damage says why the store's server could not
-                            take the restore. Its volumes are then emptied, and it
-                            starts afresh.
+                          description: |-
+                            Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                            without data.
                           type: string
                         dataSize:
-                          description: DataSize is the bytes copied, before compression.
+                          description: DataSize is the number of bytes copied, before
+                            compression.
                           format: int64
                           type: integer
                         emptied:
-                          description: Emptied is true once that has happened.
+                          description: Emptied is true once the volumes have been
+                            emptied.
                           type: boolean
                         index:
-                          description: Index is the file by which later exports tell
-                            what has changed.
+                          description: Index is the file that later exports use to
+                            detect changes.
                           properties:
                             dataSize:
-                              description: DataSize is its bytes before compression.
+                              description: DataSize is the file's size in bytes, before
+                                compression.
                               format: int64
                               type: integer
                             sha256:
-                              description: SHA256 of those.
+                              description: SHA256 is the digest of the stored bytes.
                               type: string
                             size:
-                              description: Size is its bytes in the bucket.
+                              description: Size is the number of bytes stored in the
+                                bucket.
                               format: int64
                               type: integer
                           type: object
                         kind:
-                          description: Kind is its recipe, or command.
+                          description: Kind is the name of the store's recipe, or
+                            command.
                           type: string
                         name:
                           description: Name within the component.
                           type: string
                         sha256:
-                          description: SHA256 of those.
+                          description: SHA256 is the digest of the stored bytes.
                           type: string
                         size:
-                          description: Size is the bytes in the bucket.
+                          description: Size is the number of bytes stored in the bucket.
                           format: int64
                           type: integer
                         state:
                           description: State is Waiting, Copying, Copied, or Checked
-                            once a restored store has answered.
+                            once a restored store has responded.
                           enum:
                           - Waiting
                           - Copying
@@ -423,14 +433,14 @@ spec:
                           - Checked
                           type: string
                         wholeDataSize:
-                          description: WholeDataSize is the bytes that a full copy
-                            of the volume would have, before compression.
+                          description: WholeDataSize is the size in bytes of a full
+                            copy of the volume, before compression.
                           format: int64
                           type: integer
                         withHome:
-                          description: 'WithHome is true for a volume that is copied
-                            as the home is, and at the same time: in use first, and
-                            its last changes in the pause.'
+                          description: |-
+                            WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+                            latest changes during the pause.
                           type: boolean
                       required:
                       - component
@@ -505,55 +515,56 @@ spec:
                 format: int64
                 type: integer
               safety:
-                description: Safety is how far that export is.
+                description: Safety is the progress of the safety export.
                 properties:
                   attempts:
-                    description: Attempts counts the starts. A new attempt copies
-                      every store again.
+                    description: Attempts is the number of attempts so far. Each new
+                      attempt copies every store again.
                     format: int32
                     type: integer
                   bundle:
                     description: Bundle is the bundle's folder in the bucket.
                     type: string
                   claim:
-                    description: Claim is the Environment as it was, with spec.from,
-                      as YAML to apply. Absent once the claims of one export exceed
-                      512 KiB.
+                    description: |-
+                      Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
+                      export exceed 512 KiB.
                     type: string
                   completedAt:
-                    description: CompletedAt is when it ended.
+                    description: CompletedAt is when the work finished.
                     format: date-time
                     type: string
                   dataAt:
-                    description: 'DataAt is the moment that the bundle holds: when
-                      the environment paused.'
+                    description: DataAt is the point in time of the bundle's data,
+                      which is when the environment was paused.
                     format: date-time
                     type: string
                   defect:
                     description: |-
-                      Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
-                      absent for an export that has left no bundle.
+                      Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
+                      absent for an export that produced no bundle.
                     properties:
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       reason:
                         description: |-
-                          Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
-                          BundleDamaged if the bucket does not have the backup's files as they were written.
+                          Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
+                          BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
                         type: string
                     required:
                     - message
                     - reason
                     type: object
                   differences:
-                    description: Differences between the environment that a restore
-                      fills and the one that wrote the data.
+                    description: Differences between the environment that is restored
+                      and the environment that was exported.
                     items:
-                      description: A Difference did not keep a bundle from being restored.
+                      description: A Difference is a mismatch between the exported
+                        and the restored environment that did not prevent the restore.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         reason:
                           description: Reason is OlderVersion, VersionsUnknown or
@@ -566,13 +577,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   encryption:
-                    description: Encryption is set if the platform cannot open the
-                      bundle's data. The bundle was then verified by its digests only.
+                    description: Encryption is set if the platform cannot decrypt
+                      the bundle's data. The bundle was then verified only by its
+                      digests.
                     properties:
                       lockedIdentity:
-                        description: LockedIdentity is the private key of a recipient,
-                          as an armored age file that a passphrase opens. It is kept
-                          with the bundle.
+                        description: |-
+                          LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
+                          bundle.
                         maxLength: 2048
                         pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                         type: string
@@ -590,8 +602,9 @@ spec:
                     - recipients
                     type: object
                   expiresAt:
-                    description: 'ExpiresAt is when the bundle is deleted. Absent:
-                      retention or an operator decides.'
+                    description: ExpiresAt is when the bundle will be deleted. If
+                      it is absent, the retention policy or an operator deletes the
+                      bundle.
                     format: date-time
                     type: string
                   frozenMilliseconds:
@@ -600,25 +613,25 @@ spec:
                     format: int64
                     type: integer
                   message:
-                    description: Message says what happens now, or what went wrong.
+                    description: Message describes the current activity, or the failure.
                     type: string
                   name:
                     description: Name of the environment.
                     type: string
                   notIncluded:
-                    description: NotIncluded is what is left out, and why.
+                    description: NotIncluded lists the omitted data, with the reasons.
                     items:
                       description: An Omission is something that an export or a restore
                         leaves out.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         name:
-                          description: Name of what is left out.
+                          description: Name of the omitted item.
                           type: string
                         reason:
-                          description: Reason in a word.
+                          description: Reason is a machine-readable, one-word cause.
                           type: string
                       required:
                       - message
@@ -628,19 +641,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   notes:
-                    description: Notes say what to look at after a transfer that has
-                      succeeded.
+                    description: Notes list things to check after a successful transfer.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   pausedSeconds:
                     description: PausedSeconds is how long workloads were frozen or
-                      held at zero. Their restart comes on top.
+                      scaled to zero. It does not include the time that they took
+                      to restart.
                     format: int64
                     type: integer
                   phase:
-                    description: Phase in a word.
+                    description: Phase of the export or restore.
                     enum:
                     - Pending
                     - Running
@@ -651,18 +664,18 @@ spec:
                     type: string
                   queued:
                     description: Queued is true while an export waits for other exports
-                      to end.
+                      to finish.
                     type: boolean
                   reason:
                     description: Reason for the phase.
                     type: string
                   restarted:
-                    description: Restarted says why the runtime or services were stopped
-                      and started again instead of frozen. Absent if none was.
+                    description: Restarted explains why the runtime or services were
+                      restarted instead of frozen. Absent if none was restarted.
                     type: string
                   safetyOf:
-                    description: SafetyOf names the TenantRestore that made the bundle
-                      before it replaced the data.
+                    description: SafetyOf names the TenantRestore that created this
+                      bundle before it replaced the data.
                     type: string
                   scheduled:
                     description: Scheduled is true if retention applies to the bundle.
@@ -679,79 +692,88 @@ spec:
                     description: Stores are the volumes and databases, in the order
                       in which they are copied.
                     items:
-                      description: StoreProgress is how far one store is.
+                      description: StoreProgress is the progress of one store.
                       properties:
                         ahead:
-                          description: Ahead is the full copy that was made before
+                          description: Ahead is the full copy that was taken before
                             the pause. Its size is zero if none was needed.
                           properties:
                             dataSize:
-                              description: DataSize is its bytes before compression.
+                              description: DataSize is the file's size in bytes, before
+                                compression.
                               format: int64
                               type: integer
                             sha256:
-                              description: SHA256 of those.
+                              description: SHA256 is the digest of the stored bytes.
                               type: string
                             size:
-                              description: Size is its bytes in the bucket.
+                              description: Size is the number of bytes stored in the
+                                bucket.
                               format: int64
                               type: integer
                           type: object
                         amended:
-                          description: Amended is true if the archive ends with what
-                            changed while it was written.
+                          description: Amended is true if changes that occurred while
+                            the archive was being written were appended to it.
                           type: boolean
                         base:
-                          description: Base is the earlier bundle with the full copy
-                            of this volume. This bundle has what changed since.
+                          description: Base is the earlier bundle that contains the
+                            full copy of this volume. This bundle contains only the
+                            changes since then.
                           type: string
                         component:
-                          description: Component that has it, or devops for the runtime.
+                          description: Component that contains the store, or devops
+                            for the runtime.
                           type: string
                         damage:
-                          description: Damage says why the store's server could not
-                            take the restore. Its volumes are then emptied, and it
-                            starts afresh.
+                          description: |-
+                            Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                            without data.
                           type: string
                         dataSize:
-                          description: DataSize is the bytes copied, before compression.
+                          description: DataSize is the number of bytes copied, before
+                            compression.
                           format: int64
                           type: integer
                         emptied:
-                          description: Emptied is true once that has happened.
+                          description: Emptied is true once the volumes have been
+                            emptied.
                           type: boolean
                         index:
-                          description: Index is the file by which later exports tell
-                            what has changed.
+                          description: Index is the file that later exports use to
+                            detect changes.
                           properties:
                             dataSize:
-                              description: DataSize is its bytes before compression.
+                              description: DataSize is the file's size in bytes, before
+                                compression.
                               format: int64
                               type: integer
                             sha256:
-                              description: SHA256 of those.
+                              description: SHA256 is the digest of the stored bytes.
                               type: string
                             size:
-                              description: Size is its bytes in the bucket.
+                              description: Size is the number of bytes stored in the
+                                bucket.
                               format: int64
                               type: integer
                           type: object
                         kind:
-                          description: Kind is its recipe, or command.
+                          description: Kind is the name of the store's recipe, or
+                            command.
                           type: string
                         name:
                           description: Name within the component.
                           type: string
                         sha256:
-                          description: SHA256 of those.
+                          description: SHA256 is the digest of the stored bytes.
                           type: string
                         size:
-                          description: Size is the bytes in the bucket.
+                          description: Size is the number of bytes stored in the bucket.
                           format: int64
                           type: integer
                         state:
                           description: State is Waiting, Copying, Copied, or Checked
-                            once a restored store has answered.
+                            once a restored store has responded.
                           enum:
                           - Waiting
                           - Copying
@@ -759,14 +781,14 @@ spec:
                           - Checked
                           type: string
                         wholeDataSize:
-                          description: WholeDataSize is the bytes that a full copy
-                            of the volume would have, before compression.
+                          description: WholeDataSize is the size in bytes of a full
+                            copy of the volume, before compression.
                           format: int64
                           type: integer
                         withHome:
-                          description: 'WithHome is true for a volume that is copied
-                            as the home is, and at the same time: in use first, and
-                            its last changes in the pause.'
+                          description: |-
+                            WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+                            latest changes during the pause.
                           type: boolean
                       required:
                       - component
@@ -787,30 +809,32 @@ spec:
                     format: date-time
                     type: string
                   wholeSize:
-                    description: WholeSize estimates the bytes that the bundle would
-                      have if it referred to no other.
+                    description: WholeSize is the estimated size in bytes that the
+                      bundle would have if it did not refer to other bundles.
                     format: int64
                     type: integer
                 required:
                 - name
                 type: object
               safetyExport:
-                description: SafetyExport names the export that has the objects of
-                  outside buckets from before the restore, once that was read back.
+                description: |-
+                  SafetyExport names the export that contains the objects of external buckets from before the restore. It is set once that export has
+                  been verified.
                 type: string
               tried:
-                description: Tried is the claim as the last attempt found it.
+                description: Tried records the state of the claim at the last attempt.
                 properties:
                   hooks:
-                    description: Hooks are the components and containers that had
-                      a hook afterRestore. No later attempt runs without one of these
-                      hooks.
+                    description: |-
+                      Hooks names the components and containers that had an afterRestore hook. A later attempt does not run if any of these hooks is
+                      missing.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   revision:
-                    description: Revision is that of the Origin's spec.
+                    description: Revision is the revision in the Origin's spec at
+                      that attempt.
                     type: string
                 type: object
             type: object

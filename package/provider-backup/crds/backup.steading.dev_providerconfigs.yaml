@@ -50,20 +50,21 @@ spec:
           metadata:
             type: object
           spec:
-            description: ProviderConfigSpec says where bundles go and who can open
-              them. Without the ClusterProviderConfig default there are no backups.
+            description: |-
+              ProviderConfigSpec specifies where bundles are stored and which keys can decrypt them. Backups require the ClusterProviderConfig named
+              default.
             properties:
               destination:
                 description: Destination is the bucket. After a change, the bundles
                   in the old bucket are no longer found.
                 properties:
                   bucket:
-                    description: Bucket by name. It has to exist.
+                    description: Bucket is the name of an existing bucket.
                     minLength: 3
                     type: string
                   caBundle:
-                    description: 'CABundle has the server''s certificate authorities,
-                      as PEM. Default: the public ones.'
+                    description: 'CABundle contains the server''s CA certificates,
+                      as PEM. Default: the public certificate authorities.'
                     type: string
                   credentialsSecretRef:
                     description: CredentialsSecretRef names the Secret in steading-system
@@ -91,16 +92,16 @@ spec:
                     properties:
                       mode:
                         default: Governance
-                        description: Mode is Governance, which a user with the right
-                          to bypass it can lift, or Compliance, which nobody can.
-                          Default Governance.
+                        description: |-
+                          Mode is Governance, which a user with the bypass permission can override, or Compliance, which nobody can override. Default
+                          Governance.
                         enum:
                         - Governance
                         - Compliance
                         type: string
                       period:
-                        description: 'Period for which a file is locked once it is
-                          written: 30d.'
+                        description: Period for which a file is locked after it is
+                          written, such as 30d.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -138,8 +139,8 @@ spec:
                       rule: self.matches('^https?://[^/@ ]+/?$')
                   unitNetworks:
                     description: |-
-                      UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data reaches only these.
-                      Default: it reaches the server's port at any address.
+                      UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data can connect only to these. Default: it
+                      can connect to the server's port at any IP address.
                     items:
                       format: cidr
                       type: string
@@ -147,8 +148,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   virtualHosted:
-                    description: VirtualHosted puts the bucket's name into the host
-                      instead of the path. Default false.
+                    description: VirtualHosted puts the bucket's name in the hostname
+                      instead of the URL path. Default false.
                     type: boolean
                 required:
                 - bucket
@@ -161,8 +162,8 @@ spec:
               fullEvery:
                 default: 7d
                 description: |-
-                  FullEvery is the age of a volume's full copy at which an export makes a new one. Until then, bundles hold what changed since.
-                  With 1s, every bundle is whole. Default 7d.
+                  FullEvery is the age at which an export replaces a volume's full copy with a new one. Until then, bundles contain only the changes
+                  since that copy. With 1s, every bundle is a full copy. Default 7d.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -185,8 +186,9 @@ spec:
                 type: object
               maxConcurrent:
                 default: 4
-                description: MaxConcurrent is how many environments are exported at
-                  a time. Restores do not wait for it. Default 4.
+                description: MaxConcurrent is the maximum number of environments that
+                  are exported at the same time. It does not apply to restores. Default
+                  4.
                 format: int32
                 minimum: 1
                 type: integer
@@ -212,7 +214,7 @@ spec:
                     as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               recipients:
-                description: 'Recipients are further age public keys that can open
+                description: 'Recipients are additional age public keys that can decrypt
                   every new bundle. Default: none.'
                 items:
                   type: string
@@ -221,56 +223,57 @@ spec:
                 x-kubernetes-list-type: set
               recoveryKit:
                 description: |-
-                  RecoveryKit saves the platform's own state into the bucket on a schedule. Only the ClusterProviderConfig default does that.
-                  Default: it is not saved.
+                  RecoveryKit saves the platform's own state to the bucket on a schedule. It applies only in the ClusterProviderConfig named default.
+                  Default: the state is not saved.
                 properties:
                   keep:
                     default:
                       daily: 7
                       last: 4
                       weekly: 4
-                    description: 'Keep says which kits stay. The newest always does.
-                      Default: the last 4, 7 daily and 4 weekly.'
+                    description: 'Keep specifies which kits are retained. The newest
+                      kit is always retained. Default: the last 4, 7 daily and 4 weekly.'
                     properties:
                       daily:
-                        description: Daily keeps the newest of each of this many days.
-                          Default 0.
+                        description: Daily retains the newest backup of each day,
+                          for this many days. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       last:
-                        description: Last keeps this many of the newest. Default 0.
+                        description: Last retains this many of the newest backups.
+                          Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       monthly:
-                        description: Monthly keeps the newest of each of this many
-                          months. Default 0.
+                        description: Monthly retains the newest backup of each month,
+                          for this many months. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       weekly:
-                        description: Weekly keeps the newest of each of this many
-                          weeks. Default 0.
+                        description: Weekly retains the newest backup of each week,
+                          for this many weeks. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                       yearly:
-                        description: Yearly keeps the newest of each of this many
-                          years. Default 0.
+                        description: Yearly retains the newest backup of each year,
+                          for this many years. Default 0.
                         format: int32
                         maximum: 1000
                         minimum: 0
                         type: integer
                     type: object
                   recipients:
-                    description: Recipients are the age public keys that can open
-                      a kit. Keep their private keys outside the platform. A change
-                      writes a kit at once.
+                    description: |-
+                      Recipients are the age public keys that can decrypt a kit. Keep their private keys outside the platform. After a change, a new kit is
+                      written immediately.
                     items:
                       maxLength: 2048
                       type: string
@@ -291,25 +294,26 @@ spec:
                 - recipients
                 type: object
               tenants:
-                description: 'Tenants have destinations of their own. Their bundles
-                  in destination are still found there. Default: none.'
+                description: |-
+                  Tenants lists the tenants that have their own destinations. Their existing bundles in destination are still found there. Default:
+                  none.
                 items:
                   description: TenantDestinations are the buckets of one tenant.
                   properties:
                     destinations:
-                      description: Destinations that have its bundles. New bundles
-                        go to the first. Those in the others are restored, and expire,
-                        where they are.
+                      description: |-
+                        Destinations are the buckets that contain the tenant's bundles. New bundles go to the first. Bundles in the others can still be
+                        restored from there, and expire there.
                       items:
                         description: A Destination is a bucket of an S3 server.
                         properties:
                           bucket:
-                            description: Bucket by name. It has to exist.
+                            description: Bucket is the name of an existing bucket.
                             minLength: 3
                             type: string
                           caBundle:
-                            description: 'CABundle has the server''s certificate authorities,
-                              as PEM. Default: the public ones.'
+                            description: 'CABundle contains the server''s CA certificates,
+                              as PEM. Default: the public certificate authorities.'
                             type: string
                           credentialsSecretRef:
                             description: CredentialsSecretRef names the Secret in
@@ -340,16 +344,16 @@ spec:
                             properties:
                               mode:
                                 default: Governance
-                                description: Mode is Governance, which a user with
-                                  the right to bypass it can lift, or Compliance,
-                                  which nobody can. Default Governance.
+                                description: |-
+                                  Mode is Governance, which a user with the bypass permission can override, or Compliance, which nobody can override. Default
+                                  Governance.
                                 enum:
                                 - Governance
                                 - Compliance
                                 type: string
                               period:
-                                description: 'Period for which a file is locked once
-                                  it is written: 30d.'
+                                description: Period for which a file is locked after
+                                  it is written, such as 30d.
                                 maxLength: 32
                                 type: string
                                 x-kubernetes-validations:
@@ -390,8 +394,8 @@ spec:
                               rule: self.matches('^https?://[^/@ ]+/?$')
                           unitNetworks:
                             description: |-
-                              UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data reaches only these.
-                              Default: it reaches the server's port at any address.
+                              UnitNetworks are the CIDRs of the server. In an isolated environment, the pod that copies data can connect only to these. Default: it
+                              can connect to the server's port at any IP address.
                             items:
                               format: cidr
                               type: string
@@ -399,8 +403,8 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           virtualHosted:
-                            description: VirtualHosted puts the bucket's name into
-                              the host instead of the path. Default false.
+                            description: VirtualHosted puts the bucket's name in the
+                              hostname instead of the URL path. Default false.
                             type: boolean
                         required:
                         - bucket
@@ -430,7 +434,7 @@ spec:
                 x-kubernetes-list-type: map
               unitImage:
                 description: |-
-                  UnitImage has the program that copies data in environments. Default: the image "unit" of the runtime chart's registry
+                  UnitImage is the image with the binary that copies data in environments. Default: the image "unit" of the runtime chart's registry
                   and version.
                 type: string
             required:
@@ -490,15 +494,16 @@ spec:
                 description: RecoveryKit is absent unless spec.recoveryKit is set.
                 properties:
                   failure:
-                    description: Failure says why the last try has failed. Absent
+                    description: Failure explains why the last attempt failed. Absent
                       after a success.
                     type: string
                   lastSuccess:
-                    description: LastSuccess is when it was written.
+                    description: LastSuccess is when the newest kit was written.
                     format: date-time
                     type: string
                   newest:
-                    description: Newest is its key, below the destination's prefix.
+                    description: Newest is the object key of the newest kit, relative
+                      to the destination's prefix.
                     type: string
                   next:
                     description: Next is when the next kit is due. It stays in the
@@ -506,7 +511,8 @@ spec:
                     format: date-time
                     type: string
                   recipients:
-                    description: Recipients can open it.
+                    description: Recipients are the age public keys that can decrypt
+                      the newest kit.
                     items:
                       type: string
                     type: array

@@ -38,8 +38,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A TenantExport backs environments up, once: each into an encrypted bundle of its own. It lives in the tenant's namespace.
-          Deleting it stops it, and deletes no bundle.
+          A TenantExport backs up environments once, each into its own encrypted bundle. It is created in the tenant's namespace. Deleting it stops
+          the export, but deletes no bundle.
         properties:
           apiVersion:
             description: |-
@@ -60,16 +60,16 @@ spec:
             type: object
           spec:
             default: {}
-            description: TenantExportSpec says what to back up.
+            description: TenantExportSpec specifies what to back up.
             properties:
               encryption:
-                description: 'Encryption makes bundles whose data the platform cannot
-                  open. Default: as the Tenant''s spec.backup says.'
+                description: 'Encryption encrypts the bundles so that the platform
+                  cannot decrypt their data. Default: as set in the Tenant''s spec.backup.'
                 properties:
                   lockedIdentity:
-                    description: LockedIdentity is the private key of a recipient,
-                      as an armored age file that a passphrase opens. It is kept with
-                      the bundle.
+                    description: |-
+                      LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
+                      bundle.
                     maxLength: 2048
                     pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                     type: string
@@ -87,8 +87,8 @@ spec:
                 - recipients
                 type: object
               environments:
-                description: 'Environments by name. They are exported one after the
-                  other. Default: all of the tenant.'
+                description: 'Environments to export, by name. They are exported one
+                  after the other. Default: all of the tenant''s environments.'
                 items:
                   maxLength: 63
                   type: string
@@ -96,8 +96,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: set
               keepFor:
-                description: 'KeepFor is how long the bundles stay, such as 7d. Default:
-                  until an operator deletes them.'
+                description: 'KeepFor is how long the bundles are retained, such as
+                  7d. Default: until an operator deletes them.'
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -105,13 +105,12 @@ spec:
                     as 90m or 14d; for no limit, leave the field out
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               requester:
-                description: 'Requester is required of members. An environment in
-                  which that member may not work is skipped. Default: none, as for
-                  an owner.'
+                description: 'Requester must be set by members. Environments in which
+                  that member may not work are skipped. Default: none, as for an owner.'
                 properties:
                   groups:
-                    description: 'Groups of that user. Default: none, and what is
-                      shared with a group stays closed.'
+                    description: 'Groups of that user. Default: none, and anything
+                      that is shared through a group is not accessible.'
                     items:
                       maxLength: 512
                       type: string
@@ -119,8 +118,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   user:
-                    description: User as kubectl auth whoami prints it. Any other
-                      name is refused.
+                    description: User is the requester's name, as kubectl auth whoami
+                      prints it. Any other name is rejected.
                     maxLength: 512
                     type: string
                 required:
@@ -128,8 +127,9 @@ spec:
                 type: object
               trigger:
                 default: Request
-                description: Trigger is Request. The platform alone writes Schedule,
-                  Deletion, and Found for bundles in the bucket that had no TenantExport.
+                description: |-
+                  Trigger is Request for an export that a user creates. Only the platform sets Schedule, Deletion, or Found, which marks bundles in the
+                  bucket that had no TenantExport.
                 enum:
                 - Request
                 - Schedule
@@ -141,7 +141,7 @@ spec:
             - message: an export cannot be changed; create another
               rule: self == oldSelf
           status:
-            description: TenantExportStatus is how far an export is.
+            description: TenantExportStatus is the progress of an export.
             properties:
               conditions:
                 description: Conditions of the resource.
@@ -195,53 +195,53 @@ spec:
                   description: EnvironmentExport is the export of one environment.
                   properties:
                     attempts:
-                      description: Attempts counts the starts. A new attempt copies
-                        every store again.
+                      description: Attempts is the number of attempts so far. Each
+                        new attempt copies every store again.
                       format: int32
                       type: integer
                     bundle:
                       description: Bundle is the bundle's folder in the bucket.
                       type: string
                     claim:
-                      description: Claim is the Environment as it was, with spec.from,
-                        as YAML to apply. Absent once the claims of one export exceed
-                        512 KiB.
+                      description: |-
+                        Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
+                        export exceed 512 KiB.
                       type: string
                     completedAt:
-                      description: CompletedAt is when it ended.
+                      description: CompletedAt is when the work finished.
                       format: date-time
                       type: string
                     dataAt:
-                      description: 'DataAt is the moment that the bundle holds: when
-                        the environment paused.'
+                      description: DataAt is the point in time of the bundle's data,
+                        which is when the environment was paused.
                       format: date-time
                       type: string
                     defect:
                       description: |-
-                        Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
-                        absent for an export that has left no bundle.
+                        Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
+                        absent for an export that produced no bundle.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         reason:
                           description: |-
-                            Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
-                            BundleDamaged if the bucket does not have the backup's files as they were written.
+                            Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
+                            BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
                           type: string
                       required:
                       - message
                       - reason
                       type: object
                     differences:
-                      description: Differences between the environment that a restore
-                        fills and the one that wrote the data.
+                      description: Differences between the environment that is restored
+                        and the environment that was exported.
                       items:
-                        description: A Difference did not keep a bundle from being
-                          restored.
+                        description: A Difference is a mismatch between the exported
+                          and the restored environment that did not prevent the restore.
                         properties:
                           message:
-                            description: Message in a sentence.
+                            description: Message is a human-readable explanation.
                             type: string
                           reason:
                             description: Reason is OlderVersion, VersionsUnknown or
@@ -254,14 +254,14 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     encryption:
-                      description: Encryption is set if the platform cannot open the
-                        bundle's data. The bundle was then verified by its digests
-                        only.
+                      description: Encryption is set if the platform cannot decrypt
+                        the bundle's data. The bundle was then verified only by its
+                        digests.
                       properties:
                         lockedIdentity:
-                          description: LockedIdentity is the private key of a recipient,
-                            as an armored age file that a passphrase opens. It is
-                            kept with the bundle.
+                          description: |-
+                            LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
+                            bundle.
                           maxLength: 2048
                           pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                           type: string
@@ -279,8 +279,9 @@ spec:
                       - recipients
                       type: object
                     expiresAt:
-                      description: 'ExpiresAt is when the bundle is deleted. Absent:
-                        retention or an operator decides.'
+                      description: ExpiresAt is when the bundle will be deleted. If
+                        it is absent, the retention policy or an operator deletes
+                        the bundle.
                       format: date-time
                       type: string
                     frozenMilliseconds:
@@ -289,25 +290,26 @@ spec:
                       format: int64
                       type: integer
                     message:
-                      description: Message says what happens now, or what went wrong.
+                      description: Message describes the current activity, or the
+                        failure.
                       type: string
                     name:
                       description: Name of the environment.
                       type: string
                     notIncluded:
-                      description: NotIncluded is what is left out, and why.
+                      description: NotIncluded lists the omitted data, with the reasons.
                       items:
                         description: An Omission is something that an export or a
                           restore leaves out.
                         properties:
                           message:
-                            description: Message in a sentence.
+                            description: Message is a human-readable explanation.
                             type: string
                           name:
-                            description: Name of what is left out.
+                            description: Name of the omitted item.
                             type: string
                           reason:
-                            description: Reason in a word.
+                            description: Reason is a machine-readable, one-word cause.
                             type: string
                         required:
                         - message
@@ -317,19 +319,19 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     notes:
-                      description: Notes say what to look at after a transfer that
-                        has succeeded.
+                      description: Notes list things to check after a successful transfer.
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     pausedSeconds:
                       description: PausedSeconds is how long workloads were frozen
-                        or held at zero. Their restart comes on top.
+                        or scaled to zero. It does not include the time that they
+                        took to restart.
                       format: int64
                       type: integer
                     phase:
-                      description: Phase in a word.
+                      description: Phase of the export or restore.
                       enum:
                       - Pending
                       - Running
@@ -340,18 +342,17 @@ spec:
                       type: string
                     queued:
                       description: Queued is true while an export waits for other
-                        exports to end.
+                        exports to finish.
                       type: boolean
                     reason:
                       description: Reason for the phase.
                       type: string
                     restarted:
-                      description: Restarted says why the runtime or services were
-                        stopped and started again instead of frozen. Absent if none
-                        was.
+                      description: Restarted explains why the runtime or services
+                        were restarted instead of frozen. Absent if none was restarted.
                       type: string
                     safetyOf:
-                      description: SafetyOf names the TenantRestore that made the
+                      description: SafetyOf names the TenantRestore that created this
                         bundle before it replaced the data.
                       type: string
                     scheduled:
@@ -369,80 +370,90 @@ spec:
                       description: Stores are the volumes and databases, in the order
                         in which they are copied.
                       items:
-                        description: StoreProgress is how far one store is.
+                        description: StoreProgress is the progress of one store.
                         properties:
                           ahead:
-                            description: Ahead is the full copy that was made before
+                            description: Ahead is the full copy that was taken before
                               the pause. Its size is zero if none was needed.
                             properties:
                               dataSize:
-                                description: DataSize is its bytes before compression.
+                                description: DataSize is the file's size in bytes,
+                                  before compression.
                                 format: int64
                                 type: integer
                               sha256:
-                                description: SHA256 of those.
+                                description: SHA256 is the digest of the stored bytes.
                                 type: string
                               size:
-                                description: Size is its bytes in the bucket.
+                                description: Size is the number of bytes stored in
+                                  the bucket.
                                 format: int64
                                 type: integer
                             type: object
                           amended:
-                            description: Amended is true if the archive ends with
-                              what changed while it was written.
+                            description: Amended is true if changes that occurred
+                              while the archive was being written were appended to
+                              it.
                             type: boolean
                           base:
-                            description: Base is the earlier bundle with the full
-                              copy of this volume. This bundle has what changed since.
+                            description: Base is the earlier bundle that contains
+                              the full copy of this volume. This bundle contains only
+                              the changes since then.
                             type: string
                           component:
-                            description: Component that has it, or devops for the
-                              runtime.
+                            description: Component that contains the store, or devops
+                              for the runtime.
                             type: string
                           damage:
-                            description: Damage says why the store's server could
-                              not take the restore. Its volumes are then emptied,
-                              and it starts afresh.
+                            description: |-
+                              Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                              without data.
                             type: string
                           dataSize:
-                            description: DataSize is the bytes copied, before compression.
+                            description: DataSize is the number of bytes copied, before
+                              compression.
                             format: int64
                             type: integer
                           emptied:
-                            description: Emptied is true once that has happened.
+                            description: Emptied is true once the volumes have been
+                              emptied.
                             type: boolean
                           index:
-                            description: Index is the file by which later exports
-                              tell what has changed.
+                            description: Index is the file that later exports use
+                              to detect changes.
                             properties:
                               dataSize:
-                                description: DataSize is its bytes before compression.
+                                description: DataSize is the file's size in bytes,
+                                  before compression.
                                 format: int64
                                 type: integer
                               sha256:
-                                description: SHA256 of those.
+                                description: SHA256 is the digest of the stored bytes.
                                 type: string
                               size:
-                                description: Size is its bytes in the bucket.
+                                description: Size is the number of bytes stored in
+                                  the bucket.
                                 format: int64
                                 type: integer
                             type: object
                           kind:
-                            description: Kind is its recipe, or command.
+                            description: Kind is the name of the store's recipe, or
+                              command.
                             type: string
                           name:
                             description: Name within the component.
                             type: string
                           sha256:
-                            description: SHA256 of those.
+                            description: SHA256 is the digest of the stored bytes.
                             type: string
                           size:
-                            description: Size is the bytes in the bucket.
+                            description: Size is the number of bytes stored in the
+                              bucket.
                             format: int64
                             type: integer
                           state:
                             description: State is Waiting, Copying, Copied, or Checked
-                              once a restored store has answered.
+                              once a restored store has responded.
                             enum:
                             - Waiting
                             - Copying
@@ -450,14 +461,14 @@ spec:
                             - Checked
                             type: string
                           wholeDataSize:
-                            description: WholeDataSize is the bytes that a full copy
-                              of the volume would have, before compression.
+                            description: WholeDataSize is the size in bytes of a full
+                              copy of the volume, before compression.
                             format: int64
                             type: integer
                           withHome:
-                            description: 'WithHome is true for a volume that is copied
-                              as the home is, and at the same time: in use first,
-                              and its last changes in the pause.'
+                            description: |-
+                              WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+                              latest changes during the pause.
                             type: boolean
                         required:
                         - component
@@ -478,8 +489,8 @@ spec:
                       format: date-time
                       type: string
                     wholeSize:
-                      description: WholeSize estimates the bytes that the bundle would
-                        have if it referred to no other.
+                      description: WholeSize is the estimated size in bytes that the
+                        bundle would have if it did not refer to other bundles.
                       format: int64
                       type: integer
                   required:
@@ -488,12 +499,12 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
-                description: Message says what happens now, or what went wrong.
+                description: Message describes the current activity, or the failure.
                 type: string
               phase:
-                description: Phase is Pending, Running, Complete, or Failed if one
-                  environment failed. Complete turns into Failed when files leave
-                  the bucket.
+                description: |-
+                  Phase is Pending, Running, Complete, or Failed if any environment failed. Complete changes to Failed if files disappear from the
+                  bucket.
                 enum:
                 - Pending
                 - Running
@@ -503,7 +514,8 @@ spec:
                 - Skipped
                 type: string
               size:
-                description: 'Size of all bundles, for people: 1.2Gi.'
+                description: Size is the human-readable total size of all bundles,
+                  such as 1.2Gi.
                 type: string
             type: object
         type: object

@@ -35,8 +35,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A TenantRestore replaces the data of an existing environment, or of all, with a bundle's, once, after a safety copy. It lives in the
-          tenant's namespace. To restore into a new environment, set spec.from of an Environment instead.
+          A TenantRestore replaces the data of one existing environment, or of all environments, with the data of a bundle. It runs once, and takes
+          a safety copy first. It is created in the tenant's namespace. To restore into a new environment, set spec.from of an Environment instead.
         properties:
           apiVersion:
             description: |-
@@ -56,42 +56,44 @@ spec:
           metadata:
             type: object
           spec:
-            description: TenantRestoreSpec says whose data to replace, and with what.
+            description: TenantRestoreSpec specifies which data to replace, and from
+              which bundle.
             properties:
               all:
-                description: 'All restores the tenant''s environments, one after the
-                  other. Default: only the one that environment names.'
+                description: 'All restores all of the tenant''s environments, one
+                  after the other. Default: only the one named in environment.'
                 properties:
                   createdBy:
                     description: |-
-                      CreatedBy is a time, usually the present. Environments that were created later are left out, which keeps a manifest in git from
-                      running again on a rebuilt platform.
+                      CreatedBy is a cutoff time, usually the current time. Environments that were created later are skipped, which prevents a manifest in
+                      git from running again on a rebuilt platform.
                     format: date-time
                     type: string
                 required:
                 - createdBy
                 type: object
               component:
-                description: 'Component whose data is meant; devops is the runtime
-                  with all services. Default: all, or with a path the runtime.'
+                description: |-
+                  Component whose data is selected; devops selects the runtime with all services. Default: all components, or the runtime if path is
+                  set.
                 maxLength: 30
                 type: string
               environment:
-                description: Environment whose data is replaced. It is required without
-                  all.
+                description: Environment whose data is replaced. It is required unless
+                  all is set.
                 maxLength: 63
                 minLength: 1
                 type: string
               environmentUID:
-                description: EnvironmentUID is metadata.uid of that Environment. It
-                  keeps a manifest in git from running again on a rebuilt platform.
+                description: EnvironmentUID is the metadata.uid of that Environment.
+                  It prevents a manifest in git from running again on a rebuilt platform.
                 type: string
               from:
                 description: From names the bundle.
                 properties:
                   environment:
                     description: 'Environment that was exported. Default: the name
-                      of the one that is restored.'
+                      of the environment that is being restored.'
                     maxLength: 63
                     type: string
                     x-kubernetes-validations:
@@ -107,8 +109,8 @@ spec:
                       rule: self.matches('^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$')
                   keySecretRef:
                     description: |-
-                      KeySecretRef names a Secret of the tenant's namespace whose entry identity has the age private key of a bundle that the platform
-                      cannot open. It may be deleted after the restore. Default: the platform's keys.
+                      KeySecretRef names a Secret in the tenant's namespace whose key identity contains the age private key for a bundle that the platform
+                      cannot decrypt. The Secret may be deleted after the restore. Default: the platform's keys.
                     properties:
                       name:
                         description: Name of the Secret.
@@ -120,12 +122,13 @@ spec:
                     - name
                     type: object
                   requester:
-                    description: 'Requester is required of members, who get only the
-                      bundles that are open to them. Default: none, as for an owner.'
+                    description: 'Requester must be set by members, who can restore
+                      only the bundles that they have access to. Default: none, as
+                      for an owner.'
                     properties:
                       groups:
-                        description: 'Groups of that user. Default: none, and what
-                          is shared with a group stays closed.'
+                        description: 'Groups of that user. Default: none, and anything
+                          that is shared through a group is not accessible.'
                         items:
                           maxLength: 512
                           type: string
@@ -133,8 +136,8 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       user:
-                        description: User as kubectl auth whoami prints it. Any other
-                          name is refused.
+                        description: User is the requester's name, as kubectl auth
+                          whoami prints it. Any other name is rejected.
                         maxLength: 512
                         type: string
                     required:
@@ -147,8 +150,8 @@ spec:
                     type: boolean
                   restorePersonalSecrets:
                     description: |-
-                      RestorePersonalSecrets also creates deleted personal Secrets and ConfigMaps of other people than the environment's person. It has
-                      no effect for a member. Default false: a clone that needs one is refused.
+                      RestorePersonalSecrets also recreates deleted personal Secrets and ConfigMaps of users other than the environment's person. It has no
+                      effect for a member. Default false: a clone that needs such an object is rejected.
                     type: boolean
                   skipSafetyCopy:
                     description: SkipSafetyCopy replaces data without saving it first,
@@ -156,14 +159,14 @@ spec:
                       Default false.
                     type: boolean
                   skipVersionCheck:
-                    description: 'SkipVersionCheck restores data also under a chart
-                      or image that is older than the one that wrote it. Default false:
-                      that is refused.'
+                    description: |-
+                      SkipVersionCheck allows restoring data to a chart or image that is older than the one that wrote the data. Default false: such a
+                      restore is rejected.
                     type: boolean
                   tenant:
-                    description: 'Tenant that had it. An operator allows another tenant''s
-                      bundles with steading.dev/adopt-from on this Tenant. Default:
-                      this one.'
+                    description: |-
+                      Tenant that owned the exported environment. To allow another tenant's bundles, an operator sets steading.dev/adopt-from on this
+                      Tenant. Default: this tenant.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -171,25 +174,25 @@ spec:
                       rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                 type: object
               overwrite:
-                description: 'Overwrite replaces what is at the path. Default false:
-                  the old version is put beside it. With a path there is no safety
-                  copy.'
+                description: |-
+                  Overwrite replaces the existing files at the path. Default false: the version from the backup is placed next to them. No safety copy
+                  is taken if path is set.
                 type: boolean
               path:
-                description: Path of one file or folder. In the runtime it is absolute,
-                  or begins at the home. In a component it begins at the volume's
-                  top.
+                description: |-
+                  Path of one file or folder. In the runtime, it is absolute or relative to the home. In a component, it is relative to the volume's
+                  root.
                 maxLength: 4096
                 type: string
               service:
                 description: 'Service whose dumps and writable volumes are replaced,
-                  as the bundle''s claim has them. Default: all data.'
+                  as the claim in the bundle declares them. Default: all data.'
                 maxLength: 63
                 minLength: 1
                 type: string
               volume:
-                description: 'Volume of that component that has the path. Default:
-                  its only one.'
+                description: 'Volume of that component that contains the path. Default:
+                  the component''s only volume.'
                 maxLength: 253
                 type: string
             required:
@@ -211,18 +214,18 @@ spec:
               rule: '!has(self.all) || !(has(self.environment) || has(self.component)
                 || has(self.service) || has(self.path) || has(self.from.environment))'
           status:
-            description: TenantRestoreStatus is how far a restore is.
+            description: TenantRestoreStatus is the progress of a restore.
             properties:
               attempts:
-                description: Attempts counts the starts. A new attempt copies every
-                  store again.
+                description: Attempts is the number of attempts so far. Each new attempt
+                  copies every store again.
                 format: int32
                 type: integer
               bundle:
                 description: Bundle is the bundle's folder in the bucket.
                 type: string
               completedAt:
-                description: CompletedAt is when it ended.
+                description: CompletedAt is when the work finished.
                 format: date-time
                 type: string
               conditions:
@@ -272,13 +275,14 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               differences:
-                description: Differences between the environment that a restore fills
-                  and the one that wrote the data.
+                description: Differences between the environment that is restored
+                  and the environment that was exported.
                 items:
-                  description: A Difference did not keep a bundle from being restored.
+                  description: A Difference is a mismatch between the exported and
+                    the restored environment that did not prevent the restore.
                   properties:
                     message:
-                      description: Message in a sentence.
+                      description: Message is a human-readable explanation.
                       type: string
                     reason:
                       description: Reason is OlderVersion, VersionsUnknown or OtherAddress.
@@ -290,33 +294,34 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               environments:
-                description: Environments of a restore of all. Those that are left
-                  out are Skipped, and are named in notIncluded too.
+                description: |-
+                  Environments is the progress of each environment if spec.all is set. Omitted environments have the phase Skipped, and are also listed
+                  in notIncluded.
                 items:
-                  description: EnvironmentRestore is the restore of one environment
-                    among all.
+                  description: EnvironmentRestore is the progress of one environment
+                    in a restore of all environments.
                   properties:
                     attempts:
-                      description: Attempts counts the starts. A new attempt copies
-                        every store again.
+                      description: Attempts is the number of attempts so far. Each
+                        new attempt copies every store again.
                       format: int32
                       type: integer
                     bundle:
                       description: Bundle is the bundle's folder in the bucket.
                       type: string
                     completedAt:
-                      description: CompletedAt is when it ended.
+                      description: CompletedAt is when the work finished.
                       format: date-time
                       type: string
                     differences:
-                      description: Differences between the environment that a restore
-                        fills and the one that wrote the data.
+                      description: Differences between the environment that is restored
+                        and the environment that was exported.
                       items:
-                        description: A Difference did not keep a bundle from being
-                          restored.
+                        description: A Difference is a mismatch between the exported
+                          and the restored environment that did not prevent the restore.
                         properties:
                           message:
-                            description: Message in a sentence.
+                            description: Message is a human-readable explanation.
                             type: string
                           reason:
                             description: Reason is OlderVersion, VersionsUnknown or
@@ -329,25 +334,26 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     message:
-                      description: Message says what happens now, or what went wrong.
+                      description: Message describes the current activity, or the
+                        failure.
                       type: string
                     name:
                       description: Name of the environment.
                       type: string
                     notIncluded:
-                      description: NotIncluded is what is left out, and why.
+                      description: NotIncluded lists the omitted data, with the reasons.
                       items:
                         description: An Omission is something that an export or a
                           restore leaves out.
                         properties:
                           message:
-                            description: Message in a sentence.
+                            description: Message is a human-readable explanation.
                             type: string
                           name:
-                            description: Name of what is left out.
+                            description: Name of the omitted item.
                             type: string
                           reason:
-                            description: Reason in a word.
+                            description: Reason is a machine-readable, one-word cause.
                             type: string
                         required:
                         - message
@@ -357,19 +363,19 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     notes:
-                      description: Notes say what to look at after a transfer that
-                        has succeeded.
+                      description: Notes list things to check after a successful transfer.
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     pausedSeconds:
                       description: PausedSeconds is how long workloads were frozen
-                        or held at zero. Their restart comes on top.
+                        or scaled to zero. It does not include the time that they
+                        took to restart.
                       format: int64
                       type: integer
                     phase:
-                      description: Phase in a word.
+                      description: Phase of the export or restore.
                       enum:
                       - Pending
                       - Running
@@ -380,14 +386,14 @@ spec:
                       type: string
                     queued:
                       description: Queued is true while an export waits for other
-                        exports to end.
+                        exports to finish.
                       type: boolean
                     reason:
                       description: Reason for the phase.
                       type: string
                     safetyExport:
-                      description: SafetyExport names the export that has its data
-                        from before the restore.
+                      description: SafetyExport names the export that contains the
+                        environment's data from before the restore.
                       type: string
                     startedAt:
                       description: StartedAt is when the work began.
@@ -397,80 +403,90 @@ spec:
                       description: Stores are the volumes and databases, in the order
                         in which they are copied.
                       items:
-                        description: StoreProgress is how far one store is.
+                        description: StoreProgress is the progress of one store.
                         properties:
                           ahead:
-                            description: Ahead is the full copy that was made before
+                            description: Ahead is the full copy that was taken before
                               the pause. Its size is zero if none was needed.
                             properties:
                               dataSize:
-                                description: DataSize is its bytes before compression.
+                                description: DataSize is the file's size in bytes,
+                                  before compression.
                                 format: int64
                                 type: integer
                               sha256:
-                                description: SHA256 of those.
+                                description: SHA256 is the digest of the stored bytes.
                                 type: string
                               size:
-                                description: Size is its bytes in the bucket.
+                                description: Size is the number of bytes stored in
+                                  the bucket.
                                 format: int64
                                 type: integer
                             type: object
                           amended:
-                            description: Amended is true if the archive ends with
-                              what changed while it was written.
+                            description: Amended is true if changes that occurred
+                              while the archive was being written were appended to
+                              it.
                             type: boolean
                           base:
-                            description: Base is the earlier bundle with the full
-                              copy of this volume. This bundle has what changed since.
+                            description: Base is the earlier bundle that contains
+                              the full copy of this volume. This bundle contains only
+                              the changes since then.
                             type: string
                           component:
-                            description: Component that has it, or devops for the
-                              runtime.
+                            description: Component that contains the store, or devops
+                              for the runtime.
                             type: string
                           damage:
-                            description: Damage says why the store's server could
-                              not take the restore. Its volumes are then emptied,
-                              and it starts afresh.
+                            description: |-
+                              Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                              without data.
                             type: string
                           dataSize:
-                            description: DataSize is the bytes copied, before compression.
+                            description: DataSize is the number of bytes copied, before
+                              compression.
                             format: int64
                             type: integer
                           emptied:
-                            description: Emptied is true once that has happened.
+                            description: Emptied is true once the volumes have been
+                              emptied.
                             type: boolean
                           index:
-                            description: Index is the file by which later exports
-                              tell what has changed.
+                            description: Index is the file that later exports use
+                              to detect changes.
                             properties:
                               dataSize:
-                                description: DataSize is its bytes before compression.
+                                description: DataSize is the file's size in bytes,
+                                  before compression.
                                 format: int64
                                 type: integer
                               sha256:
-                                description: SHA256 of those.
+                                description: SHA256 is the digest of the stored bytes.
                                 type: string
                               size:
-                                description: Size is its bytes in the bucket.
+                                description: Size is the number of bytes stored in
+                                  the bucket.
                                 format: int64
                                 type: integer
                             type: object
                           kind:
-                            description: Kind is its recipe, or command.
+                            description: Kind is the name of the store's recipe, or
+                              command.
                             type: string
                           name:
                             description: Name within the component.
                             type: string
                           sha256:
-                            description: SHA256 of those.
+                            description: SHA256 is the digest of the stored bytes.
                             type: string
                           size:
-                            description: Size is the bytes in the bucket.
+                            description: Size is the number of bytes stored in the
+                              bucket.
                             format: int64
                             type: integer
                           state:
                             description: State is Waiting, Copying, Copied, or Checked
-                              once a restored store has answered.
+                              once a restored store has responded.
                             enum:
                             - Waiting
                             - Copying
@@ -478,14 +494,14 @@ spec:
                             - Checked
                             type: string
                           wholeDataSize:
-                            description: WholeDataSize is the bytes that a full copy
-                              of the volume would have, before compression.
+                            description: WholeDataSize is the size in bytes of a full
+                              copy of the volume, before compression.
                             format: int64
                             type: integer
                           withHome:
-                            description: 'WithHome is true for a volume that is copied
-                              as the home is, and at the same time: in use first,
-                              and its last changes in the pause.'
+                            description: |-
+                              WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+                              latest changes during the pause.
                             type: boolean
                         required:
                         - component
@@ -507,22 +523,22 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               message:
-                description: Message says what happens now, or what went wrong.
+                description: Message describes the current activity, or the failure.
                 type: string
               notIncluded:
-                description: NotIncluded is what is left out, and why.
+                description: NotIncluded lists the omitted data, with the reasons.
                 items:
                   description: An Omission is something that an export or a restore
                     leaves out.
                   properties:
                     message:
-                      description: Message in a sentence.
+                      description: Message is a human-readable explanation.
                       type: string
                     name:
-                      description: Name of what is left out.
+                      description: Name of the omitted item.
                       type: string
                     reason:
-                      description: Reason in a word.
+                      description: Reason is a machine-readable, one-word cause.
                       type: string
                   required:
                   - message
@@ -532,18 +548,18 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               notes:
-                description: Notes say what to look at after a transfer that has succeeded.
+                description: Notes list things to check after a successful transfer.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               pausedSeconds:
-                description: PausedSeconds is how long workloads were frozen or held
-                  at zero. Their restart comes on top.
+                description: PausedSeconds is how long workloads were frozen or scaled
+                  to zero. It does not include the time that they took to restart.
                 format: int64
                 type: integer
               phase:
-                description: Phase in a word.
+                description: Phase of the export or restore.
                 enum:
                 - Pending
                 - Running
@@ -554,61 +570,62 @@ spec:
                 type: string
               queued:
                 description: Queued is true while an export waits for other exports
-                  to end.
+                  to finish.
                 type: boolean
               reason:
                 description: Reason for the phase.
                 type: string
               safety:
-                description: Safety is how far that export is.
+                description: Safety is the progress of the safety export.
                 properties:
                   attempts:
-                    description: Attempts counts the starts. A new attempt copies
-                      every store again.
+                    description: Attempts is the number of attempts so far. Each new
+                      attempt copies every store again.
                     format: int32
                     type: integer
                   bundle:
                     description: Bundle is the bundle's folder in the bucket.
                     type: string
                   claim:
-                    description: Claim is the Environment as it was, with spec.from,
-                      as YAML to apply. Absent once the claims of one export exceed
-                      512 KiB.
+                    description: |-
+                      Claim is the Environment at the time of the export, with spec.from added, as YAML that can be applied. Absent once the claims of one
+                      export exceed 512 KiB.
                     type: string
                   completedAt:
-                    description: CompletedAt is when it ended.
+                    description: CompletedAt is when the work finished.
                     format: date-time
                     type: string
                   dataAt:
-                    description: 'DataAt is the moment that the bundle holds: when
-                      the environment paused.'
+                    description: DataAt is the point in time of the bundle's data,
+                      which is when the environment was paused.
                     format: date-time
                     type: string
                   defect:
                     description: |-
-                      Defect says why the backup is not good. The phase is Failed then, unless all data is there and a database was broken. It is
-                      absent for an export that has left no bundle.
+                      Defect explains why the backup is defective. The phase is then Failed, unless all data is present and a database was broken. It is
+                      absent for an export that produced no bundle.
                     properties:
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       reason:
                         description: |-
-                          Reason is that of the omission if the backup lacks a store, such as ServerBroken. It is BundleNotFound, BundleIncomplete or
-                          BundleDamaged if the bucket does not have the backup's files as they were written.
+                          Reason is the reason of the omission if a store is missing from the backup, such as ServerBroken. It is BundleNotFound,
+                          BundleIncomplete or BundleDamaged if the backup's files in the bucket are missing or have changed.
                         type: string
                     required:
                     - message
                     - reason
                     type: object
                   differences:
-                    description: Differences between the environment that a restore
-                      fills and the one that wrote the data.
+                    description: Differences between the environment that is restored
+                      and the environment that was exported.
                     items:
-                      description: A Difference did not keep a bundle from being restored.
+                      description: A Difference is a mismatch between the exported
+                        and the restored environment that did not prevent the restore.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         reason:
                           description: Reason is OlderVersion, VersionsUnknown or
@@ -621,13 +638,14 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   encryption:
-                    description: Encryption is set if the platform cannot open the
-                      bundle's data. The bundle was then verified by its digests only.
+                    description: Encryption is set if the platform cannot decrypt
+                      the bundle's data. The bundle was then verified only by its
+                      digests.
                     properties:
                       lockedIdentity:
-                        description: LockedIdentity is the private key of a recipient,
-                          as an armored age file that a passphrase opens. It is kept
-                          with the bundle.
+                        description: |-
+                          LockedIdentity is the private key of a recipient, as an armored age file that is encrypted with a passphrase. It is stored with the
+                          bundle.
                         maxLength: 2048
                         pattern: ^-----BEGIN AGE ENCRYPTED FILE-----
                         type: string
@@ -645,8 +663,9 @@ spec:
                     - recipients
                     type: object
                   expiresAt:
-                    description: 'ExpiresAt is when the bundle is deleted. Absent:
-                      retention or an operator decides.'
+                    description: ExpiresAt is when the bundle will be deleted. If
+                      it is absent, the retention policy or an operator deletes the
+                      bundle.
                     format: date-time
                     type: string
                   frozenMilliseconds:
@@ -655,25 +674,25 @@ spec:
                     format: int64
                     type: integer
                   message:
-                    description: Message says what happens now, or what went wrong.
+                    description: Message describes the current activity, or the failure.
                     type: string
                   name:
                     description: Name of the environment.
                     type: string
                   notIncluded:
-                    description: NotIncluded is what is left out, and why.
+                    description: NotIncluded lists the omitted data, with the reasons.
                     items:
                       description: An Omission is something that an export or a restore
                         leaves out.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         name:
-                          description: Name of what is left out.
+                          description: Name of the omitted item.
                           type: string
                         reason:
-                          description: Reason in a word.
+                          description: Reason is a machine-readable, one-word cause.
                           type: string
                       required:
                       - message
@@ -683,19 +702,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   notes:
-                    description: Notes say what to look at after a transfer that has
-                      succeeded.
+                    description: Notes list things to check after a successful transfer.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   pausedSeconds:
                     description: PausedSeconds is how long workloads were frozen or
-                      held at zero. Their restart comes on top.
+                      scaled to zero. It does not include the time that they took
+                      to restart.
                     format: int64
                     type: integer
                   phase:
-                    description: Phase in a word.
+                    description: Phase of the export or restore.
                     enum:
                     - Pending
                     - Running
@@ -706,18 +725,18 @@ spec:
                     type: string
                   queued:
                     description: Queued is true while an export waits for other exports
-                      to end.
+                      to finish.
                     type: boolean
                   reason:
                     description: Reason for the phase.
                     type: string
                   restarted:
-                    description: Restarted says why the runtime or services were stopped
-                      and started again instead of frozen. Absent if none was.
+                    description: Restarted explains why the runtime or services were
+                      restarted instead of frozen. Absent if none was restarted.
                     type: string
                   safetyOf:
-                    description: SafetyOf names the TenantRestore that made the bundle
-                      before it replaced the data.
+                    description: SafetyOf names the TenantRestore that created this
+                      bundle before it replaced the data.
                     type: string
                   scheduled:
                     description: Scheduled is true if retention applies to the bundle.
@@ -734,79 +753,88 @@ spec:
                     description: Stores are the volumes and databases, in the order
                       in which they are copied.
                     items:
-                      description: StoreProgress is how far one store is.
+                      description: StoreProgress is the progress of one store.
                       properties:
                         ahead:
-                          description: Ahead is the full copy that was made before
+                          description: Ahead is the full copy that was taken before
                             the pause. Its size is zero if none was needed.
                           properties:
                             dataSize:
-                              description: DataSize is its bytes before compression.
+                              description: DataSize is the file's size in bytes, before
+                                compression.
                               format: int64
                               type: integer
                             sha256:
-                              description: SHA256 of those.
+                              description: SHA256 is the digest of the stored bytes.
                               type: string
                             size:
-                              description: Size is its bytes in the bucket.
+                              description: Size is the number of bytes stored in the
+                                bucket.
                               format: int64
                               type: integer
                           type: object
                         amended:
-                          description: Amended is true if the archive ends with what
-                            changed while it was written.
+                          description: Amended is true if changes that occurred while
+                            the archive was being written were appended to it.
                           type: boolean
                         base:
-                          description: Base is the earlier bundle with the full copy
-                            of this volume. This bundle has what changed since.
+                          description: Base is the earlier bundle that contains the
+                            full copy of this volume. This bundle contains only the
+                            changes since then.
                           type: string
                         component:
-                          description: Component that has it, or devops for the runtime.
+                          description: Component that contains the store, or devops
+                            for the runtime.
                           type: string
                         damage:
-                          description: Damage says why the store's server could not
-                            take the restore. Its volumes are then emptied, and it
-                            starts afresh.
+                          description: |-
+                            Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                            without data.
                           type: string
                         dataSize:
-                          description: DataSize is the bytes copied, before compression.
+                          description: DataSize is the number of bytes copied, before
+                            compression.
                           format: int64
                           type: integer
                         emptied:
-                          description: Emptied is true once that has happened.
+                          description: Emptied is true once the volumes have been
+                            emptied.
                           type: boolean
                         index:
-                          description: Index is the file by which later exports tell
-                            what has changed.
+                          description: Index is the file that later exports use to
+                            detect changes.
                           properties:
                             dataSize:
-                              description: DataSize is its bytes before compression.
+                              description: DataSize is the file's size in bytes, before
+                                compression.
                               format: int64
                               type: integer
                             sha256:
-                              description: SHA256 of those.
+                              description: SHA256 is the digest of the stored bytes.
                               type: string
                             size:
-                              description: Size is its bytes in the bucket.
+                              description: Size is the number of bytes stored in the
+                                bucket.
                               format: int64
                               type: integer
                           type: object
                         kind:
-                          description: Kind is its recipe, or command.
+                          description: Kind is the name of the store's recipe, or
+                            command.
                           type: string
                         name:
                           description: Name within the component.
                           type: string
                         sha256:
-                          description: SHA256 of those.
+                          description: SHA256 is the digest of the stored bytes.
                           type: string
                         size:
-                          description: Size is the bytes in the bucket.
+                          description: Size is the number of bytes stored in the bucket.
                           format: int64
                           type: integer
                         state:
                           description: State is Waiting, Copying, Copied, or Checked
-                            once a restored store has answered.
+                            once a restored store has responded.
                           enum:
                           - Waiting
                           - Copying
@@ -814,14 +842,14 @@ spec:
                           - Checked
                           type: string
                         wholeDataSize:
-                          description: WholeDataSize is the bytes that a full copy
-                            of the volume would have, before compression.
+                          description: WholeDataSize is the size in bytes of a full
+                            copy of the volume, before compression.
                           format: int64
                           type: integer
                         withHome:
-                          description: 'WithHome is true for a volume that is copied
-                            as the home is, and at the same time: in use first, and
-                            its last changes in the pause.'
+                          description: |-
+                            WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+                            latest changes during the pause.
                           type: boolean
                       required:
                       - component
@@ -842,16 +870,16 @@ spec:
                     format: date-time
                     type: string
                   wholeSize:
-                    description: WholeSize estimates the bytes that the bundle would
-                      have if it referred to no other.
+                    description: WholeSize is the estimated size in bytes that the
+                      bundle would have if it did not refer to other bundles.
                     format: int64
                     type: integer
                 required:
                 - name
                 type: object
               safetyExport:
-                description: SafetyExport names the export that has the data from
-                  before the restore, once that was read back.
+                description: SafetyExport names the export that contains the data
+                  from before the restore. It is set once that export has been verified.
                 type: string
               startedAt:
                 description: StartedAt is when the work began.
@@ -861,78 +889,84 @@ spec:
                 description: Stores are the volumes and databases, in the order in
                   which they are copied.
                 items:
-                  description: StoreProgress is how far one store is.
+                  description: StoreProgress is the progress of one store.
                   properties:
                     ahead:
-                      description: Ahead is the full copy that was made before the
+                      description: Ahead is the full copy that was taken before the
                         pause. Its size is zero if none was needed.
                       properties:
                         dataSize:
-                          description: DataSize is its bytes before compression.
+                          description: DataSize is the file's size in bytes, before
+                            compression.
                           format: int64
                           type: integer
                         sha256:
-                          description: SHA256 of those.
+                          description: SHA256 is the digest of the stored bytes.
                           type: string
                         size:
-                          description: Size is its bytes in the bucket.
+                          description: Size is the number of bytes stored in the bucket.
                           format: int64
                           type: integer
                       type: object
                     amended:
-                      description: Amended is true if the archive ends with what changed
-                        while it was written.
+                      description: Amended is true if changes that occurred while
+                        the archive was being written were appended to it.
                       type: boolean
                     base:
-                      description: Base is the earlier bundle with the full copy of
-                        this volume. This bundle has what changed since.
+                      description: Base is the earlier bundle that contains the full
+                        copy of this volume. This bundle contains only the changes
+                        since then.
                       type: string
                     component:
-                      description: Component that has it, or devops for the runtime.
+                      description: Component that contains the store, or devops for
+                        the runtime.
                       type: string
                     damage:
-                      description: Damage says why the store's server could not take
-                        the restore. Its volumes are then emptied, and it starts afresh.
+                      description: |-
+                        Damage explains why the store's server could not accept the restore. Its volumes are then emptied, and the server starts again
+                        without data.
                       type: string
                     dataSize:
-                      description: DataSize is the bytes copied, before compression.
+                      description: DataSize is the number of bytes copied, before
+                        compression.
                       format: int64
                       type: integer
                     emptied:
-                      description: Emptied is true once that has happened.
+                      description: Emptied is true once the volumes have been emptied.
                       type: boolean
                     index:
-                      description: Index is the file by which later exports tell what
-                        has changed.
+                      description: Index is the file that later exports use to detect
+                        changes.
                       properties:
                         dataSize:
-                          description: DataSize is its bytes before compression.
+                          description: DataSize is the file's size in bytes, before
+                            compression.
                           format: int64
                           type: integer
                         sha256:
-                          description: SHA256 of those.
+                          description: SHA256 is the digest of the stored bytes.
                           type: string
                         size:
-                          description: Size is its bytes in the bucket.
+                          description: Size is the number of bytes stored in the bucket.
                           format: int64
                           type: integer
                       type: object
                     kind:
-                      description: Kind is its recipe, or command.
+                      description: Kind is the name of the store's recipe, or command.
                       type: string
                     name:
                       description: Name within the component.
                       type: string
                     sha256:
-                      description: SHA256 of those.
+                      description: SHA256 is the digest of the stored bytes.
                       type: string
                     size:
-                      description: Size is the bytes in the bucket.
+                      description: Size is the number of bytes stored in the bucket.
                       format: int64
                       type: integer
                     state:
                       description: State is Waiting, Copying, Copied, or Checked once
-                        a restored store has answered.
+                        a restored store has responded.
                       enum:
                       - Waiting
                       - Copying
@@ -940,14 +974,14 @@ spec:
                       - Checked
                       type: string
                     wholeDataSize:
-                      description: WholeDataSize is the bytes that a full copy of
-                        the volume would have, before compression.
+                      description: WholeDataSize is the size in bytes of a full copy
+                        of the volume, before compression.
                       format: int64
                       type: integer
                     withHome:
-                      description: 'WithHome is true for a volume that is copied as
-                        the home is, and at the same time: in use first, and its last
-                        changes in the pause.'
+                      description: |-
+                        WithHome is true for a volume that is copied together with the home and in the same way: first while it is in use, and then its
+                        latest changes during the pause.
                       type: boolean
                   required:
                   - component

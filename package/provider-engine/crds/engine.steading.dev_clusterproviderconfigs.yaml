@@ -51,13 +51,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: ProviderConfigSpec is what the operator sets for all engine
-              nodes. The ClusterProviderConfig default may be absent.
+            description: ProviderConfigSpec contains the operator's settings for all
+              engine nodes. The ClusterProviderConfig named default is optional.
             properties:
               allowedEndpoints:
                 description: |-
-                  AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane addresses, which are refused
-                  otherwise.
+                  AllowedEndpoints are CIDRs in which nodes may have loopback, link-local or control plane IP addresses. Such addresses are otherwise
+                  rejected.
                 items:
                   type: string
                 type: array
@@ -69,8 +69,8 @@ spec:
                     description: Group names the EngineGroup whose nodes build Dockerfiles.
                     type: string
                   repository:
-                    description: Repository is the registry and path above the images'
-                      names, such as registry.example.com/built.
+                    description: Repository is the registry and path that prefix the
+                      images' names, such as registry.example.com/built.
                     minLength: 1
                     type: string
                 required:
@@ -81,11 +81,12 @@ spec:
                   on.
                 properties:
                   localDNS:
-                    description: LocalDNS makes a node's address the resolver of its
-                      containers, unless it is a loopback address.
+                    description: LocalDNS sets a node's IP address as the DNS resolver
+                      of its containers, unless it is a loopback address.
                     type: boolean
                   logDriver:
-                    description: 'LogDriver of containers. Default: local, which rotates.'
+                    description: 'LogDriver of containers. Default: local, which rotates
+                      its logs.'
                     type: string
                   logOptions:
                     additionalProperties:
@@ -116,13 +117,13 @@ spec:
                     pattern: ^(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+$
                     type: string
                   user:
-                    description: User logs in where the endpoint names none. Default
-                      root.
+                    description: User is the SSH user for endpoints that do not specify
+                      one. Default root.
                     type: string
                 type: object
               registrySecret:
                 description: |-
-                  RegistrySecret names a Secret of type kubernetes.io/dockerconfigjson in steading-system. It serves builds, groups' images and
+                  RegistrySecret names a Secret of type kubernetes.io/dockerconfigjson in steading-system. It is used for builds, groups' images and
                   operators' Workloads, and is never sent to a Context's machine.
                 type: string
               stopTimeoutSeconds:

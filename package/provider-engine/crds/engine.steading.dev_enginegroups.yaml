@@ -68,18 +68,19 @@ spec:
             description: EngineGroupSpec is the desired state.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   cpuPercent:
                     default: 100
-                    description: CPUPercent is how much of a node's CPUs the limits
-                      on it may add up to. More than 100 overcommits.
+                    description: CPUPercent is the percentage of a node's CPUs that
+                      the limits of its workloads may add up to. More than 100 overcommits.
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   images:
-                    description: Images are pulled ahead on each node, and never pruned.
+                    description: Images are pulled in advance on each node, and are
+                      never pruned.
                     items:
                       type: string
                     maxItems: 64
@@ -87,17 +88,21 @@ spec:
                     x-kubernetes-list-type: set
                   memoryPercent:
                     default: 100
-                    description: MemoryPercent is the same for memory.
+                    description: MemoryPercent is the percentage of a node's memory
+                      that the limits of its workloads may add up to. More than 100
+                      overcommits.
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   openTo:
                     description: OpenTo lets one tenant's runners use the group's
-                      firewalled nodes. Closing it leaves what is placed.
+                      firewalled nodes. Removing it does not affect workloads that
+                      are already placed.
                     properties:
                       namespaces:
-                        description: Namespaces are the jobNamespaces of its RunnerPools.
+                        description: Namespaces are the jobNamespaces of the tenant's
+                          RunnerPools.
                         items:
                           type: string
                         minItems: 1
@@ -112,9 +117,9 @@ spec:
                     - tenant
                     type: object
                   pruneImagesAfterSeconds:
-                    description: 'PruneImagesAfterSeconds removes every other image
-                      from the nodes that no container has used for so long. Default:
-                      never.'
+                    description: |-
+                      PruneImagesAfterSeconds removes an image from the nodes when no container has used it for this many seconds, unless it is listed in
+                      images. Default: never.
                     format: int32
                     minimum: 1
                     type: integer
@@ -181,7 +186,7 @@ spec:
             description: EngineGroupStatus is the observed state.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   capacity:
                     description: Capacity of those nodes, with the percentages applied.
@@ -205,7 +210,7 @@ spec:
                     - memory
                     type: object
                   nodes:
-                    description: Nodes that take workloads.
+                    description: Nodes is the number of nodes that accept workloads.
                     format: int32
                     type: integer
                   usage:
@@ -226,7 +231,8 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       workloads:
-                        description: Workloads that are counted.
+                        description: Workloads is the number of workloads included
+                          in the sum.
                         format: int32
                         type: integer
                     required:

@@ -74,7 +74,7 @@ spec:
             description: EngineNodeSpec is the desired state.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   address:
                     default: 127.0.0.1
@@ -91,8 +91,8 @@ spec:
                   availability:
                     default: Active
                     description: |-
-                      Availability is Active, Pause (no new workloads), Drain (those that can move do so), or Gone: the machine is lost for good,
-                      so that its workloads move or are deleted without it.
+                      Availability is Active, Pause (no new workloads), Drain (workloads that can move are moved), or Gone. Gone means that the machine is
+                      permanently lost, so its workloads are moved or deleted without contacting it.
                     enum:
                     - Active
                     - Pause
@@ -120,8 +120,8 @@ spec:
                         properties:
                           age:
                             description: |-
-                              Age is the credential, encrypted with age for the platform's recipient, armored. It is safe to commit to git: it is
-                              accepted only for the tenant, context, server and CA, or endpoint and host keys, that it was made for.
+                              Age is the credential, encrypted with age for the platform's recipient, and armored. It is safe to commit to git, because it is
+                              accepted only for the tenant, context, server and CA (or endpoint and host keys) that it was encrypted for.
                             maxLength: 65536
                             minLength: 1
                             type: string
@@ -130,9 +130,9 @@ spec:
                               a secret store of the tenant, through External Secrets.
                             properties:
                               key:
-                                description: 'Key in the store. It has the properties
-                                  that a Secret would have as keys: token, or tls.crt
-                                  and tls.key.'
+                                description: 'Key in the store. Its properties must
+                                  match the keys of a Secret: token, or tls.crt and
+                                  tls.key.'
                                 maxLength: 1024
                                 minLength: 1
                                 type: string
@@ -142,9 +142,9 @@ spec:
                                 properties:
                                   kind:
                                     default: SecretStore
-                                    description: Kind of the store. Only SecretStore
-                                      is allowed, which is of the tenant's own namespace.
-                                      It is the default.
+                                    description: Kind of the store. Only SecretStore,
+                                      in the tenant's own namespace, is allowed. Default
+                                      SecretStore.
                                     enum:
                                     - SecretStore
                                     type: string
@@ -163,9 +163,9 @@ spec:
                             type: object
                           secretRef:
                             description: |-
-                              SecretRef names a Secret of the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig
-                              is not accepted, since it can run programs and read files. A changed Secret is tried at once. For a machine the keys are
-                              ca.crt, tls.crt and tls.key (docker), or ssh-privatekey (systemd).
+                              SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
+                              because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
+                              tls.key (docker), or ssh-privatekey (systemd).
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -183,15 +183,16 @@ spec:
                           rule: '[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x,
                             x)'
                       drain:
-                        description: Drain places no more environments there.
+                        description: Drain stops new environments from being placed
+                          on the machine.
                         type: boolean
                       identity:
                         description: Identity of the tenant, with the UID of the Context's
                           composite.
                         properties:
                           environment:
-                            description: Environment by name. Empty for what belongs
-                              to the tenant as a whole.
+                            description: Environment by name. Empty for objects that
+                              belong to the tenant as a whole.
                             type: string
                           tenant:
                             description: Tenant by name.
@@ -204,7 +205,8 @@ spec:
                         - uid
                         type: object
                       maxEnvironments:
-                        description: MaxEnvironments that it takes.
+                        description: MaxEnvironments is the maximum number of environments
+                          on the machine.
                         format: int32
                         type: integer
                     required:
@@ -242,8 +244,8 @@ spec:
                         behind: create another EngineNode'
                       rule: self == oldSelf
                   firewalled:
-                    description: Firewalled states that workloads reach neither the
-                      host nor a metadata service. Only such a node takes tenants'
+                    description: Firewalled declares that workloads can reach neither
+                      the host nor a metadata service. Only such a node accepts tenants'
                       runners.
                     type: boolean
                   groups:
@@ -255,8 +257,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   hostKeys:
-                    description: HostKeys are the SSH keys that a process node may
-                      show, each as "type base64".
+                    description: HostKeys are the SSH host keys that a process node
+                      may present, each as "type base64".
                     items:
                       maxLength: 4096
                       type: string
@@ -335,14 +337,15 @@ spec:
             description: EngineNodeStatus is the observed state.
             properties:
               atProvider:
-                description: AtProvider is what was seen when the node last answered.
+                description: AtProvider is the state that was observed when the node
+                  last responded.
                 properties:
                   architecture:
-                    description: Architecture of its processors, such as amd64, if
-                      its engine says so.
+                    description: Architecture of the machine's processors, such as
+                      amd64, if its engine reports it.
                     type: string
                   cpus:
-                    description: CPUs that it has.
+                    description: CPUs is the number of CPUs of the machine.
                     format: int64
                     type: integer
                   environments:
@@ -350,12 +353,13 @@ spec:
                       it.
                     properties:
                       free:
-                        description: Free places, up to maxEnvironments.
+                        description: Free is the number of environments that can still
+                          be added, up to maxEnvironments.
                         format: int32
                         type: integer
                       used:
-                        description: Used places, those of environments being deleted
-                          included.
+                        description: Used is the number of environments on the context,
+                          including those that are being deleted.
                         format: int32
                         type: integer
                     required:
@@ -366,7 +370,7 @@ spec:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Memory that it has.
+                    description: Memory of the machine.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
                   resources:
@@ -375,14 +379,14 @@ spec:
                     description: Resources are the documents that a yavirt node reports.
                     type: object
                   staleSince:
-                    description: StaleSince is when the node stopped answering.
+                    description: StaleSince is when the node stopped responding.
                     format: date-time
                     type: string
                   storage:
                     anyOf:
                     - type: integer
                     - type: string
-                    description: Storage that it has, if its engine says so.
+                    description: Storage of the machine, if its engine reports it.
                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                     x-kubernetes-int-or-string: true
                   type:
@@ -406,7 +410,8 @@ spec:
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       workloads:
-                        description: Workloads that are counted.
+                        description: Workloads is the number of workloads included
+                          in the sum.
                         format: int32
                         type: integer
                     required:

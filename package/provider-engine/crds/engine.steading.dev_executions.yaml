@@ -64,10 +64,10 @@ spec:
             description: ExecutionSpec is the desired state.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   command:
-                    description: Command to run. No shell reads it.
+                    description: Command to run. It is not run in a shell.
                     items:
                       type: string
                     minItems: 1
@@ -95,8 +95,8 @@ spec:
                     description: 'WorkingDir to run in. Default: the workload''s.'
                     type: string
                   workload:
-                    description: Workload in the same namespace. The command waits
-                      until it runs.
+                    description: Workload names a Workload in the same namespace.
+                      The command waits until that Workload is running.
                     minLength: 1
                     type: string
                 required:
@@ -169,7 +169,7 @@ spec:
             description: ExecutionStatus is the observed state.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   exitCode:
                     description: ExitCode of the command.
@@ -183,8 +183,8 @@ spec:
                     description: ID of the command on the node.
                     type: string
                   output:
-                    description: Output is the last 16 KiB that it printed or returned.
-                      Whoever reads the object sees it.
+                    description: Output is the last 16 KiB that the operation printed
+                      or returned. Anyone who can read this object can see it.
                     type: string
                   startedAt:
                     description: StartedAt is recorded before anything is done.

@@ -38,8 +38,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: An ImageBuild makes an image on a node and pushes it, at most
-          once. Deleting it leaves the image in its registry.
+        description: An ImageBuild builds an image on a node and pushes it, at most
+          once. Deleting the ImageBuild leaves the image in its registry.
         properties:
           apiVersion:
             description: |-
@@ -62,7 +62,7 @@ spec:
             description: ImageBuildSpec is the desired state.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   args:
                     additionalProperties:
@@ -77,7 +77,8 @@ spec:
                   files:
                     additionalProperties:
                       type: string
-                    description: 'Files are the build''s context: texts by path.'
+                    description: Files are the build context, as file contents by
+                      path.
                     type: object
                   name:
                     description: Name of the image, below the provider config's build.repository.
@@ -96,7 +97,8 @@ spec:
                     x-kubernetes-list-type: atomic
                   timeoutSeconds:
                     default: 3600
-                    description: TimeoutSeconds ends the build.
+                    description: TimeoutSeconds is how long the build may run before
+                      it is terminated.
                     format: int32
                     minimum: 1
                     type: integer
@@ -178,7 +180,7 @@ spec:
             description: ImageBuildStatus is the observed state.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   digest:
                     description: Digest of those images.
@@ -194,11 +196,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   node:
-                    description: Node that builds.
+                    description: Node on which the build runs.
                     type: string
                   output:
-                    description: Output is the last 16 KiB that it printed or returned.
-                      Whoever reads the object sees it.
+                    description: Output is the last 16 KiB that the operation printed
+                      or returned. Anyone who can read this object can see it.
                     type: string
                   startedAt:
                     description: StartedAt is recorded before anything is done.

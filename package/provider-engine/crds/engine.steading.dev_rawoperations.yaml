@@ -65,7 +65,7 @@ spec:
             description: RawOperationSpec is the desired state.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   operation:
                     description: Operation as the node names it, such as vm-get-vnc-port.
@@ -148,15 +148,15 @@ spec:
             description: RawOperationStatus is the observed state.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   finishedAt:
                     description: FinishedAt is when the outcome was known.
                     format: date-time
                     type: string
                   output:
-                    description: Output is the last 16 KiB that it printed or returned.
-                      Whoever reads the object sees it.
+                    description: Output is the last 16 KiB that the operation printed
+                      or returned. Anyone who can read this object can see it.
                     type: string
                   startedAt:
                     description: StartedAt is recorded before anything is done.

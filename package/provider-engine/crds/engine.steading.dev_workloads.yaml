@@ -41,8 +41,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A Workload is a container on an EngineNode, in a network of its
-          own. It is ready when it is in the state that it asks for.
+        description: A Workload is a container on an EngineNode, in its own network.
+          It is ready when it is in its desired state.
         properties:
           apiVersion:
             description: |-
@@ -65,30 +65,32 @@ spec:
             description: WorkloadSpec is the desired state.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   acceptLoss:
                     description: |-
-                      AcceptLoss lets the workload go on with empty volumes after its node has lost them. The condition Ready names the value,
+                      AcceptLoss lets the workload continue with empty volumes after its node has lost them. The condition Ready shows the value to set,
                       which differs for each loss.
                     maxLength: 64
                     type: string
                   allowPrivilegeEscalation:
-                    description: AllowPrivilegeEscalation lets setuid programs such
+                    description: AllowPrivilegeEscalation lets setuid binaries such
                       as sudo work.
                     type: boolean
                   args:
-                    description: Args take the place of the image's arguments.
+                    description: Args replace the image's arguments.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   capabilities:
-                    description: Capabilities change docker's default set, less NET_RAW.
+                    description: Capabilities modify the default set, which is docker's
+                      without NET_RAW.
                     properties:
                       add:
-                        description: Add lists those to give after that. Only operators
-                          may go beyond the default set.
+                        description: Add lists the capabilities to add after drop
+                          is applied. Only operators may add capabilities outside
+                          the default set.
                         items:
                           maxLength: 32
                           pattern: ^[A-Z_]+$
@@ -97,7 +99,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       drop:
-                        description: Drop lists those to take away, or ALL.
+                        description: Drop lists the capabilities to remove, or ALL.
                         items:
                           maxLength: 32
                           pattern: ^[A-Z_]+$
@@ -107,8 +109,8 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   command:
-                    description: Command takes the place of the image's entrypoint
-                      and arguments. No shell reads it.
+                    description: Command replaces the image's entrypoint and arguments.
+                      It is not run in a shell.
                     items:
                       type: string
                     type: array
@@ -124,10 +126,11 @@ spec:
                           pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                           type: string
                         secretKeyRef:
-                          description: SecretKeyRef has the value.
+                          description: SecretKeyRef selects the Secret key that contains
+                            the value.
                           properties:
                             key:
-                              description: Key in it.
+                              description: Key in the Secret.
                               minLength: 1
                               type: string
                             name:
@@ -139,7 +142,7 @@ spec:
                           - name
                           type: object
                         value:
-                          description: Value is taken as it is.
+                          description: Value is the literal value of the variable.
                           type: string
                       required:
                       - name
@@ -153,10 +156,11 @@ spec:
                     - name
                     x-kubernetes-list-type: map
                   envFrom:
-                    description: EnvFrom makes a variable of each key. Later sources
-                      win.
+                    description: EnvFrom sets a variable for each key of each source.
+                      Later sources take precedence.
                     items:
-                      description: An EnvSource has variables.
+                      description: An EnvSource is a Secret or a ConfigMap that provides
+                        environment variables.
                       properties:
                         kind:
                           description: Kind is Secret or ConfigMap.
@@ -179,7 +183,8 @@ spec:
                     description: Environment is set on the workload of an Environment.
                     properties:
                       caps:
-                        description: Caps that it was granted.
+                        description: Caps are the resource limits that the environment
+                          was granted.
                         properties:
                           cpu:
                             anyOf:
@@ -227,8 +232,8 @@ spec:
                         description: Identity of the environment.
                         properties:
                           environment:
-                            description: Environment by name. Empty for what belongs
-                              to the tenant as a whole.
+                            description: Environment by name. Empty for objects that
+                              belong to the tenant as a whole.
                             type: string
                           tenant:
                             description: Tenant by name.
@@ -241,7 +246,8 @@ spec:
                         - uid
                         type: object
                       ports:
-                        description: Ports that it declares, published or not.
+                        description: Ports that the environment declares, whether
+                          or not they are published.
                         items:
                           description: A Port of the runtime.
                           properties:
@@ -253,7 +259,7 @@ spec:
                               type: string
                             port:
                               description: Port is the TCP port's number. The Service
-                                has it under this number, and as port 80.
+                                exposes it under this number, and also as port 80.
                               format: int32
                               maximum: 65535
                               minimum: 1
@@ -300,8 +306,8 @@ spec:
                             type: integer
                           withinSeconds:
                             description: |-
-                              WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
-                              until the check passes, and a change is rolled back. Default: 120.
+                              WithinSeconds is how long after its start the runtime may take to pass the check. After that, the environment counts as failed until
+                              the check passes, and a change is rolled back. Default: 120.
                             format: int32
                             maximum: 1500
                             minimum: 1
@@ -311,14 +317,14 @@ spec:
                         - message: check either a command, or a port and its path
                           rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                       setup:
-                        description: Setup are the commands that run before the container's
-                          own.
+                        description: Setup lists the commands that run before the
+                          container's own command.
                         items:
                           description: A SetupStep is a command that prepares the
                             runtime or a service.
                           properties:
                             command:
-                              description: Command that has to exit with 0. It runs
+                              description: Command that must exit with 0. It runs
                                 without a shell, and is passed as written.
                               items:
                                 maxLength: 4096
@@ -334,7 +340,7 @@ spec:
                               type: string
                             timeoutSeconds:
                               description: 'TimeoutSeconds is how long the step may
-                                take before it is killed and has failed. Default:
+                                run before it is killed and counts as failed. Default:
                                 900.'
                               format: int32
                               maximum: 7200
@@ -358,7 +364,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       version:
-                        description: Version that it runs.
+                        description: Version that the environment runs.
                         type: string
                     required:
                     - caps
@@ -376,10 +382,11 @@ spec:
                           description: Content is the text of the file.
                           type: string
                         fromImage:
-                          description: FromImage has the content.
+                          description: FromImage copies the content from a file in
+                            another image.
                           properties:
                             image:
-                              description: Image that has the file.
+                              description: Image that contains the file.
                               maxLength: 512
                               minLength: 1
                               type: string
@@ -393,8 +400,8 @@ spec:
                           - path
                           type: object
                         mode:
-                          description: 'Mode has the permissions. Default: 0644 for
-                            content, 0600 from a Secret, 0755 from an image.'
+                          description: 'Mode is the file''s permission bits. Default:
+                            0644 for content, 0600 from a Secret, 0755 from an image.'
                           format: int32
                           maximum: 511
                           minimum: 1
@@ -406,10 +413,11 @@ spec:
                           pattern: ^/.
                           type: string
                         secretKeyRef:
-                          description: SecretKeyRef has the content.
+                          description: SecretKeyRef selects the Secret key that contains
+                            the content.
                           properties:
                             key:
-                              description: Key in it.
+                              description: Key in the Secret.
                               minLength: 1
                               type: string
                             name:
@@ -439,11 +447,11 @@ spec:
                     minLength: 1
                     type: string
                   healthCheck:
-                    description: HealthCheck has to pass for the workload to be ready.
-                      Failing restarts nothing.
+                    description: HealthCheck must pass for the workload to be ready.
+                      A failing check does not restart the workload.
                     properties:
                       command:
-                        description: Command to run. No shell reads it.
+                        description: Command to run. It is not run in a shell.
                         items:
                           type: string
                         minItems: 1
@@ -463,26 +471,26 @@ spec:
                     - command
                     type: object
                   host:
-                    description: Host opens the machine to the workload. Only operators
-                      may set it.
+                    description: Host gives the workload access to the host machine.
+                      Only operators may set it.
                     properties:
                       cpuSet:
-                        description: CPUSet binds it to CPUs, such as 0-2,5. A change
-                          applies without a restart.
+                        description: CPUSet pins the workload to CPUs, such as 0-2,5.
+                          A change applies without a restart.
                         pattern: ^[0-9]+(-[0-9]+)?(,[0-9]+(-[0-9]+)?)*$
                         type: string
                       cpuWeight:
-                        description: CPUWeight is its share of CPUs that are busy,
-                          relative to the other workloads. Default 100. A change applies
+                        description: |-
+                          CPUWeight is the workload's share of CPU time under contention, relative to the other workloads. Default 100. A change applies
                           without a restart.
                         format: int64
                         maximum: 10000
                         minimum: 1
                         type: integer
                       io:
-                        description: IO limits how fast it reads and writes on disks.
-                          A change applies without a restart, unless docker is too
-                          old for that.
+                        description: IO limits the workload's disk read and write
+                          rates. A change applies without a restart, unless docker
+                          is too old to support that.
                         items:
                           description: An IOLimit throttles a workload on one disk.
                             A rate that is absent is not limited.
@@ -497,15 +505,16 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: ReadBandwidth is in bytes a second, such
-                                as 50Mi.
+                              description: ReadBandwidth is the read limit in bytes
+                                per second, such as 50Mi.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                               x-kubernetes-validations:
                               - message: readBandwidth must be at least 4Ki
                                 rule: '!quantity(string(self)).isLessThan(quantity(''4Ki''))'
                             readIOPS:
-                              description: ReadIOPS are reads a second.
+                              description: ReadIOPS is the limit of read operations
+                                per second.
                               format: int32
                               minimum: 2
                               type: integer
@@ -513,14 +522,16 @@ spec:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: WriteBandwidth is in bytes a second.
+                              description: WriteBandwidth is the write limit in bytes
+                                per second.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                               x-kubernetes-validations:
                               - message: writeBandwidth must be at least 4Ki
                                 rule: '!quantity(string(self)).isLessThan(quantity(''4Ki''))'
                             writeIOPS:
-                              description: WriteIOPS are writes a second.
+                              description: WriteIOPS is the limit of write operations
+                                per second.
                               format: int32
                               minimum: 2
                               type: integer
@@ -537,8 +548,8 @@ spec:
                         - device
                         x-kubernetes-list-type: map
                       memoryNodes:
-                        description: MemoryNodes binds it to NUMA nodes, written like
-                          cpuSet.
+                        description: MemoryNodes pins the workload to NUMA nodes,
+                          in the same format as cpuSet.
                         pattern: ^[0-9]+(-[0-9]+)?(,[0-9]+(-[0-9]+)?)*$
                         type: string
                       memoryReservation:
@@ -580,8 +591,8 @@ spec:
                         description: Network shares the host's network.
                         type: boolean
                       networks:
-                        description: Networks names docker networks to join beside
-                          its own. A change applies without a restart.
+                        description: Networks names docker networks to join in addition
+                          to the workload's own. A change applies without a restart.
                         items:
                           type: string
                         type: array
@@ -601,8 +612,8 @@ spec:
                     type: string
                   init:
                     description: |-
-                      Init puts an init in front of the command, as docker run --init does. Default: false, but true for an environment that has
-                      a command, or whose image starts only a shell, an interpreter or sleep.
+                      Init runs the command under an init process, as docker run --init does. Default: false, but true for an environment that has a
+                      command, or whose image starts only a shell, an interpreter or sleep.
                     type: boolean
                   maxTasks:
                     description: MaxTasks limits processes and threads. Default 4096.
@@ -679,16 +690,18 @@ spec:
                         && !quantity(string(self)).isGreaterThan(quantity(''1Ei''))'
                   state:
                     default: Running
-                    description: State to keep the container in. A stopped one keeps
-                      its files, and a suspended one its memory too.
+                    description: State is the desired state of the container. A stopped
+                      container keeps its files, and a suspended container also keeps
+                      its memory.
                     enum:
                     - Running
                     - Stopped
                     - Suspended
                     type: string
                   stopTimeoutSeconds:
-                    description: 'StopTimeoutSeconds is how long its processes may
-                      take to end before they are killed. Default: the provider config''s.'
+                    description: 'StopTimeoutSeconds is how long the workload''s processes
+                      may take to exit before they are killed. Default: the provider
+                      config''s.'
                     format: int32
                     maximum: 600
                     minimum: 1
@@ -704,11 +717,11 @@ spec:
                     type: string
                   volumes:
                     description: |-
-                      Volumes outlive a replaced container, and belong to its user. With any, each VOLUME of the image is kept too. They are deleted
-                      with the Workload.
+                      Volumes persist when the container is replaced, and are owned by its user. If any volume is listed, each VOLUME of the image also
+                      persists. Volumes are deleted with the Workload.
                     items:
-                      description: A Volume is a folder on the node. It starts with
-                        what the image has at its path. Its size is not limited.
+                      description: A Volume is a folder on the node. It is initialized
+                        with the image's files at its path. Its size is not limited.
                       properties:
                         name:
                           description: Name identifies it within the Workload.
@@ -811,7 +824,8 @@ spec:
             description: WorkloadStatus is the observed state.
             properties:
               atProvider:
-                description: AtProvider is what was seen when the node last answered.
+                description: AtProvider is the state that was observed when the node
+                  last responded.
                 properties:
                   adoptedUID:
                     description: AdoptedUID is the UID of the earlier Workload whose
@@ -823,7 +837,8 @@ spec:
                     format: int32
                     type: integer
                   granted:
-                    description: Granted is what it counts for on that node.
+                    description: Granted are the resources that the workload counts
+                      for on that node.
                     properties:
                       cpu:
                         anyOf:
@@ -850,45 +865,46 @@ spec:
                     description: Image that the container was created from.
                     type: string
                   listening:
-                    description: 'Listening says whether an environment listens on
-                      the ports that it declares. Absent: it has none, or that is
-                      not known.'
+                    description: |-
+                      Listening reports whether an environment listens on the ports that it declares. Absent if it declares none, or if the state is
+                      unknown.
                     properties:
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       ok:
-                        description: OK is whether it is so.
+                        description: OK is true if the check passed.
                         type: boolean
                       reason:
-                        description: Reason in a word.
+                        description: Reason is a machine-readable, one-word cause.
                         type: string
                     type: object
                   lost:
-                    description: Lost says which of those volumes the node no longer
-                      has, and how to go on.
+                    description: Lost describes which of those volumes are missing
+                      from the node, and how to proceed.
                     type: string
                   node:
-                    description: Node that it is placed on.
+                    description: Node on which the workload is placed.
                     type: string
                   notKept:
-                    description: NotKept says which of an environment's files would
-                      not outlive its container, and what keeps them.
+                    description: NotKept describes which of an environment's files
+                      would be lost with its container, and how to persist them.
                     type: string
                   outOfMemory:
-                    description: OutOfMemory says that the kernel killed a workload
-                      that has Exited.
+                    description: OutOfMemory is true if a workload in the state Exited
+                      was killed by the kernel for exceeding its memory.
                     type: boolean
                   pinnedImage:
                     description: |-
-                      PinnedImage is an environment's image with the digest that its node first had for it. Later containers use that digest,
-                      until the spec names another image.
+                      PinnedImage is an environment's image with the digest that its node first resolved. Later containers use that digest, until the spec
+                      names another image.
                     type: string
                   ports:
-                    description: Ports that it is reached at while it runs.
+                    description: Ports are the container's published ports while it
+                      runs.
                     items:
-                      description: A PublishedPort says where a container's port is
-                        reached.
+                      description: A PublishedPort maps a container's port to a port
+                        on the node.
                       properties:
                         address:
                           description: Address on the node, as host:port.
@@ -904,7 +920,7 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   resources:
-                    description: Resources that it is limited to.
+                    description: Resources are the container's current limits.
                     properties:
                       cpu:
                         anyOf:
@@ -925,8 +941,8 @@ spec:
                     - memory
                     type: object
                   staleSince:
-                    description: StaleSince is when the node stopped answering. The
-                      rest is what was seen before.
+                    description: StaleSince is when the node stopped responding. The
+                      other fields show the state that was observed before then.
                     format: date-time
                     type: string
                   startedAt:
@@ -939,7 +955,7 @@ spec:
                       or Exited.
                     type: string
                   volumes:
-                    description: Volumes that it had when it last ran.
+                    description: Volumes that the container had when it last ran.
                     properties:
                       paths:
                         additionalProperties:
@@ -947,7 +963,8 @@ spec:
                         description: Paths in the container, by the volume's name.
                         type: object
                       run:
-                        description: Run identifies the last run that had them.
+                        description: Run identifies the last run of the container
+                          that had these volumes.
                         type: string
                     required:
                     - paths

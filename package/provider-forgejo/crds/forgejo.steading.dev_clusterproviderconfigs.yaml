@@ -54,13 +54,13 @@ spec:
           metadata:
             type: object
           spec:
-            description: ProviderConfigSpec is what the operator sets for all runner
-              pools.
+            description: ProviderConfigSpec contains the operator's settings for all
+              runner pools.
             properties:
               allowedServers:
                 description: |-
-                  AllowedServers are CIDRs in which the servers of pools may have loopback, link-local or control plane addresses,
-                  which are refused otherwise, and may be reached by plain HTTP. Meant for a server on the same machine or in the same
+                  AllowedServers are CIDRs in which the servers of pools may have loopback, link-local or control plane IP addresses, which are
+                  otherwise rejected. Servers in these CIDRs may also use plain HTTP. It is intended for a server on the same machine or in the same
                   cluster.
                 items:
                   type: string
@@ -68,18 +68,18 @@ spec:
                 x-kubernetes-list-type: set
               giteaRunnerImage:
                 description: |-
-                  GiteaRunnerImage is the same for Gitea's pools, with the program /usr/local/bin/gitea-runner. Default: none. A change
-                  applies to runners made from then on, and retires idle ones.
+                  GiteaRunnerImage is the equivalent of runnerImage for Gitea pools, with the binary /usr/local/bin/gitea-runner. Default: none. A
+                  change applies to new runners, and retires idle ones.
                 maxLength: 512
                 type: string
               outbound:
                 description: |-
-                  Outbound gives a company's CA and proxy to runners that are pods. Default: neither. A change applies to runners made from then on,
-                  and retires idle ones.
+                  Outbound configures a company's CA and proxy for runners that are pods. Default: neither. A change applies to new runners, and
+                  retires idle ones.
                 properties:
                   caBundle:
-                    description: 'CABundle has the certificates to trust beside the
-                      public roots, as PEM. Default: none.'
+                    description: 'CABundle contains the certificates to trust in addition
+                      to the public roots, as PEM. Default: none.'
                     maxLength: 65536
                     type: string
                     x-kubernetes-validations:
@@ -89,8 +89,8 @@ spec:
                         KEY')
                   noProxy:
                     description: |-
-                      NoProxy has further hosts, domains and networks that are reached directly, such as .corp.example.com and 10.0.0.0/8. The loopback
-                      address, the cluster's names and an environment's own services always are.
+                      NoProxy lists additional hosts, domains and networks that bypass the proxy, such as .corp.example.com and 10.0.0.0/8. The loopback
+                      address, the cluster's hostnames and an environment's own services always bypass it.
                     items:
                       maxLength: 253
                       pattern: ^[-A-Za-z0-9.:/*_]+$
@@ -99,17 +99,18 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   proxy:
-                    description: 'Proxy for http and https, such as http://proxy.example.com:3128.
-                      Every tenant can read it, so it has no password. Default: none.'
+                    description: |-
+                      Proxy for http and https, such as http://proxy.example.com:3128. Every tenant can read it, so it cannot contain a password. Default:
+                      none.
                     maxLength: 300
                     pattern: ^https?://([-A-Za-z0-9.]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?/?$
                     type: string
                 type: object
               runnerImage:
                 description: |-
-                  RunnerImage is the image with the program /bin/forgejo-runner, for Forgejo's pools that name none. Give it by digest:
-                  the image behind a tag may change unseen, and the program in it gets the credential of every runner. Default: none,
-                  and such pools say RunnerImageMissing. A change applies to runners made from then on, and retires idle ones.
+                  RunnerImage is the image with the binary /bin/forgejo-runner, for Forgejo pools that do not specify one. Specify it by digest,
+                  because the image behind a tag may change unnoticed, and the binary receives the credential of every runner. Default: none, and such
+                  pools report RunnerImageMissing. A change applies to new runners, and retires idle ones.
                 maxLength: 512
                 type: string
             type: object

@@ -34,8 +34,8 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: A ProviderConfigUsage says that a managed resource uses a provider
-          config, which is kept until none does.
+        description: A ProviderConfigUsage records that a managed resource uses a
+          provider config. The config cannot be deleted while it is in use.
         properties:
           apiVersion:
             description: |-

@@ -53,10 +53,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A RunnerInstance is the record of one runner, which takes one job: what it was made with, what it registered as, and how
-          it ended. Its external resource is the registration with Forgejo. A Job or VirtualMachine runs it, with a credential of
-          its own. Once the runner has ended, its registration and credential are deleted; the record and the Job or VirtualMachine
-          are kept as history. Deleting the record kills the runner.
+          A RunnerInstance is the record of one runner, which runs one job. It contains the runner's configuration, registration and result. Its
+          external resource is the registration with Forgejo. A Job or VirtualMachine runs the runner, with its own credential. Once the runner has
+          exited, its registration and credential are deleted, and the record and the Job or VirtualMachine are kept as history. Deleting the
+          record kills the runner.
         properties:
           apiVersion:
             description: |-
@@ -79,7 +79,8 @@ spec:
             description: RunnerInstanceSpec is the desired state of a RunnerInstance.
             properties:
               forProvider:
-                description: ForProvider is what the runner was made with.
+                description: ForProvider contains the parameters that the runner was
+                  created with.
                 properties:
                   claim:
                     description: Claim of the pool. The token's Secret is read from
@@ -99,11 +100,11 @@ spec:
                     - message: the identity, claim and pool of a runner are immutable
                       rule: self == oldSelf
                   config:
-                    description: Config that the runner was made with. It keeps it
-                      to its end.
+                    description: Config that the runner was created with. It never
+                      changes.
                     properties:
                       assignment:
-                        description: Assignment says which job it takes.
+                        description: Assignment specifies which job the runner takes.
                         enum:
                         - Any
                         - Targeted
@@ -124,14 +125,15 @@ spec:
                               format: int64
                               type: integer
                             description: |-
-                              ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-                              count in spec.quota.extendedResources of the Tenant. Default: none.
+                              ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+                              components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
                             maxProperties: 8
                             type: object
                           minVolumeSize:
                             description: |-
-                              MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-                              gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                              MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+                              spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+                              none.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                             type: string
@@ -144,9 +146,9 @@ spec:
                               maxLength: 63
                               pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                               type: string
-                            description: 'NodeSelector has the labels of the nodes
-                              that pods run on. A chart may add further labels. Default:
-                              any node.'
+                            description: 'NodeSelector contains the labels of the
+                              nodes that pods run on. A chart may add more labels.
+                              Default: any node.'
                             maxProperties: 16
                             type: object
                           overheadCPU:
@@ -169,7 +171,7 @@ spec:
                             additionalProperties:
                               type: string
                             description: |-
-                              PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                              PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
                               Default: none.
                             maxProperties: 16
                             type: object
@@ -189,14 +191,14 @@ spec:
                             type: object
                           storageClassName:
                             description: |-
-                              StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-                              charts name, or else the cluster's default.
+                              StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+                              one that a chart names, or else the cluster's default.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
                           tolerations:
-                            description: 'Tolerations that every pod has. A pod that
-                              asks for others is refused. Default: none.'
+                            description: 'Tolerations that every pod gets. A pod with
+                              other tolerations is rejected. Default: none.'
                             items:
                               description: A Toleration lets pods run on nodes that
                                 have a taint.
@@ -234,27 +236,27 @@ spec:
                             x-kubernetes-list-type: atomic
                           userNamespace:
                             description: |-
-                              UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-                              1.33 on. Default false.
+                              UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+                              or later. Default false.
                             type: boolean
                         required:
                         - name
                         type: object
                       engine:
-                        description: Engine it runs on. Its runnerImage is the one
-                          that applies.
+                        description: Engine on which the runner runs. Its runnerImage
+                          is the effective image.
                         properties:
                           env:
                             description: 'Env is added to the image''s variables.
-                              It is no place for secrets. Default: none.'
+                              Do not put secrets here. Default: none.'
                             items:
                               description: A Variable of a runtime's or a runner's
                                 processes.
                               properties:
                                 from:
-                                  description: From is the key that holds the value,
-                                    for spec.runtime alone. Changed data restart the
-                                    runtime once nobody uses it.
+                                  description: |-
+                                    From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
+                                    longer in use.
                                   properties:
                                     key:
                                       description: Key in the object.
@@ -280,7 +282,7 @@ spec:
                                   type: object
                                 name:
                                   description: Name of the variable. Names that begin
-                                    with STEADING_ are the platform's.
+                                    with STEADING_ are reserved for the platform.
                                   maxLength: 128
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                                   type: string
@@ -311,7 +313,8 @@ spec:
                               rule: self.all(v, !has(v.from))
                           group:
                             description: Group is the EngineGroup whose nodes run
-                              the jobs. An operator has to open it to the pool's jobNamespace.
+                              the jobs. An operator must list the pool's jobNamespace
+                              in the group's openTo.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
@@ -372,8 +375,8 @@ spec:
                             type: object
                           runnerImage:
                             description: |-
-                              RunnerImage is the image from which the runner's program is copied into the container, as for pods. Give it by digest.
-                              Default: the image in the operator's ClusterProviderConfig.
+                              RunnerImage is the image from which the runner's binary is copied into the container, as for pods. Specify it by digest. Default: the
+                              image in the operator's ClusterProviderConfig.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -386,21 +389,21 @@ spec:
                         - resources
                         type: object
                       forgejo:
-                        description: Forgejo is the server that it registers with,
-                          unless gitea is.
+                        description: Forgejo is the server that the runner registers
+                          with, unless gitea is set.
                         properties:
                           caBundle:
                             description: |-
-                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. The platform and the runners use it:
-                              a container's runner trusts it besides the CAs of its image, and a guest finds it as the file ca.crt. Default: none, and the
-                              CAs in the provider's image and in the runner's are trusted. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. Both the platform and the runners use it. A
+                              runner in a container trusts it in addition to the CAs of its image, and a VM guest receives it as the file ca.crt. Default: none,
+                              and the CAs in the provider's and the runner's images are trusted. A change replaces existing runners. A runner with a job finishes
+                              it first.
                             maxLength: 65536
                             type: string
                           scope:
                             description: |-
-                              Scope says whose jobs are served and whose runners are registered. The smaller it is, the fewer rights the token
-                              needs. A change replaces existing runners. A runner with a job finishes it first.
+                              Scope specifies whose jobs are served, and for whom runners are registered. A smaller scope requires fewer token permissions. A
+                              change replaces existing runners. A runner with a job finishes it first.
                             properties:
                               instance:
                                 description: Instance serves all jobs of the server.
@@ -441,13 +444,13 @@ spec:
                                 x)'
                           tokenSecretRef:
                             description: |-
-                              TokenSecretRef names the Secret of the tenant's namespace with the access token. It is read there and never copied. A
-                              changed token is used at once, also for existing runners. So is the token of another Secret, but then existing runners
-                              are replaced. A runner with a job finishes it first.
+                              TokenSecretRef names the Secret in the tenant's namespace that contains the access token. The token is read there and never copied. A
+                              changed token is used immediately, also for existing runners. Naming another Secret also takes effect immediately, but replaces
+                              existing runners. A runner with a job finishes it first.
                             properties:
                               key:
                                 default: token
-                                description: Key in it. Default token.
+                                description: Key in the Secret. Default token.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: ^[-._a-zA-Z0-9]+$
@@ -466,9 +469,8 @@ spec:
                             type: object
                           url:
                             description: |-
-                              URL of the server, https://host[:port][/path]. Loopback and link-local addresses are refused unless the operator
-                              allows them, and so is http. Redirects are not followed. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              URL of the server, https://host[:port][/path]. Loopback and link-local IP addresses, and plain http, are rejected unless the operator
+                              allows them. Redirects are not followed. A change replaces existing runners. A runner with a job finishes it first.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -485,21 +487,21 @@ spec:
                         - url
                         type: object
                       gitea:
-                        description: Gitea is the server that it registers with, unless
-                          forgejo is.
+                        description: Gitea is the server that the runner registers
+                          with, unless forgejo is set.
                         properties:
                           caBundle:
                             description: |-
-                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. The platform and the runners use it:
-                              a container's runner trusts it besides the CAs of its image, and a guest finds it as the file ca.crt. Default: none, and the
-                              CAs in the provider's image and in the runner's are trusted. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. Both the platform and the runners use it. A
+                              runner in a container trusts it in addition to the CAs of its image, and a VM guest receives it as the file ca.crt. Default: none,
+                              and the CAs in the provider's and the runner's images are trusted. A change replaces existing runners. A runner with a job finishes
+                              it first.
                             maxLength: 65536
                             type: string
                           scope:
                             description: |-
-                              Scope says whose jobs are served and whose runners are registered. The smaller it is, the fewer rights the token
-                              needs. A change replaces existing runners. A runner with a job finishes it first.
+                              Scope specifies whose jobs are served, and for whom runners are registered. A smaller scope requires fewer token permissions. A
+                              change replaces existing runners. A runner with a job finishes it first.
                             properties:
                               instance:
                                 description: Instance serves all jobs of the server.
@@ -540,13 +542,13 @@ spec:
                                 x)'
                           tokenSecretRef:
                             description: |-
-                              TokenSecretRef names the Secret of the tenant's namespace with the access token. It is read there and never copied. A
-                              changed token is used at once, also for existing runners. So is the token of another Secret, but then existing runners
-                              are replaced. A runner with a job finishes it first.
+                              TokenSecretRef names the Secret in the tenant's namespace that contains the access token. The token is read there and never copied. A
+                              changed token is used immediately, also for existing runners. Naming another Secret also takes effect immediately, but replaces
+                              existing runners. A runner with a job finishes it first.
                             properties:
                               key:
                                 default: token
-                                description: Key in it. Default token.
+                                description: Key in the Secret. Default token.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: ^[-._a-zA-Z0-9]+$
@@ -565,9 +567,8 @@ spec:
                             type: object
                           url:
                             description: |-
-                              URL of the server, https://host[:port][/path]. Loopback and link-local addresses are refused unless the operator
-                              allows them, and so is http. Redirects are not followed. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              URL of the server, https://host[:port][/path]. Loopback and link-local IP addresses, and plain http, are rejected unless the operator
+                              allows them. Redirects are not followed. A change replaces existing runners. A runner with a job finishes it first.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -586,8 +587,8 @@ spec:
                       images:
                         description: Images that the jobs of some labels run in.
                         items:
-                          description: A LabelImage makes the jobs of a label run
-                            in a container.
+                          description: A LabelImage runs the jobs of a label in a
+                            container.
                           properties:
                             image:
                               description: Image that the steps run in, unless the
@@ -614,15 +615,16 @@ spec:
                         - label
                         x-kubernetes-list-type: map
                       jobNamespace:
-                        description: JobNamespace that it runs in.
+                        description: JobNamespace is the namespace in which the runner
+                          runs.
                         type: string
                       jobTimeoutSeconds:
-                        description: JobTimeoutSeconds is how long it may live without
-                          a job, and how long it may work on one.
+                        description: JobTimeoutSeconds is how long the runner may
+                          wait for a job, and how long it may work on one.
                         format: int32
                         type: integer
                       labels:
-                        description: Labels that it declares.
+                        description: Labels that the runner declares.
                         items:
                           type: string
                         type: array
@@ -632,8 +634,8 @@ spec:
                           pod.
                         properties:
                           caBundle:
-                            description: 'CABundle has the certificates to trust beside
-                              the public roots, as PEM. Default: none.'
+                            description: 'CABundle contains the certificates to trust
+                              in addition to the public roots, as PEM. Default: none.'
                             maxLength: 65536
                             type: string
                             x-kubernetes-validations:
@@ -643,8 +645,8 @@ spec:
                                 !self.contains('PRIVATE KEY')
                           noProxy:
                             description: |-
-                              NoProxy has further hosts, domains and networks that are reached directly, such as .corp.example.com and 10.0.0.0/8. The loopback
-                              address, the cluster's names and an environment's own services always are.
+                              NoProxy lists additional hosts, domains and networks that bypass the proxy, such as .corp.example.com and 10.0.0.0/8. The loopback
+                              address, the cluster's hostnames and an environment's own services always bypass it.
                             items:
                               maxLength: 253
                               pattern: ^[-A-Za-z0-9.:/*_]+$
@@ -653,21 +655,22 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           proxy:
-                            description: 'Proxy for http and https, such as http://proxy.example.com:3128.
-                              Every tenant can read it, so it has no password. Default:
-                              none.'
+                            description: |-
+                              Proxy for http and https, such as http://proxy.example.com:3128. Every tenant can read it, so it cannot contain a password. Default:
+                              none.
                             maxLength: 300
                             pattern: ^https?://([-A-Za-z0-9.]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?/?$
                             type: string
                         type: object
                       pod:
-                        description: Pod it runs in. Its runnerImage is the one that
-                          applies, be it the claim's or the operator's.
+                        description: Pod in which the runner runs. Its runnerImage
+                          is the effective image, from either the claim or the operator's
+                          settings.
                         properties:
                           cache:
                             description: |-
-                              Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool can read and write the entries
-                              of all its repositories, a pull request's job too. Default: none, and each cache ends with its job. A change replaces
+                              Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool, including a pull request's job, can
+                              read and write the entries of all the pool's repositories. Default: none, and each cache is deleted with its job. A change replaces
                               existing runners. A runner with a job finishes it first.
                             properties:
                               size:
@@ -675,8 +678,8 @@ spec:
                                 - type: integer
                                 - type: string
                                 description: |-
-                                  Size of its volume, such as 20Gi. Once that is full, jobs save nothing until old entries expire. A change empties the
-                                  cache.
+                                  Size of the cache's volume, such as 20Gi. Once the volume is full, jobs cannot save entries until old ones expire. A change empties
+                                  the cache.
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                                 x-kubernetes-validations:
@@ -688,12 +691,12 @@ spec:
                             type: object
                           docker:
                             description: |-
-                              Docker gives each job a docker daemon of its own. The daemon is privileged, so a job can take over its node, and the
-                              operator has to let the job namespace enforce Pod Security privileged. Default: none. A change replaces existing runners.
-                              A runner with a job finishes it first.
+                              Docker gives each job its own docker daemon. The daemon is privileged, so a job can take over its node, and the operator must set the
+                              job namespace's Pod Security level to privileged. Default: none. A change replaces existing runners. A runner with a job finishes it
+                              first.
                             properties:
                               args:
-                                description: 'Args are further arguments of dockerd,
+                                description: 'Args are additional arguments of dockerd,
                                   such as --registry-mirror=https://mirror.example.com.
                                   Default: none.'
                                 items:
@@ -756,9 +759,9 @@ spec:
                             type: string
                           runnerImage:
                             description: |-
-                              RunnerImage is the image with the runner's program: /bin/forgejo-runner 12.8 or newer, or /usr/local/bin/gitea-runner.
-                              Give it by digest: the image behind a tag such as :12 may change from one job to the next. Default: the image in the
-                              operator's ClusterProviderConfig. A change replaces existing runners. A runner with a job finishes it first.
+                              RunnerImage is the image with the runner's binary: /bin/forgejo-runner 12.8 or newer, or /usr/local/bin/gitea-runner. Specify it by
+                              digest, because the image behind a tag such as :12 may change between jobs. Default: the image in the operator's
+                              ClusterProviderConfig. A change replaces existing runners. A runner with a job finishes it first.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -767,12 +770,12 @@ spec:
                               rule: '!self.matches(''://|[[:space:]]'')'
                           template:
                             description: |-
-                              Template of the pod, a PodTemplateSpec: image, resources, sidecars, volumes, scheduling. What it sets is kept. Added
-                              are the init container, the program, the credential and restartPolicy Never. A grace period of 0 and no service
-                              account token are the defaults. The pod has to meet the Pod Security Standard that the job namespace enforces, or
-                              baseline if it enforces none. Refused are priority classes that begin with system-, Multus networks of other
-                              namespaces, templates over 64 KiB and, unless that standard is privileged, volumes of storage servers such as nfs. A
-                              change replaces existing runners. A runner with a job finishes it first.
+                              Template of the pod, a PodTemplateSpec: image, resources, sidecars, volumes, scheduling. Its settings are preserved. The platform
+                              adds the init container, the runner's binary, the credential and restartPolicy Never. By default, the grace period is 0 and no
+                              service account token is mounted. The pod must meet the Pod Security Standard that the job namespace enforces, or baseline if it
+                              enforces none. The following are rejected: priority classes that begin with system-, Multus networks of other namespaces, templates
+                              over 64 KiB and, unless that standard is privileged, volumes of storage servers such as nfs. A change replaces existing runners. A
+                              runner with a job finishes it first.
                             minProperties: 1
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
@@ -780,12 +783,12 @@ spec:
                         - template
                         type: object
                       startupTimeoutSeconds:
-                        description: StartupTimeoutSeconds is how long it may take
-                          until the server has seen it.
+                        description: StartupTimeoutSeconds is how long the runner
+                          may take to connect to the server.
                         format: int32
                         type: integer
                       vm:
-                        description: VM it runs in.
+                        description: VM in which the runner runs.
                         properties:
                           credentialsDisk:
                             default: forgejo-runner
@@ -798,10 +801,10 @@ spec:
                             type: string
                           template:
                             description: |-
-                              Template of the virtual machine: metadata and spec of a kubevirt.io/v1 VirtualMachine. What it sets is kept. Added are
-                              the CDROM with the credentials and runStrategy Once. A grace period of 0 is the default. Refused are priority classes
-                              that begin with system-, Multus networks of other namespaces, and templates over 64 KiB. A change replaces existing runners.
-                              A runner with a job finishes it first.
+                              Template of the virtual machine: metadata and spec of a kubevirt.io/v1 VirtualMachine. Its settings are preserved. The platform adds
+                              the CDROM with the credentials, and runStrategy Once. By default, the grace period is 0. Priority classes that begin with system-,
+                              Multus networks of other namespaces, and templates over 64 KiB are rejected. A change replaces existing runners. A runner with a job
+                              finishes it first.
                             minProperties: 1
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
@@ -819,15 +822,16 @@ spec:
                     - message: a runner keeps the config that it was made with
                       rule: self == oldSelf
                   drain:
-                    description: Drain retires the runner, unless it has a job. Its
+                    description: Drain retires the runner, unless it has a job. The
                       pool sets it.
                     type: boolean
                   identity:
-                    description: Identity of the tenant; the UID is the pool's composite's.
+                    description: Identity of the tenant, with the UID of the pool's
+                      composite.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -844,8 +848,8 @@ spec:
                       rule: self == oldSelf
                   job:
                     description: |-
-                      Job in the queue that the runner was made for. Absent for spares. Unless the config's assignment is Targeted, the
-                      runner may take another one.
+                      Job is the queued job that the runner was created for. Absent for spare runners. Unless the config's assignment is Targeted, the
+                      runner may take a different job.
                     properties:
                       handle:
                         description: Handle of the attempt, unique on the server.
@@ -857,7 +861,7 @@ spec:
                         format: int64
                         type: integer
                       name:
-                        description: Name of the job, cut at 255 bytes.
+                        description: Name of the job, truncated to 255 bytes.
                         maxLength: 255
                         type: string
                       ownerID:
@@ -865,14 +869,14 @@ spec:
                         format: int64
                         type: integer
                       repositoryID:
-                        description: RepositoryID that the job is of.
+                        description: RepositoryID is the ID of the job's repository.
                         format: int64
                         type: integer
                     required:
                     - id
                     type: object
                   pool:
-                    description: Pool that made it.
+                    description: Pool that created the runner.
                     properties:
                       name:
                         description: Name of the Runner.
@@ -962,30 +966,31 @@ spec:
             description: RunnerInstanceStatus is the observed state of a RunnerInstance.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   activeTime:
-                    description: ActiveTime is when the runner was seen to have a
-                      job. Absent until then. A short job may never be seen.
+                    description: ActiveTime is when the runner was first observed
+                      to have a job. Absent until then. A short job may never be observed.
                     format: date-time
                     type: string
                   child:
-                    description: Child that runs the runner. Absent until it was made.
+                    description: Child is the object that runs the runner. Absent
+                      until it is created.
                     properties:
                       instanceUID:
                         description: |-
-                          InstanceUID is the UID of the VirtualMachineInstance that was seen to run. KubeVirt makes another if it is deleted, which
-                          is not the runner's. Absent until then, and for a Job.
+                          InstanceUID is the UID of the VirtualMachineInstance that was observed running. If that instance is deleted, KubeVirt creates
+                          another, which does not belong to the runner. Absent until one was observed, and for a Job.
                         type: string
                       kind:
                         description: 'Kind of the child: Job, VirtualMachine or Workload.'
                         type: string
                       name:
-                        description: Name of it, the instance's.
+                        description: Name of the child, which is the same as the RunnerInstance's.
                         type: string
                       uid:
-                        description: UID of it. An object of the same name with another
-                          UID is not the runner's.
+                        description: UID of the child. An object with the same name
+                          but another UID does not belong to the runner.
                         type: string
                     required:
                     - kind
@@ -993,28 +998,29 @@ spec:
                     - uid
                     type: object
                   completionTime:
-                    description: CompletionTime of the verdict.
+                    description: CompletionTime is when the runner completed or failed.
                     format: date-time
                     type: string
                   message:
-                    description: Message says more of the verdict, or what the runner
-                      waits for.
+                    description: Message gives details of the result, or describes
+                      what the runner is waiting for.
                     type: string
                   onlineTime:
-                    description: OnlineTime is when the server was seen to have heard
-                      of the runner. Absent until then.
+                    description: OnlineTime is when the runner was first observed
+                      to have connected to the server. Absent until then.
                     format: date-time
                     type: string
                   phase:
                     default: Pending
-                    description: Phase sums up the runner in a word.
+                    description: Phase summarizes the state of the runner.
                     enum:
                     - Pending
                     - Completed
                     - Failed
                     type: string
                   reason:
-                    description: Reason of the verdict. Empty while there is none.
+                    description: Reason why the runner completed or failed. Empty
+                      while it is pending.
                     enum:
                     - RunnerConsumed
                     - Drained
@@ -1045,7 +1051,7 @@ spec:
                         format: int64
                         type: integer
                       uuid:
-                        description: UUID that the runner names itself by.
+                        description: UUID with which the runner identifies itself.
                         maxLength: 128
                         type: string
                     required:
@@ -1054,17 +1060,17 @@ spec:
                     type: object
                   released:
                     description: |-
-                      Released is whether only history is left of a runner that has ended: it is not registered, has no credential, and its
-                      child does not run. Until then it counts as live.
+                      Released is true once a finished runner is cleaned up: it is not registered, has no credential, and its child is not running. Until
+                      then, the runner counts as live.
                     type: boolean
                   startTime:
                     description: StartTime is when the child's pod or machine was
-                      seen to run. Absent until then.
+                      first observed running. Absent until then.
                     format: date-time
                     type: string
                   state:
-                    description: State of the runner on the server, when it was last
-                      asked.
+                    description: State of the runner on the server, as of the last
+                      query.
                     enum:
                     - Offline
                     - Idle

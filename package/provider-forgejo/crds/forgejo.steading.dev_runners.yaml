@@ -48,8 +48,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Runner is a pool of runners: it watches the queue of a Forgejo server, and makes a RunnerInstance for every job that it
-          serves. It is kept until all of them are gone.
+          A Runner is a pool of runners. It watches the queue of a Forgejo server, and creates a RunnerInstance for every job that it serves. Its
+          deletion waits until all of its RunnerInstances are gone.
         properties:
           apiVersion:
             description: |-
@@ -72,7 +72,8 @@ spec:
             description: RunnerSpec is the desired state of a Runner.
             properties:
               forProvider:
-                description: ForProvider is what the pool's claim says.
+                description: ForProvider is the desired state, taken from the pool's
+                  claim.
                 properties:
                   claim:
                     description: Claim that the Runner serves. The token's Secret
@@ -89,11 +90,12 @@ spec:
                     - namespace
                     type: object
                   identity:
-                    description: Identity of the tenant; the UID is the pool's composite's.
+                    description: Identity of the tenant, with the UID of the pool's
+                      composite.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -111,9 +113,9 @@ spec:
                       assignment:
                         default: Any
                         description: |-
-                          Assignment says which job a runner takes. Any: the oldest, which the server gives it. If another pool's runner takes a
-                          job first, the next poll makes up for it. Targeted: only the job that it was made for; spares take any. That needs
-                          Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes it first.
+                          Assignment specifies which job a runner takes. Any: the oldest job, which the server assigns. If another pool's runner takes a job
+                          first, the next poll compensates. Targeted: only the job that the runner was created for, while spare runners take any job. Targeted
+                          requires Forgejo. Default Any. A change replaces existing runners. A runner with a job finishes it first.
                         enum:
                         - Any
                         - Targeted
@@ -125,15 +127,15 @@ spec:
                         properties:
                           env:
                             description: 'Env is added to the image''s variables.
-                              It is no place for secrets. Default: none.'
+                              Do not put secrets here. Default: none.'
                             items:
                               description: A Variable of a runtime's or a runner's
                                 processes.
                               properties:
                                 from:
-                                  description: From is the key that holds the value,
-                                    for spec.runtime alone. Changed data restart the
-                                    runtime once nobody uses it.
+                                  description: |-
+                                    From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
+                                    longer in use.
                                   properties:
                                     key:
                                       description: Key in the object.
@@ -159,7 +161,7 @@ spec:
                                   type: object
                                 name:
                                   description: Name of the variable. Names that begin
-                                    with STEADING_ are the platform's.
+                                    with STEADING_ are reserved for the platform.
                                   maxLength: 128
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                                   type: string
@@ -190,7 +192,8 @@ spec:
                               rule: self.all(v, !has(v.from))
                           group:
                             description: Group is the EngineGroup whose nodes run
-                              the jobs. An operator has to open it to the pool's jobNamespace.
+                              the jobs. An operator must list the pool's jobNamespace
+                              in the group's openTo.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
@@ -251,8 +254,8 @@ spec:
                             type: object
                           runnerImage:
                             description: |-
-                              RunnerImage is the image from which the runner's program is copied into the container, as for pods. Give it by digest.
-                              Default: the image in the operator's ClusterProviderConfig.
+                              RunnerImage is the image from which the runner's binary is copied into the container, as for pods. Specify it by digest. Default: the
+                              image in the operator's ClusterProviderConfig.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -275,8 +278,8 @@ spec:
                       fairness:
                         default: None
                         description: |-
-                          Fairness says whose jobs come first when there are more than maxRunners. None: the oldest jobs. Owner: those of the
-                          user or organization with the fewest runners, which needs assignment Targeted. Default None. A change stops no runner.
+                          Fairness specifies which jobs have priority when there are more than maxRunners. None: the oldest jobs. Owner: the jobs of the user
+                          or organization with the fewest runners, which requires assignment Targeted. Default None. A change stops no runner.
                         enum:
                         - None
                         - Owner
@@ -288,16 +291,16 @@ spec:
                         properties:
                           caBundle:
                             description: |-
-                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. The platform and the runners use it:
-                              a container's runner trusts it besides the CAs of its image, and a guest finds it as the file ca.crt. Default: none, and the
-                              CAs in the provider's image and in the runner's are trusted. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. Both the platform and the runners use it. A
+                              runner in a container trusts it in addition to the CAs of its image, and a VM guest receives it as the file ca.crt. Default: none,
+                              and the CAs in the provider's and the runner's images are trusted. A change replaces existing runners. A runner with a job finishes
+                              it first.
                             maxLength: 65536
                             type: string
                           scope:
                             description: |-
-                              Scope says whose jobs are served and whose runners are registered. The smaller it is, the fewer rights the token
-                              needs. A change replaces existing runners. A runner with a job finishes it first.
+                              Scope specifies whose jobs are served, and for whom runners are registered. A smaller scope requires fewer token permissions. A
+                              change replaces existing runners. A runner with a job finishes it first.
                             properties:
                               instance:
                                 description: Instance serves all jobs of the server.
@@ -338,13 +341,13 @@ spec:
                                 x)'
                           tokenSecretRef:
                             description: |-
-                              TokenSecretRef names the Secret of the tenant's namespace with the access token. It is read there and never copied. A
-                              changed token is used at once, also for existing runners. So is the token of another Secret, but then existing runners
-                              are replaced. A runner with a job finishes it first.
+                              TokenSecretRef names the Secret in the tenant's namespace that contains the access token. The token is read there and never copied. A
+                              changed token is used immediately, also for existing runners. Naming another Secret also takes effect immediately, but replaces
+                              existing runners. A runner with a job finishes it first.
                             properties:
                               key:
                                 default: token
-                                description: Key in it. Default token.
+                                description: Key in the Secret. Default token.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: ^[-._a-zA-Z0-9]+$
@@ -363,9 +366,8 @@ spec:
                             type: object
                           url:
                             description: |-
-                              URL of the server, https://host[:port][/path]. Loopback and link-local addresses are refused unless the operator
-                              allows them, and so is http. Redirects are not followed. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              URL of the server, https://host[:port][/path]. Loopback and link-local IP addresses, and plain http, are rejected unless the operator
+                              allows them. Redirects are not followed. A change replaces existing runners. A runner with a job finishes it first.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -383,21 +385,21 @@ spec:
                         type: object
                       gitea:
                         description: |-
-                          Gitea is the same for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a job finishes
-                          it first.
+                          Gitea is the equivalent of forgejo for a server with Gitea 1.25 or newer. A change replaces existing runners. A runner with a job
+                          finishes it first.
                         properties:
                           caBundle:
                             description: |-
-                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. The platform and the runners use it:
-                              a container's runner trusts it besides the CAs of its image, and a guest finds it as the file ca.crt. Default: none, and the
-                              CAs in the provider's image and in the runner's are trusted. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              CABundle is the CA that signed the server's certificate, as PEM, or as PEM in base64. Both the platform and the runners use it. A
+                              runner in a container trusts it in addition to the CAs of its image, and a VM guest receives it as the file ca.crt. Default: none,
+                              and the CAs in the provider's and the runner's images are trusted. A change replaces existing runners. A runner with a job finishes
+                              it first.
                             maxLength: 65536
                             type: string
                           scope:
                             description: |-
-                              Scope says whose jobs are served and whose runners are registered. The smaller it is, the fewer rights the token
-                              needs. A change replaces existing runners. A runner with a job finishes it first.
+                              Scope specifies whose jobs are served, and for whom runners are registered. A smaller scope requires fewer token permissions. A
+                              change replaces existing runners. A runner with a job finishes it first.
                             properties:
                               instance:
                                 description: Instance serves all jobs of the server.
@@ -438,13 +440,13 @@ spec:
                                 x)'
                           tokenSecretRef:
                             description: |-
-                              TokenSecretRef names the Secret of the tenant's namespace with the access token. It is read there and never copied. A
-                              changed token is used at once, also for existing runners. So is the token of another Secret, but then existing runners
-                              are replaced. A runner with a job finishes it first.
+                              TokenSecretRef names the Secret in the tenant's namespace that contains the access token. The token is read there and never copied. A
+                              changed token is used immediately, also for existing runners. Naming another Secret also takes effect immediately, but replaces
+                              existing runners. A runner with a job finishes it first.
                             properties:
                               key:
                                 default: token
-                                description: Key in it. Default token.
+                                description: Key in the Secret. Default token.
                                 maxLength: 253
                                 minLength: 1
                                 pattern: ^[-._a-zA-Z0-9]+$
@@ -463,9 +465,8 @@ spec:
                             type: object
                           url:
                             description: |-
-                              URL of the server, https://host[:port][/path]. Loopback and link-local addresses are refused unless the operator
-                              allows them, and so is http. Redirects are not followed. A change replaces existing runners. A runner with a job
-                              finishes it first.
+                              URL of the server, https://host[:port][/path]. Loopback and link-local IP addresses, and plain http, are rejected unless the operator
+                              allows them. Redirects are not followed. A change replaces existing runners. A runner with a job finishes it first.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -484,20 +485,20 @@ spec:
                       idleTimeoutSeconds:
                         default: 0
                         description: |-
-                          IdleTimeoutSeconds is how long a runner may wait for a job when neither the queue nor minRunners needs it, for example
-                          after its job was cancelled or a window of the schedule ended. Then it is retired. Default 0: it waits until
-                          jobTimeoutSeconds are over. A change also applies to existing runners.
+                          IdleTimeoutSeconds is how long a runner may wait for a job when neither the queue nor minRunners needs it, for example after its job
+                          was canceled or a window of the schedule ended. The runner is then retired. Default 0: it waits until jobTimeoutSeconds has elapsed.
+                          A change also applies to existing runners.
                         format: int32
                         maximum: 604800
                         minimum: 0
                         type: integer
                       images:
                         description: |-
-                          Images make the jobs of some labels run in containers, which services need. They take pod.docker, or a vm whose guest
-                          runs docker. Default: none. A change replaces existing runners. A runner with a job finishes it first.
+                          Images run the jobs of some labels in containers, which a job's services need. They require pod.docker, or a vm whose guest runs
+                          docker. Default: none. A change replaces existing runners. A runner with a job finishes it first.
                         items:
-                          description: A LabelImage makes the jobs of a label run
-                            in a container.
+                          description: A LabelImage runs the jobs of a label in a
+                            container.
                           properties:
                             image:
                               description: Image that the steps run in, unless the
@@ -534,9 +535,9 @@ spec:
                       jobTimeoutSeconds:
                         default: 11400
                         description: |-
-                          JobTimeoutSeconds is how long a runner may work on its job, counted from when it was seen to have it. It is also how
-                          long a runner may live without a job, counted from the creation of its record. It ends runners that hang; the server
-                          itself ends a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, three hours and ten minutes. A
+                          JobTimeoutSeconds is how long a runner may work on its job, counted from when it was first observed with the job. It is also how long
+                          a runner may exist without a job, counted from the creation of its record. It terminates runners that hang; the server itself
+                          terminates a job after its ENDLESS_TASK_TIMEOUT, by default three hours. Default 11400, which is three hours and ten minutes. A
                           change replaces existing runners. A runner with a job finishes it first.
                         format: int32
                         maximum: 604800
@@ -544,9 +545,9 @@ spec:
                         type: integer
                       labels:
                         description: |-
-                          Labels that the pool serves: it serves a job if all of the job's runs-on labels are among them. They are names only;
-                          a job runs on the runner itself (":host") unless images has its label. A change replaces existing runners. A runner with
-                          a job finishes it first.
+                          Labels that the pool serves. The pool serves a job if all of the job's runs-on labels are among them. They are names only; a job runs
+                          directly on the runner (":host") unless its label is in images. A change replaces existing runners. A runner with a job finishes it
+                          first.
                         items:
                           maxLength: 128
                           minLength: 1
@@ -563,8 +564,8 @@ spec:
                       maxRunners:
                         default: 1
                         description: |-
-                          MaxRunners is how many runners there may be at a time, with or without a job. 0 makes no runners. Default 1. Lowering
-                          it stops no existing runner.
+                          MaxRunners is the maximum number of runners at a time, with or without a job. With 0, no runners are created. Default 1. Lowering it
+                          stops no existing runner.
                         format: int32
                         maximum: 1000
                         minimum: 0
@@ -572,8 +573,8 @@ spec:
                       minRunners:
                         default: 0
                         description: |-
-                          MinRunners is how many spare runners are kept ready, on top of those that the queue needs. Default 0. Lowering it
-                          stops no runner at once; idleTimeoutSeconds says how long spares may stay.
+                          MinRunners is the number of spare runners that are kept ready, in addition to those that the queue needs. Default 0. Lowering it
+                          stops no runner immediately; idleTimeoutSeconds limits how long spare runners stay.
                         format: int32
                         maximum: 1000
                         minimum: 0
@@ -584,8 +585,8 @@ spec:
                         properties:
                           cache:
                             description: |-
-                              Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool can read and write the entries
-                              of all its repositories, a pull request's job too. Default: none, and each cache ends with its job. A change replaces
+                              Cache gives the pool a server for actions/cache, in the job namespace. Every job of the pool, including a pull request's job, can
+                              read and write the entries of all the pool's repositories. Default: none, and each cache is deleted with its job. A change replaces
                               existing runners. A runner with a job finishes it first.
                             properties:
                               size:
@@ -593,8 +594,8 @@ spec:
                                 - type: integer
                                 - type: string
                                 description: |-
-                                  Size of its volume, such as 20Gi. Once that is full, jobs save nothing until old entries expire. A change empties the
-                                  cache.
+                                  Size of the cache's volume, such as 20Gi. Once the volume is full, jobs cannot save entries until old ones expire. A change empties
+                                  the cache.
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                                 x-kubernetes-validations:
@@ -606,12 +607,12 @@ spec:
                             type: object
                           docker:
                             description: |-
-                              Docker gives each job a docker daemon of its own. The daemon is privileged, so a job can take over its node, and the
-                              operator has to let the job namespace enforce Pod Security privileged. Default: none. A change replaces existing runners.
-                              A runner with a job finishes it first.
+                              Docker gives each job its own docker daemon. The daemon is privileged, so a job can take over its node, and the operator must set the
+                              job namespace's Pod Security level to privileged. Default: none. A change replaces existing runners. A runner with a job finishes it
+                              first.
                             properties:
                               args:
-                                description: 'Args are further arguments of dockerd,
+                                description: 'Args are additional arguments of dockerd,
                                   such as --registry-mirror=https://mirror.example.com.
                                   Default: none.'
                                 items:
@@ -674,9 +675,9 @@ spec:
                             type: string
                           runnerImage:
                             description: |-
-                              RunnerImage is the image with the runner's program: /bin/forgejo-runner 12.8 or newer, or /usr/local/bin/gitea-runner.
-                              Give it by digest: the image behind a tag such as :12 may change from one job to the next. Default: the image in the
-                              operator's ClusterProviderConfig. A change replaces existing runners. A runner with a job finishes it first.
+                              RunnerImage is the image with the runner's binary: /bin/forgejo-runner 12.8 or newer, or /usr/local/bin/gitea-runner. Specify it by
+                              digest, because the image behind a tag such as :12 may change between jobs. Default: the image in the operator's
+                              ClusterProviderConfig. A change replaces existing runners. A runner with a job finishes it first.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -685,12 +686,12 @@ spec:
                               rule: '!self.matches(''://|[[:space:]]'')'
                           template:
                             description: |-
-                              Template of the pod, a PodTemplateSpec: image, resources, sidecars, volumes, scheduling. What it sets is kept. Added
-                              are the init container, the program, the credential and restartPolicy Never. A grace period of 0 and no service
-                              account token are the defaults. The pod has to meet the Pod Security Standard that the job namespace enforces, or
-                              baseline if it enforces none. Refused are priority classes that begin with system-, Multus networks of other
-                              namespaces, templates over 64 KiB and, unless that standard is privileged, volumes of storage servers such as nfs. A
-                              change replaces existing runners. A runner with a job finishes it first.
+                              Template of the pod, a PodTemplateSpec: image, resources, sidecars, volumes, scheduling. Its settings are preserved. The platform
+                              adds the init container, the runner's binary, the credential and restartPolicy Never. By default, the grace period is 0 and no
+                              service account token is mounted. The pod must meet the Pod Security Standard that the job namespace enforces, or baseline if it
+                              enforces none. The following are rejected: priority classes that begin with system-, Multus networks of other namespaces, templates
+                              over 64 KiB and, unless that standard is privileged, volumes of storage servers such as nfs. A change replaces existing runners. A
+                              runner with a job finishes it first.
                             minProperties: 1
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
@@ -700,17 +701,16 @@ spec:
                       pollIntervalSeconds:
                         default: 30
                         description: |-
-                          PollIntervalSeconds is how often the server is asked for its queue, which it does not report by itself. Pools with
-                          the same server, scope and token share the poll, at the shortest of their intervals. Default 30. A change stops no
-                          runner.
+                          PollIntervalSeconds is how often the server's queue is polled, because the server does not push changes. Pools with the same server,
+                          scope and token share the poll, at the shortest of their intervals. Default 30. A change stops no runner.
                         format: int32
                         maximum: 3600
                         minimum: 5
                         type: integer
                       schedule:
                         description: |-
-                          Schedule replaces minRunners in windows of time. If windows overlap, the first in the list counts. A window that cannot
-                          be read is left out, and status.reasons names it. Default: none. A change applies from the next poll on.
+                          Schedule overrides minRunners during time windows. If windows overlap, the first in the list applies. An invalid window is ignored,
+                          and listed in status.reasons. Default: none. A change applies from the next poll.
                         items:
                           description: A ScheduledMinimum is a window of time with
                             a minRunners of its own.
@@ -755,9 +755,9 @@ spec:
                       startupTimeoutSeconds:
                         default: 600
                         description: |-
-                          StartupTimeoutSeconds is how long a runner may take until the server has heard of it. After that it has failed, with
-                          reason StartupTimeout, for example because an image cannot be pulled, a pod fits on no node, or a guest does not boot.
-                          Default 600. A change replaces existing runners. A runner with a job finishes it first.
+                          StartupTimeoutSeconds is how long a runner may take to connect to the server. After that, it fails with the reason StartupTimeout,
+                          for example because an image cannot be pulled, a pod fits on no node, or a guest does not boot. Default 600. A change replaces
+                          existing runners. A runner with a job finishes it first.
                         format: int32
                         maximum: 86400
                         minimum: 10
@@ -772,8 +772,8 @@ spec:
                         minimum: 0
                         type: integer
                       suspend:
-                        description: Suspend stops making runners, and retires those
-                          without a job, until it is false again. Default false.
+                        description: Suspend stops the creation of runners, and retires
+                          those without a job, until it is false again. Default false.
                         type: boolean
                       vm:
                         description: VM runs each job in a KubeVirt virtual machine.
@@ -790,10 +790,10 @@ spec:
                             type: string
                           template:
                             description: |-
-                              Template of the virtual machine: metadata and spec of a kubevirt.io/v1 VirtualMachine. What it sets is kept. Added are
-                              the CDROM with the credentials and runStrategy Once. A grace period of 0 is the default. Refused are priority classes
-                              that begin with system-, Multus networks of other namespaces, and templates over 64 KiB. A change replaces existing runners.
-                              A runner with a job finishes it first.
+                              Template of the virtual machine: metadata and spec of a kubevirt.io/v1 VirtualMachine. Its settings are preserved. The platform adds
+                              the CDROM with the credentials, and runStrategy Once. By default, the grace period is 0. Priority classes that begin with system-,
+                              Multus networks of other namespaces, and templates over 64 KiB are rejected. A change replaces existing runners. A runner with a job
+                              finishes it first.
                             minProperties: 1
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
@@ -842,29 +842,30 @@ spec:
             description: RunnerStatus is the observed state of a Runner.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   active:
-                    description: Active runners are running a job.
+                    description: Active is the number of runners that are running
+                      a job.
                     format: int32
                     type: integer
                   available:
-                    description: 'Available runners can still take a job: they are
-                      starting, or wait for one.'
+                    description: Available is the number of runners that can still
+                      take a job, because they are starting or waiting for one.
                     format: int32
                     type: integer
                   consecutiveFailures:
                     description: |-
-                      ConsecutiveFailures counts the attempts that failed since a runner last completed a job. Runners that were made
-                      together, or before the first of them was known to have failed, count as one attempt. Each attempt doubles the time
-                      until the next runners are made, from two poll intervals up to 32.
+                      ConsecutiveFailures is the number of failed attempts since a runner last completed a job. Runners that were created together, or
+                      before the first of them was known to have failed, count as one attempt. Each attempt doubles the delay before the next runners are
+                      created, from 2 poll intervals up to 32.
                     format: int32
                     type: integer
                   lastPoll:
-                    description: LastPoll tells how the last poll of the queue went.
+                    description: LastPoll is the result of the last poll of the queue.
                     properties:
                       message:
-                        description: Message says what went wrong and what to do.
+                        description: Message describes the failure and its remedy.
                         type: string
                       outcome:
                         description: Outcome of the last poll.
@@ -873,7 +874,8 @@ spec:
                         - Failed
                         type: string
                       since:
-                        description: Since when polls have gone this way.
+                        description: Since is the time since which polls have had
+                          this outcome.
                         format: date-time
                         type: string
                       version:
@@ -884,8 +886,8 @@ spec:
                     - since
                     type: object
                   live:
-                    description: Live runners are all that have not ended. maxRunners
-                      limits their number.
+                    description: Live is the number of runners that have not finished.
+                      maxRunners limits this number.
                     format: int32
                     type: integer
                   minimum:
@@ -894,8 +896,8 @@ spec:
                     format: int32
                     type: integer
                   nextTryTime:
-                    description: NextTryTime is when runners are made again. Absent
-                      when nothing holds them back.
+                    description: NextTryTime is when the creation of runners resumes.
+                      Absent if the pool is not backing off.
                     format: date-time
                     type: string
                   reasons:
@@ -906,24 +908,24 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   recent:
-                    description: Recent runners that ended, newest first, at most
-                      ten.
+                    description: Recent lists the last finished runners, newest first,
+                      at most ten.
                     items:
-                      description: An EndedRunner is a runner that ended.
+                      description: An EndedRunner is a runner that has finished.
                       properties:
                         message:
-                          description: Message in a sentence.
+                          description: Message is a human-readable explanation.
                           type: string
                         name:
                           description: Name of the runner, its Job, VirtualMachine
                             or Workload in the job namespace, and its registration.
                           type: string
                         reason:
-                          description: 'Reason of its verdict: RunnerConsumed, StartupTimeout
-                            and others.'
+                          description: Reason why the runner finished, such as RunnerConsumed
+                            or StartupTimeout.
                           type: string
                         time:
-                          description: Time of its verdict.
+                          description: Time at which the runner completed or failed.
                           format: date-time
                           type: string
                       required:
@@ -934,8 +936,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   waiting:
-                    description: Waiting jobs that this pool serves. A job that several
-                      pools could serve counts for one of them.
+                    description: Waiting is the number of queued jobs that this pool
+                      serves. A job that several pools could serve is counted for
+                      only one of them.
                     format: int32
                     type: integer
                 type: object
@@ -987,22 +990,22 @@ spec:
                 x-kubernetes-list-type: map
               counted:
                 description: |-
-                  Counted is how many verdicts consecutiveFailures has ever taken into account. Of two versions of this status, the one
-                  with the higher number is the later.
+                  Counted is the total number of runner results that consecutiveFailures has taken into account. Of two versions of this status, the
+                  one with the higher number is newer.
                 format: int64
                 type: integer
               namespaces:
                 description: |-
-                  Namespaces that runners of the pool were made in, the present jobNamespace among them, sorted. A former one stays
-                  until nothing of the pool is left there.
+                  Namespaces in which the pool has created runners, sorted, including the current jobNamespace. A former namespace stays listed until
+                  it contains no objects of the pool.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: set
               raised:
                 description: |-
-                  Raised is the value of counted when consecutiveFailures last grew. Runners that were made before that belong to the
-                  same attempt, and do not raise it again.
+                  Raised is the value of counted when consecutiveFailures last increased. Runners that were created before then belong to the same
+                  attempt, and do not increase it again.
                 format: int64
                 type: integer
             type: object

@@ -31,8 +31,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          An AccessRequest asks for a way into an environment or a Workload of its namespace. kubectl steading creates it. The provider answers
-          it once, and deletes it after five minutes.
+          An AccessRequest requests access to an environment or a Workload in its namespace. kubectl steading creates it. The provider answers it
+          once, and deletes it after five minutes.
         properties:
           apiVersion:
             description: |-
@@ -52,7 +52,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: AccessRequestSpec is what is asked for. It cannot be changed.
+            description: AccessRequestSpec describes the requested access. It cannot
+              be changed.
             properties:
               environment:
                 description: Environment by name. It is required unless workload is
@@ -61,11 +62,12 @@ spec:
                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                 type: string
               image:
-                description: Image says which image of a builder is looked up or pushed.
+                description: Image specifies which image of a builder is looked up
+                  or pushed.
                 properties:
                   digest:
-                    description: 'Digest of the image that the builder has made. Absent:
-                      nothing is pushed.'
+                    description: Digest of the image that the builder has built. If
+                      it is absent, nothing is pushed.
                     maxLength: 71
                     pattern: ^sha256:[0-9a-f]{64}$
                     type: string
@@ -139,12 +141,12 @@ spec:
                 maxLength: 62
                 type: string
               requester:
-                description: Requester is required of members and viewers, who get
-                  only what the environment allows them.
+                description: Requester must be set by members and viewers, who get
+                  only the access that the environment allows them.
                 properties:
                   groups:
-                    description: 'Groups of that user. Default: none, and what is
-                      shared with a group stays closed.'
+                    description: 'Groups of that user. Default: none, and anything
+                      that is shared through a group is not accessible.'
                     items:
                       maxLength: 512
                       type: string
@@ -152,24 +154,25 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   user:
-                    description: User as kubectl auth whoami prints it. Any other
-                      name is refused.
+                    description: User is the requester's name, as kubectl auth whoami
+                      prints it. Any other name is rejected.
                     maxLength: 512
                     type: string
                 required:
                 - user
                 type: object
               session:
-                description: 'Session is the ID of a session in the Account of the
-                  user who asks. A ticket is revoked with that session. Default: with
-                  the Account.'
+                description: |-
+                  Session is the ID of a session in the requesting user's Account. A ticket is revoked with that session. Default: it is revoked with
+                  the Account.
                 maxLength: 32
                 type: string
               ticket:
-                description: Ticket says who asks for a ticket, and for which kind.
+                description: Ticket specifies who requests a ticket, and of which
+                  kind.
                 properties:
                   groups:
-                    description: Groups of that user, all of them.
+                    description: Groups lists all groups of that user.
                     items:
                       maxLength: 512
                       type: string
@@ -184,13 +187,13 @@ spec:
                     minimum: 1
                     type: integer
                   service:
-                    description: Service asks for a link to the host of this exposed
-                      service. Without it, the answer is a token.
+                    description: Service requests a link to the host of this exposed
+                      service. If it is not set, the response is a token.
                     maxLength: 63
                     type: string
                   user:
-                    description: User who asks, as kubectl auth whoami prints it.
-                      Any other name is refused.
+                    description: User who makes the request, as kubectl auth whoami
+                      prints it. Any other name is rejected.
                     maxLength: 512
                     type: string
                 required:
@@ -199,8 +202,8 @@ spec:
                 type: object
               type:
                 description: |-
-                  Type is Token for a token of the environment's namespace, Relay for a connection through a provider, Ticket for a way past
-                  the login of its addresses, Image for a builder's way into the registry, or Logs for the end of a container's log.
+                  Type is Token for a token for the environment's namespace, Relay for a connection through a provider, Ticket for signing in to the
+                  environment's URLs, Image for a builder's access to the registry, or Logs for the tail of a container's log.
                 enum:
                 - Token
                 - Relay
@@ -243,8 +246,8 @@ spec:
                 description: Image answers a request of type Image.
                 properties:
                   digest:
-                    description: 'Digest that the tag has there. Absent: the registry
-                      lacks the tag.'
+                    description: Digest of the tag in that repository. Absent if the
+                      registry does not have the tag.
                     type: string
                   repository:
                     description: Repository that the platform has chosen.
@@ -274,7 +277,7 @@ spec:
                 - ciphertext
                 type: object
               refusal:
-                description: Refusal says why there is no access, and what to do.
+                description: Refusal explains why access was denied, and what to do.
                 type: string
               relay:
                 description: Relay answers a request of type Relay. It is an API group
@@ -291,8 +294,8 @@ spec:
                     format: byte
                     type: string
                   expiresAt:
-                    description: ExpiresAt is when the token ends, unless the environment
-                      is deleted before.
+                    description: ExpiresAt is when the token expires, unless the environment
+                      is deleted earlier.
                     format: date-time
                     type: string
                   server:

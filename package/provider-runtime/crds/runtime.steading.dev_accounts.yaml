@@ -31,8 +31,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          An Account binds a user's name to one person: to an invitation, or to whoever first signed in with that name at the identity
-          provider. It gives no role; Tenants do. Deleting it revokes the user's sessions, tokens and open connections, and frees the name.
+          An Account binds a user name to one individual: the holder of an invitation, or the first user who signed in with that name at the
+          identity provider. It grants no role; Tenants grant roles. Deleting it revokes the user's sessions, tokens and open connections, and
+          frees the name.
         properties:
           apiVersion:
             description: |-
@@ -52,14 +53,17 @@ spec:
           metadata:
             type: object
           spec:
-            description: AccountSpec says whose a name is. It cannot be changed.
+            description: AccountSpec specifies to whom a user name belongs. It cannot
+              be changed.
             properties:
               invitation:
-                description: Invitation is what kubectl steading invite has written.
+                description: Invitation is the invitation that kubectl steading invite
+                  created.
                 properties:
                   ci:
-                    description: 'CI makes the code work any number of times until
-                      it expires, and in no browser. Default: it works once.'
+                    description: 'CI allows the code to be used any number of times
+                      until it expires, but not in a browser. Default: the code can
+                      be used once.'
                     type: boolean
                   digest:
                     description: Digest of the code. The code itself is stored nowhere.
@@ -67,8 +71,8 @@ spec:
                     minLength: 22
                     type: string
                   expiresAt:
-                    description: ExpiresAt is when the code ends. A person who has
-                      accepted it by then stays signed in.
+                    description: ExpiresAt is when the code expires. A user who has
+                      accepted the invitation by then stays signed in.
                     format: date-time
                     type: string
                 required:
@@ -76,14 +80,14 @@ spec:
                 - expiresAt
                 type: object
               provider:
-                description: Provider is the person at the identity provider.
+                description: Provider identifies the user at the identity provider.
                 properties:
                   issuer:
                     description: Issuer is the provider's URL.
                     maxLength: 512
                     type: string
                   subject:
-                    description: Subject is the claim sub.
+                    description: Subject is the value of the OIDC claim sub.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -112,8 +116,8 @@ spec:
                 format: date-time
                 type: string
               ended:
-                description: Ended has the IDs of the sessions and sign-in links that
-                  v0.5.0 issued and that are no longer valid.
+                description: Ended lists the IDs of the sessions and sign-in links
+                  that v0.5.0 issued and that are no longer valid.
                 items:
                   maxLength: 32
                   type: string
@@ -150,7 +154,8 @@ spec:
                         it.
                       type: string
                     usedAt:
-                      description: UsedAt is when it last got a token, to the hour.
+                      description: UsedAt is when a token was last issued for the
+                        ServiceAccount, accurate to the hour.
                       format: date-time
                       type: string
                   required:

@@ -39,8 +39,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Boundary is an environment's namespace on its cluster, with what confines it: quota, limits, network policies, the
-          owners' rights and the account that deploys into it. Deleting it deletes the namespace and waits until it is gone.
+          A Boundary is an environment's namespace on its cluster, with the objects that confine it: quota, limits, network policies, the owners'
+          permissions and the deployer's ServiceAccount. Deleting the Boundary deletes the namespace and waits until it is gone.
         properties:
           apiVersion:
             description: |-
@@ -63,7 +63,7 @@ spec:
             description: BoundarySpec is the desired state of a Boundary.
             properties:
               forProvider:
-                description: ForProvider is what the grant says.
+                description: ForProvider is the desired state, taken from the grant.
                 properties:
                   allowedImages:
                     description: 'AllowedImages are the registries, paths and repositories
@@ -73,16 +73,17 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   behindLogin:
-                    description: BehindLogin is whether only the gate may reach the
-                      namespace's pods. Admission then refuses other ways in.
+                    description: BehindLogin is true if only the gate may connect
+                      to the namespace's pods. Admission then rejects other ways of
+                      exposing them.
                     type: boolean
                   builder:
-                    description: Builder is whether a builder's pod may run, which
+                    description: Builder is true if a builder's pod may run, which
                       has neither seccomp nor AppArmor. The Pod Security level depends
                       on it too.
                     type: boolean
                   caps:
-                    description: Caps of the namespace.
+                    description: Caps are the resource limits of the namespace.
                     properties:
                       cpu:
                         anyOf:
@@ -127,7 +128,7 @@ spec:
                     - namespace
                     type: object
                   class:
-                    description: 'Class that every pod and volume has to keep to.
+                    description: 'Class that every pod and volume must conform to.
                       Absent: none.'
                     properties:
                       addedTolerations:
@@ -142,14 +143,15 @@ spec:
                           format: int64
                           type: integer
                         description: |-
-                          ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-                          count in spec.quota.extendedResources of the Tenant. Default: none.
+                          ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+                          components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
                         maxProperties: 8
                         type: object
                       minVolumeSize:
                         description: |-
-                          MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-                          gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                          MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+                          spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+                          none.
                         maxLength: 12
                         pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                         type: string
@@ -162,9 +164,9 @@ spec:
                           maxLength: 63
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                           type: string
-                        description: 'NodeSelector has the labels of the nodes that
-                          pods run on. A chart may add further labels. Default: any
-                          node.'
+                        description: 'NodeSelector contains the labels of the nodes
+                          that pods run on. A chart may add more labels. Default:
+                          any node.'
                         maxProperties: 16
                         type: object
                       overheadCPU:
@@ -185,7 +187,7 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                          PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
                           Default: none.
                         maxProperties: 16
                         type: object
@@ -205,14 +207,14 @@ spec:
                         type: object
                       storageClassName:
                         description: |-
-                          StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-                          charts name, or else the cluster's default.
+                          StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+                          one that a chart names, or else the cluster's default.
                         maxLength: 253
                         pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                         type: string
                       tolerations:
-                        description: 'Tolerations that every pod has. A pod that asks
-                          for others is refused. Default: none.'
+                        description: 'Tolerations that every pod gets. A pod with
+                          other tolerations is rejected. Default: none.'
                         items:
                           description: A Toleration lets pods run on nodes that have
                             a taint.
@@ -250,25 +252,26 @@ spec:
                         x-kubernetes-list-type: atomic
                       userNamespace:
                         description: |-
-                          UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-                          1.33 on. Default false.
+                          UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+                          or later. Default false.
                         type: boolean
                     required:
                     - name
                     type: object
                   context:
-                    description: Context whose cluster it is on, or "platform".
+                    description: Context whose cluster contains the namespace, or
+                      "platform".
                     type: string
                   docker:
-                    description: Docker is whether the privileged docker sidecar may
+                    description: Docker is true if the privileged docker sidecar may
                       run. The namespace's Pod Security level depends on it.
                     type: boolean
                   identity:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -281,16 +284,17 @@ spec:
                     - uid
                     type: object
                   namespace:
-                    description: Namespace to make, <tenant>-<environment>.
+                    description: Namespace to create, <tenant>-<environment>.
                     type: string
                   network:
-                    description: 'Network narrows what pods can connect to. Absent:
-                      everything but the metadata services of clouds.'
+                    description: 'Network restricts the destinations that pods can
+                      connect to. Absent: all destinations except the metadata services
+                      of clouds.'
                     properties:
                       allow:
                         description: |-
-                          Allow lists what isolated pods reach besides, such as a git server with a private address. The metadata services of
-                          clouds stay closed. Default: nothing.
+                          Allow lists additional destinations for isolated pods, such as a git server with a private IP address. The metadata services of
+                          clouds stay blocked. Default: none.
                         items:
                           description: A Destination is a network or a namespace that
                             isolated pods may connect to.
@@ -305,7 +309,7 @@ spec:
                                   for one address
                                 rule: isCIDR(self)
                             namespace:
-                              description: Namespace stands for all pods of that namespace
+                              description: Namespace selects all pods of that namespace
                                 on the environment's cluster. Their own network policies
                                 still apply.
                               maxLength: 63
@@ -329,8 +333,8 @@ spec:
                       isolated:
                         default: false
                         description: |-
-                          Isolated pods reach only each other, DNS, public IPv4 addresses and what allow lists. Other environments and private
-                          networks are closed to them. Default false.
+                          Isolated pods can connect only to each other, DNS, public IPv4 addresses and the destinations in allow. They cannot connect to other
+                          environments or private networks. Default false.
                         type: boolean
                     type: object
                     x-kubernetes-validations:
@@ -400,14 +404,15 @@ spec:
                     - name
                     type: object
                   purge:
-                    description: Purge has the UIDs of kept volumes to delete.
+                    description: Purge lists the UIDs of retained volumes to delete.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   reserved:
-                    description: 'Reserved is closed to the namespace''s workloads.
-                      Absent: nothing is, or the class decides.'
+                    description: |-
+                      Reserved lists the taints, RuntimeClasses and resources that the namespace's workloads may not use. Absent if nothing is reserved, or
+                      if the class applies instead.
                     properties:
                       extendedResources:
                         description: ExtendedResources that a class has.
@@ -498,12 +503,11 @@ spec:
             description: BoundaryStatus is the observed state of a Boundary.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   blockers:
-                    description: |-
-                      Blockers say what holds up deletion: the namespace's conditions verbatim, and at most three objects with their
-                      finalizers.
+                    description: 'Blockers lists what blocks the deletion: the namespace''s
+                      conditions verbatim, and at most three objects with their finalizers.'
                     items:
                       type: string
                     type: array
@@ -513,15 +517,15 @@ spec:
                     format: date-time
                     type: string
                   keptVolumes:
-                    description: KeptVolumes are those that removed components have
-                      left.
+                    description: KeptVolumes are the volumes that are retained from
+                      removed components.
                     items:
-                      description: A KeptVolume is a volume claim that a removed component
-                        has left, or that was removed from spec.volumes.
+                      description: A KeptVolume is a volume claim that is retained
+                        from a removed component, or that was removed from spec.volumes.
                       properties:
                         component:
-                          description: 'Component that had it. Empty: it was one of
-                            spec.volumes.'
+                          description: Component that the volume belonged to. Empty
+                            if it was an entry of spec.volumes.
                           type: string
                         name:
                           description: Name of the volume claim.
@@ -530,7 +534,7 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: Size that it requests.
+                          description: Size that the volume claim requests.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         uid:
@@ -547,11 +551,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   namespace:
-                    description: Namespace that was made.
+                    description: Namespace that was created.
                     type: string
                   quota:
-                    description: Quota is what the cluster reported once it enforced
-                      the caps. Absent until then.
+                    description: Quota is the quota status that the cluster reported
+                      once it enforced the caps. Absent until then.
                     properties:
                       generation:
                         description: Generation of the Boundary whose caps are enforced.
@@ -656,15 +660,15 @@ spec:
                 format: int64
                 type: integer
               revocation:
-                description: 'Revocation is under way after somebody has lost access.
-                  Absent: none is.'
+                description: Revocation is the revocation in progress after a user
+                  has lost access. Absent if there is none.
                 properties:
                   due:
-                    description: Due is when.
+                    description: Due is when the next step is due.
                     format: date-time
                     type: string
                   next:
-                    description: 'Next is what ends next: Tokens or Connections.'
+                    description: 'Next is the next step: Tokens or Connections.'
                     enum:
                     - Tokens
                     - Connections
@@ -674,8 +678,8 @@ spec:
                 - next
                 type: object
               roster:
-                description: Roster says who could enter the environment when the
-                  provider last looked.
+                description: Roster lists who had access to the environment at the
+                  last reconcile.
                 properties:
                   accounts:
                     description: Accounts identifies the Accounts of those users,
@@ -718,8 +722,8 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   workers:
-                    description: Workers are the environment's person, and those with
-                      whom it is shared for work.
+                    description: Workers are the environment's person, and the users
+                      and groups with whom it is shared for work.
                     properties:
                       groups:
                         description: Groups by name.
@@ -736,9 +740,9 @@ spec:
                     type: object
                 type: object
               sidecars:
-                description: 'Sidecars are what the cluster adds to each pod of the
-                  namespace. The quota has room for them beyond the caps. Absent:
-                  none was seen.'
+                description: |-
+                  Sidecars describes the containers that the cluster adds to each pod of the namespace. The quota allows for them in addition to the
+                  caps. Absent if none were observed.
                 properties:
                   containers:
                     description: Containers by name. Absent until the quota has had

@@ -39,8 +39,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Cluster is the cluster behind a Context: its last good credential, whether it is reached, and the admission
-          policies on it. It is kept until nothing is placed on it any more.
+          A Cluster represents the cluster behind a Context: its last working credential, its reachability, and the admission policies on it. Its
+          deletion waits until no environment is placed on it.
         properties:
           apiVersion:
             description: |-
@@ -63,7 +63,8 @@ spec:
             description: ClusterSpec is the desired state of a Cluster.
             properties:
               forProvider:
-                description: ForProvider is what the context's claim says.
+                description: ForProvider is the desired state, taken from the context's
+                  claim.
                 properties:
                   caBundle:
                     description: CABundle that the server's certificate is verified
@@ -88,12 +89,12 @@ spec:
                     description: Context by name.
                     type: string
                   credentials:
-                    description: Credentials for it.
+                    description: Credentials for the API server.
                     properties:
                       age:
                         description: |-
-                          Age is the credential, encrypted with age for the platform's recipient, armored. It is safe to commit to git: it is
-                          accepted only for the tenant, context, server and CA, or endpoint and host keys, that it was made for.
+                          Age is the credential, encrypted with age for the platform's recipient, and armored. It is safe to commit to git, because it is
+                          accepted only for the tenant, context, server and CA (or endpoint and host keys) that it was encrypted for.
                         maxLength: 65536
                         minLength: 1
                         type: string
@@ -102,9 +103,8 @@ spec:
                           store of the tenant, through External Secrets.
                         properties:
                           key:
-                            description: 'Key in the store. It has the properties
-                              that a Secret would have as keys: token, or tls.crt
-                              and tls.key.'
+                            description: 'Key in the store. Its properties must match
+                              the keys of a Secret: token, or tls.crt and tls.key.'
                             maxLength: 1024
                             minLength: 1
                             type: string
@@ -114,9 +114,9 @@ spec:
                             properties:
                               kind:
                                 default: SecretStore
-                                description: Kind of the store. Only SecretStore is
-                                  allowed, which is of the tenant's own namespace.
-                                  It is the default.
+                                description: Kind of the store. Only SecretStore,
+                                  in the tenant's own namespace, is allowed. Default
+                                  SecretStore.
                                 enum:
                                 - SecretStore
                                 type: string
@@ -135,9 +135,9 @@ spec:
                         type: object
                       secretRef:
                         description: |-
-                          SecretRef names a Secret of the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig
-                          is not accepted, since it can run programs and read files. A changed Secret is tried at once. For a machine the keys are
-                          ca.crt, tls.crt and tls.key (docker), or ssh-privatekey (systemd).
+                          SecretRef names a Secret in the tenant's namespace with the key token, or the keys tls.crt and tls.key. A kubeconfig is not accepted,
+                          because it can run commands and read files. A changed Secret is tried immediately. For a machine, the keys are ca.crt, tls.crt and
+                          tls.key (docker), or ssh-privatekey (systemd).
                         properties:
                           name:
                             description: Name of the Secret.
@@ -155,15 +155,16 @@ spec:
                       rule: '[has(self.secretRef), has(self.externalSecret), has(self.age)].exists_one(x,
                         x)'
                   drain:
-                    description: Drain places no more environments there.
+                    description: Drain stops new environments from being placed on
+                      the cluster.
                     type: boolean
                   identity:
-                    description: Identity of the tenant; the UID is the context's
-                      composite's.
+                    description: Identity of the tenant, with the UID of the context's
+                      composite.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -176,13 +177,12 @@ spec:
                     - uid
                     type: object
                   ingress:
-                    description: Ingress says where exposed services are reached.
+                    description: Ingress specifies how exposed services are reached.
                     properties:
                       addresses:
                         description: |-
-                          Addresses that the names of exposed services resolve to: the IP addresses, v4 or v6, of the ingress controller or
-                          Gateway, or the one host name of its load balancer. After a change, clients that looked up a name before may take a
-                          minute to follow.
+                          Addresses that the hostnames of exposed services resolve to: the IPv4 or IPv6 addresses of the ingress controller or Gateway, or the
+                          single hostname of its load balancer. After a change, clients that have already resolved a hostname may take a minute to switch.
                         items:
                           maxLength: 254
                           type: string
@@ -203,25 +203,24 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          Annotations that each Ingress or HTTPRoute gets, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Those that give out
-                          hosts or certificates, or hold a controller's configuration, are refused with the route. Default: none. A change also applies to
-                          what is exposed already.
+                          Annotations to add to each Ingress or HTTPRoute, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Annotations that assign
+                          hostnames or certificates, or that contain a controller's configuration, cause the route to be rejected. Default: none. A change also
+                          applies to services that are already exposed.
                         maxProperties: 32
                         type: object
                       className:
                         description: |-
-                          ClassName is the IngressClass of the Ingresses, of which each environment gets one, such as nginx or traefik. The
-                          cluster needs a controller for it. Default: none; set either this or gatewayRef. A change also applies to what is
-                          exposed already.
+                          ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
+                          Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
                         maxLength: 253
                         minLength: 1
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                         type: string
                       gatewayRef:
                         description: |-
-                          GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's
-                          listeners have to accept routes from the environments' namespaces, and need certificates of their own. Default: none;
-                          set either this or className. A change also applies to what is exposed already.
+                          GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's listeners must
+                          accept routes from the environments' namespaces, and need their own certificates. Default: none; set either this or className. A
+                          change also applies to services that are already exposed.
                         properties:
                           name:
                             description: Name of the Gateway.
@@ -240,30 +239,30 @@ spec:
                         - namespace
                         type: object
                       port:
-                        description: |-
-                          Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
-                          certificate.
+                        description: 'Port at which browsers reach the ingress controller
+                          or Gateway. It is used only in URLs. Default: 443, or 80
+                          without a certificate.'
                         format: int32
                         maximum: 65535
                         minimum: 1
                         type: integer
                       requestTimeout:
                         description: |-
-                          RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is
-                          15 seconds at Envoy Gateway. A change also applies to what is exposed already.
+                          RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is 15
+                          seconds for Envoy Gateway. A change also applies to services that are already exposed.
                         maxLength: 28
                         pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                         type: string
                       wildcardCertificate:
                         description: |-
-                          WildcardCertificate says that the ingress controller or Gateway has a certificate for *.<zone>. Hosts then have one label,
-                          <service>--<tenant>-<environment>.<zone>, and Steading orders no certificates. Default false. What is exposed already keeps its
-                          hosts and its certificate after a change, as long as the zone stays.
+                          WildcardCertificate declares that the ingress controller or Gateway has a certificate for *.<zone>. Hostnames then have a single
+                          label below the zone, <service>--<tenant>-<environment>.<zone>, and Steading requests no certificates. Default false. After a change,
+                          services that are already exposed keep their hostnames and certificates, as long as the zone is unchanged.
                         type: boolean
                       wildcardRecord:
                         description: |-
-                          WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
-                          external-dns. Default false. A change to true removes the records that Steading has made.
+                          WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
+                          external-dns. Default false. A change to true removes the records that Steading has created.
                         type: boolean
                     required:
                     - addresses
@@ -272,14 +271,15 @@ spec:
                     - message: ingress needs exactly one of className and gatewayRef
                       rule: has(self.className) != has(self.gatewayRef)
                   maxEnvironments:
-                    description: MaxEnvironments it takes.
+                    description: MaxEnvironments is the maximum number of environments
+                      on the cluster.
                     format: int32
                     type: integer
                   server:
-                    description: Server is the API server's address.
+                    description: Server is the URL of the API server.
                     type: string
                   zone:
-                    description: Zone of the exposed services' names.
+                    description: Zone is the DNS zone of the exposed services' hostnames.
                     type: string
                 required:
                 - caBundle
@@ -352,23 +352,25 @@ spec:
             description: ClusterStatus is the observed state of a Cluster.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   credential:
                     description: |-
-                      Credential says from which source, and which generation of it, the kept credential came. It never holds the
-                      credential.
+                      Credential identifies the source of the stored credential, and the generation of that source. It never contains the credential
+                      itself.
                     type: string
                   environments:
-                    description: Environments that are on it. Written by admission.
+                    description: Environments that are placed on the cluster. Written
+                      by admission.
                     properties:
                       free:
-                        description: Free places, up to maxEnvironments.
+                        description: Free is the number of environments that can still
+                          be added, up to maxEnvironments.
                         format: int32
                         type: integer
                       used:
-                        description: Used places, those of environments being deleted
-                          included.
+                        description: Used is the number of environments on the context,
+                          including those that are being deleted.
                         format: int32
                         type: integer
                     required:
@@ -376,14 +378,15 @@ spec:
                     - used
                     type: object
                   guardMessage:
-                    description: GuardMessage says why they are not.
+                    description: GuardMessage explains why the admission policies
+                      are not installed.
                     type: string
                   guarded:
-                    description: Guarded is whether the admission policies are installed.
+                    description: Guarded is true if the admission policies are installed.
                     type: boolean
                   reachable:
-                    description: Reachable is whether the API server answers, and
-                      accepts the credential that is kept.
+                    description: Reachable is true if the API server responds and
+                      accepts the stored credential.
                     type: boolean
                   version:
                     description: Version of the API server.

@@ -34,10 +34,10 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          An EdgeRemainder is what a deleted Edge could not clean up within a minute: a DNS record, a certificate or a route that
-          something holds on to, or a cluster that does not answer. It has no owner. The cleanup is tried again after 5 minutes and
-          then up to every 2 hours, and at once when something is seen to change. When all is clean, the EdgeRemainder is deleted.
-          Deleting it by hand gives up what is left.
+          An EdgeRemainder records the objects that a deleted Edge could not clean up within a minute: a DNS record, a certificate or a route whose
+          deletion is blocked, or objects on an unreachable cluster. It has no owner. The cleanup is retried after 5 minutes, then at intervals of
+          up to 2 hours, and immediately when a change is observed. The EdgeRemainder is deleted when the cleanup is complete. Deleting it by hand
+          abandons the remaining objects.
         properties:
           apiVersion:
             description: |-
@@ -57,7 +57,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec is where to look.
+            description: Spec identifies the location of the remaining objects.
             properties:
               claim:
                 description: Claim that the Edge served.
@@ -79,12 +79,12 @@ spec:
                 description: Domain of the certificate, without the asterisk.
                 type: string
               identity:
-                description: Identity of the environment. Only what carries it is
-                  deleted.
+                description: Identity of the environment. Only objects with this identity
+                  are deleted.
                 properties:
                   environment:
-                    description: Environment by name. Empty for what belongs to the
-                      tenant as a whole.
+                    description: Environment by name. Empty for objects that belong
+                      to the tenant as a whole.
                     type: string
                   tenant:
                     description: Tenant by name.
@@ -110,11 +110,11 @@ spec:
             - message: the spec of an EdgeRemainder is immutable
               rule: self == oldSelf
           status:
-            description: Status is what is left.
+            description: Status lists the remaining objects.
             properties:
               left:
-                description: Left are the objects that are left, with their finalizers,
-                  and what could not be checked.
+                description: Left lists the remaining objects with their finalizers,
+                  and anything that could not be checked.
                 items:
                   type: string
                 type: array

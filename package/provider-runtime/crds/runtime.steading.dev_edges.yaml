@@ -36,8 +36,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          An Edge makes services of an environment reachable: names and a certificate on the control plane, a route and the
-          certificate's copy in the environment. It never holds back the environment's readiness.
+          An Edge exposes the services of an environment. It manages DNS names and a certificate on the control plane, and a route and a copy of
+          the certificate in the environment. It never blocks the environment's readiness.
         properties:
           apiVersion:
             description: |-
@@ -60,7 +60,7 @@ spec:
             description: EdgeSpec is the desired state of an Edge.
             properties:
               forProvider:
-                description: ForProvider is what to expose.
+                description: ForProvider specifies the services to expose.
                 properties:
                   certificateSecret:
                     description: CertificateSecret is the name of the TLS Secret in
@@ -86,13 +86,12 @@ spec:
                     description: Exposure of the context.
                     properties:
                       ingress:
-                        description: Ingress they are reached through.
+                        description: Ingress through which the services are reached.
                         properties:
                           addresses:
                             description: |-
-                              Addresses that the names of exposed services resolve to: the IP addresses, v4 or v6, of the ingress controller or
-                              Gateway, or the one host name of its load balancer. After a change, clients that looked up a name before may take a
-                              minute to follow.
+                              Addresses that the hostnames of exposed services resolve to: the IPv4 or IPv6 addresses of the ingress controller or Gateway, or the
+                              single hostname of its load balancer. After a change, clients that have already resolved a hostname may take a minute to switch.
                             items:
                               maxLength: 254
                               type: string
@@ -113,25 +112,24 @@ spec:
                             additionalProperties:
                               type: string
                             description: |-
-                              Annotations that each Ingress or HTTPRoute gets, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Those that give out
-                              hosts or certificates, or hold a controller's configuration, are refused with the route. Default: none. A change also applies to
-                              what is exposed already.
+                              Annotations to add to each Ingress or HTTPRoute, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Annotations that assign
+                              hostnames or certificates, or that contain a controller's configuration, cause the route to be rejected. Default: none. A change also
+                              applies to services that are already exposed.
                             maxProperties: 32
                             type: object
                           className:
                             description: |-
-                              ClassName is the IngressClass of the Ingresses, of which each environment gets one, such as nginx or traefik. The
-                              cluster needs a controller for it. Default: none; set either this or gatewayRef. A change also applies to what is
-                              exposed already.
+                              ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
+                              Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             type: string
                           gatewayRef:
                             description: |-
-                              GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's
-                              listeners have to accept routes from the environments' namespaces, and need certificates of their own. Default: none;
-                              set either this or className. A change also applies to what is exposed already.
+                              GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's listeners must
+                              accept routes from the environments' namespaces, and need their own certificates. Default: none; set either this or className. A
+                              change also applies to services that are already exposed.
                             properties:
                               name:
                                 description: Name of the Gateway.
@@ -150,30 +148,30 @@ spec:
                             - namespace
                             type: object
                           port:
-                            description: |-
-                              Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
-                              certificate.
+                            description: 'Port at which browsers reach the ingress
+                              controller or Gateway. It is used only in URLs. Default:
+                              443, or 80 without a certificate.'
                             format: int32
                             maximum: 65535
                             minimum: 1
                             type: integer
                           requestTimeout:
                             description: |-
-                              RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is
-                              15 seconds at Envoy Gateway. A change also applies to what is exposed already.
+                              RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is 15
+                              seconds for Envoy Gateway. A change also applies to services that are already exposed.
                             maxLength: 28
                             pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                             type: string
                           wildcardCertificate:
                             description: |-
-                              WildcardCertificate says that the ingress controller or Gateway has a certificate for *.<zone>. Hosts then have one label,
-                              <service>--<tenant>-<environment>.<zone>, and Steading orders no certificates. Default false. What is exposed already keeps its
-                              hosts and its certificate after a change, as long as the zone stays.
+                              WildcardCertificate declares that the ingress controller or Gateway has a certificate for *.<zone>. Hostnames then have a single
+                              label below the zone, <service>--<tenant>-<environment>.<zone>, and Steading requests no certificates. Default false. After a change,
+                              services that are already exposed keep their hostnames and certificates, as long as the zone is unchanged.
                             type: boolean
                           wildcardRecord:
                             description: |-
-                              WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
-                              external-dns. Default false. A change to true removes the records that Steading has made.
+                              WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
+                              external-dns. Default false. A change to true removes the records that Steading has created.
                             type: boolean
                         required:
                         - addresses
@@ -182,19 +180,20 @@ spec:
                         - message: ingress needs exactly one of className and gatewayRef
                           rule: has(self.className) != has(self.gatewayRef)
                       zone:
-                        description: Zone of their names.
+                        description: Zone is the DNS zone of the services' hostnames.
                         type: string
                     required:
                     - ingress
                     - zone
                     type: object
                   gate:
-                    description: 'Gate is what the services need of the gate. Absent:
-                      their routes lead to them directly.'
+                    description: |-
+                      Gate contains the settings of the gate, the auth proxy in front of the services. If it is absent, the routes lead directly to the
+                      services.
                     properties:
                       access:
-                        description: Access says who may pass. No route's access is
-                          narrower.
+                        description: Access specifies who may open the URLs. No route
+                          has a narrower access.
                         enum:
                         - Owners
                         - Team
@@ -202,12 +201,12 @@ spec:
                         - Public
                         type: string
                       wake:
-                        description: Wake is whether a request starts an idle environment.
-                          It is true if any route wakes.
+                        description: Wake is true if a request starts an idle environment,
+                          which is the case if any route has wake set.
                         type: boolean
                       wakeOutsideHours:
-                        description: WakeOutsideHours is whether it also starts one
-                          that is outside its hours.
+                        description: WakeOutsideHours is true if a request also starts
+                          an environment that is outside its hours.
                         type: boolean
                     required:
                     - access
@@ -216,8 +215,8 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -230,8 +229,8 @@ spec:
                     - uid
                     type: object
                   invited:
-                    description: Invited pass the login as owners do, while they are
-                      members or viewers of the tenant.
+                    description: Invited lists the users who can sign in like owners,
+                      as long as they are members or viewers of the tenant.
                     items:
                       description: A Colleague is a user or a group with whom an environment
                         is shared.
@@ -245,9 +244,10 @@ spec:
                         may:
                           default: Open
                           description: |-
-                            May is Open, Copy, Work or Logs. Open: they pass the login of its addresses. Copy: members also read the backups that are made from
-                            then on. Work: members also enter and change it, and so can read the Secrets that it names. Logs: members read the logs of its
-                            containers, and get nothing else, not even Open. Default Open. A change holds for new connections.
+                            May is Open, Copy, Work or Logs. Open: the colleague can sign in to the environment's URLs. Copy: members can also read the backups
+                            that are taken from then on. Work: members can also enter and change the environment, and can therefore read the Secrets that it
+                            references. Logs: members can read the logs of its containers, and get no other permission, not even Open. Default Open. A change
+                            applies to new connections.
                           enum:
                           - Open
                           - Copy
@@ -271,16 +271,17 @@ spec:
                     type: string
                   routes:
                     description: |-
-                      Routes are the claim's, after the tenant's defaults and limits. Each has its access and wake, and each host has one for /.
-                      Absent: all hosts are as gate says.
+                      Routes are the claim's routes, with the tenant's defaults and limits applied. Each route has access and wake set, and each host has a
+                      route for /. If it is absent, the settings in gate apply to all hosts.
                     items:
-                      description: A Route gives one host of an environment, or a
-                        path of it, a service or an access of its own.
+                      description: A Route overrides the service or the access of
+                        one host of an environment, or of a path on that host.
                       properties:
                         access:
                           description: |-
-                            Access of a whole host replaces expose.access. A path can only be Public, as for a webhook. A Tenant that forbids public addresses
-                            forbids that too; status.addresses says what holds. Default: the host's, or else expose.access.
+                            Access overrides expose.access for a whole host. For a path, it can only be Public, such as for a webhook. A Tenant that forbids
+                            public URLs also forbids public paths; status.addresses shows the effective access. Default: the host's access, or else
+                            expose.access.
                           enum:
                           - Owners
                           - Team
@@ -296,22 +297,22 @@ spec:
                         path:
                           default: /
                           description: |-
-                            Path matches by whole segments: /api matches /api and /api/orders, and not /apis. The longest match holds, and the service gets
+                            Path matches whole segments: /api matches /api and /api/orders, but not /apis. The longest match applies, and the service receives
                             the path unchanged. Default /, which is the whole host.
                           maxLength: 128
                           pattern: ^/$|^(/[.]?[-A-Za-z0-9_~@][-A-Za-z0-9_~@.]*)+$
                           type: string
                         service:
                           description: |-
-                            Service that answers the path, written as in expose.services: api or api:8080. It needs no host of its own. Default: that of the
-                            path above, or else the host's.
+                            Service that serves the path, written as in expose.services: api or api:8080. It does not need its own host. Default: the service of
+                            the parent path, or else of the host.
                           maxLength: 127
                           pattern: ^[a-z]([-a-z0-9]{0,61}[a-z0-9])?(:[a-z0-9][-a-z0-9]*)?$
                           type: string
                         wake:
                           description: |-
-                            Wake is whether a request starts the environment after it was stopped as idle. Default: false if the route sets the access
-                            Public, and otherwise as the host or expose.wake says.
+                            Wake lets a request start the environment after it was stopped as idle. Default: false if the route sets the access Public, and
+                            otherwise the value of the host or of expose.wake.
                           type: boolean
                       required:
                       - host
@@ -324,10 +325,10 @@ spec:
                       description: An ExposedService is a service and its host.
                       properties:
                         host:
-                          description: Host it is reached at.
+                          description: Host is the hostname of the service.
                           type: string
                         name:
-                          description: Name as the claim has it.
+                          description: Name of the service in the claim.
                           type: string
                         port:
                           description: 'Port of the Service, by number or name. Default:
@@ -416,50 +417,52 @@ spec:
             description: EdgeStatus is the observed state of an Edge.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   certificate:
-                    description: Certificate is whether the certificate is issued
+                    description: Certificate reports whether the certificate is issued
                       and copied.
                     properties:
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       ok:
-                        description: OK is whether it is so.
+                        description: OK is true if the check passed.
                         type: boolean
                       reason:
-                        description: Reason in a word.
+                        description: Reason is a machine-readable, one-word cause.
                         type: string
                     type: object
                   closed:
-                    description: Closed is true while the hosts answer 503 for a restore.
+                    description: Closed is true while the hosts respond with 503 during
+                      a restore.
                     type: boolean
                   exposed:
-                    description: Exposed is whether names and routes stand.
+                    description: Exposed reports whether the DNS names and the routes
+                      are in place.
                     properties:
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       ok:
-                        description: OK is whether it is so.
+                        description: OK is true if the check passed.
                         type: boolean
                       reason:
-                        description: Reason in a word.
+                        description: Reason is a machine-readable, one-word cause.
                         type: string
                     type: object
                   gate:
-                    description: 'Gate is whether the routes lead to a gate that is
-                      ready. Absent: the Edge has nothing in the gate''s namespace.'
+                    description: Gate reports whether the routes lead to a gate that
+                      is ready. Absent if the Edge has no objects in the gate's namespace.
                     properties:
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       ok:
-                        description: OK is whether it is so.
+                        description: OK is true if the check passed.
                         type: boolean
                       reason:
-                        description: Reason in a word.
+                        description: Reason is a machine-readable, one-word cause.
                         type: string
                     type: object
                   hosts:
@@ -472,8 +475,8 @@ spec:
                     description: LastVisit is the last request that the gate has reported.
                     properties:
                       mark:
-                        description: Mark is what the gate wrote. It differs for each
-                          report.
+                        description: Mark is the value that the gate wrote. It differs
+                          for each report.
                         type: string
                       seenAt:
                         description: SeenAt is when the provider saw the mark. The

@@ -25,8 +25,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Ledger records what a tenant was granted, with one entry for each Placement. It has the tenant's name. Admission writes
-          here first, with the resourceVersion that it read: of two writers one gets a conflict, and decides again.
+          A Ledger records a tenant's grants, with one entry for each Placement. It has the tenant's name. Admission writes the Ledger first, with
+          the resourceVersion that it read, so that one of two concurrent writers gets a conflict and decides again.
         properties:
           apiVersion:
             description: |-
@@ -41,11 +41,11 @@ spec:
               description: A LedgerEntry is one grant.
               properties:
                 grant:
-                  description: Grant it holds.
+                  description: Grant that the Placement holds.
                   properties:
                     builder:
-                      description: 'Builder that was granted. Absent: the environment
-                        is none.'
+                      description: Builder that was granted. Absent if the environment
+                        is not a builder.
                       properties:
                         image:
                           description: Image of BuildKit.
@@ -61,7 +61,7 @@ spec:
                       - image
                       type: object
                     caps:
-                      description: Caps are the size. Absent for records.
+                      description: Caps are the granted size. Absent for records.
                       properties:
                         cpu:
                           anyOf:
@@ -125,14 +125,15 @@ spec:
                             format: int64
                             type: integer
                           description: |-
-                            ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-                            count in spec.quota.extendedResources of the Tenant. Default: none.
+                            ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+                            components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
                           maxProperties: 8
                           type: object
                         minVolumeSize:
                           description: |-
-                            MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-                            gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                            MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+                            spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+                            none.
                           maxLength: 12
                           pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                           type: string
@@ -145,8 +146,8 @@ spec:
                             maxLength: 63
                             pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                             type: string
-                          description: 'NodeSelector has the labels of the nodes that
-                            pods run on. A chart may add further labels. Default:
+                          description: 'NodeSelector contains the labels of the nodes
+                            that pods run on. A chart may add more labels. Default:
                             any node.'
                           maxProperties: 16
                           type: object
@@ -169,7 +170,7 @@ spec:
                           additionalProperties:
                             type: string
                           description: |-
-                            PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                            PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
                             Default: none.
                           maxProperties: 16
                           type: object
@@ -189,14 +190,14 @@ spec:
                           type: object
                         storageClassName:
                           description: |-
-                            StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-                            charts name, or else the cluster's default.
+                            StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+                            one that a chart names, or else the cluster's default.
                           maxLength: 253
                           pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                           type: string
                         tolerations:
-                          description: 'Tolerations that every pod has. A pod that
-                            asks for others is refused. Default: none.'
+                          description: 'Tolerations that every pod gets. A pod with
+                            other tolerations is rejected. Default: none.'
                           items:
                             description: A Toleration lets pods run on nodes that
                               have a taint.
@@ -234,14 +235,14 @@ spec:
                           x-kubernetes-list-type: atomic
                         userNamespace:
                           description: |-
-                            UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-                            1.33 on. Default false.
+                            UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+                            or later. Default false.
                           type: boolean
                       required:
                       - name
                       type: object
                     components:
-                      description: Components to deploy beside the runtime.
+                      description: Components to deploy alongside the runtime.
                       items:
                         description: A GrantedComponent is a component that was admitted.
                         properties:
@@ -263,16 +264,15 @@ spec:
                             - version
                             type: object
                           chartName:
-                            description: ChartName is the chart's name as the claim
-                              has it.
+                            description: ChartName is the chart's name in the claim.
                             type: string
                           defaultMemory:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: 'DefaultMemory is the limit of those containers
-                              of its Deployments and StatefulSets that set none. Absent:
-                              the namespace''s.'
+                            description: |-
+                              DefaultMemory is the memory limit for containers of the component's Deployments and StatefulSets that set none. Absent: the
+                              namespace's default.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           name:
@@ -298,12 +298,12 @@ spec:
                         which run nowhere.
                       type: string
                     docker:
-                      description: Docker is whether the docker sidecar was granted.
+                      description: Docker is true if the docker sidecar was granted.
                       type: boolean
                     givenBack:
-                      description: GivenBack is whether CPU, memory and extended resources
-                        are free for others. The environment stays stopped while they
-                        are.
+                      description: |-
+                        GivenBack is true if the environment's CPU, memory and extended resources are released for others to use. The environment stays
+                        stopped while they are released.
                       type: boolean
                     image:
                       description: Image to run on a machine, in place of a chart.
@@ -332,7 +332,7 @@ spec:
                       - ref
                       type: object
                     reason:
-                      description: Reason for the context.
+                      description: Reason why the context was chosen.
                       enum:
                       - Requested
                       - FirstWithRoom
@@ -342,8 +342,8 @@ spec:
                       description: Version of the runtime.
                       type: string
                     workspace:
-                      description: 'Workspace that was granted. Absent: the runtime
-                        is as its chart has it.'
+                      description: Workspace that was granted. If it is absent, the
+                        runtime uses its chart's defaults.
                       properties:
                         digest:
                           description: 'Digest of the request. Empty: the claim has
@@ -390,9 +390,9 @@ spec:
                               size.
                             properties:
                               asked:
-                                description: Asked identifies the share and amounts
-                                  that it asked for. While they and the size stay,
-                                  it keeps its part if that fits.
+                                description: |-
+                                  Asked identifies the share and the amounts that the service requested. While they and the size are unchanged, the service keeps its
+                                  part, provided that it fits.
                                 type: string
                               cpu:
                                 anyOf:
@@ -459,28 +459,28 @@ spec:
                   description: Placement by name.
                   type: string
                 request:
-                  description: Request that the grant answers. A Placement that asks
-                    for the same again is not decided again.
+                  description: Request for which the grant was issued. A Placement
+                    that repeats the same request is not evaluated again.
                   properties:
                     builder:
-                      description: Builder asks for a builder. Admission takes its
+                      description: Builder requests a builder. Admission takes its
                         image, size, class and idle period from the operator's settings.
                       type: boolean
                     class:
-                      description: 'Class asked for by name. Empty: the tenant''s
-                        default, if it has one.'
+                      description: 'Class is the name of the requested class. Default:
+                        the tenant''s default class, if it has one.'
                       type: string
                     clusterOnly:
-                      description: ClusterOnly names further settings of the claim
-                        that a machine cannot honour. It is empty if no machine is
-                        in question.
+                      description: |-
+                        ClusterOnly names other settings of the claim that a machine does not support. It is empty if the environment cannot be placed on a
+                        machine anyway.
                       items:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
                     components:
-                      description: 'Components to deploy beside the runtime. In a
-                        Ledger they are left out: the grant tells what was asked for.'
+                      description: Components to deploy alongside the runtime. They
+                        are omitted in a Ledger, where the grant shows what was requested.
                       items:
                         description: A ComponentRequest is the part of a component's
                           spec that admission decides on.
@@ -490,8 +490,8 @@ spec:
                             type: string
                           moreValues:
                             description: |-
-                              MoreValues is whether Secrets or ConfigMaps hold further values. Admission does not read them, so what the chart needs
-                              because of them is not counted.
+                              MoreValues is true if Secrets or ConfigMaps contain additional values. Admission does not read them, so resources that the chart
+                              needs because of those values are not counted.
                             type: boolean
                           name:
                             description: Name of the component.
@@ -514,18 +514,19 @@ spec:
                       - name
                       x-kubernetes-list-type: map
                     context:
-                      description: 'Context asked for by name. Empty: admission chooses.'
+                      description: Context is the name of the requested context. If
+                        it is empty, admission chooses one.
                       type: string
                     docker:
-                      description: Docker asks for the docker sidecar.
+                      description: Docker requests the docker sidecar.
                       type: boolean
                     dryRun:
                       description: DryRun decides without granting. The decision is
                         in status.atProvider.plan.
                       type: boolean
                     person:
-                      description: 'Person against whose limit it counts. Absent:
-                        nobody''s.'
+                      description: 'Person is the user against whose limit the environment
+                        counts. Absent: none.'
                       type: string
                     planFor:
                       description: 'PlanFor names the environment of the same tenant
@@ -538,7 +539,8 @@ spec:
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
                     size:
-                      description: 'Size asked for. Absent: the tenant''s quota.perEnvironment.'
+                      description: 'Size is the requested size. Default: the tenant''s
+                        quota.perEnvironment.'
                       properties:
                         cpu:
                           anyOf:
@@ -570,8 +572,9 @@ spec:
                       - storage
                       type: object
                     stopped:
-                      description: Stopped is whether the claim asks for that. It
-                        counts in full, unless the tenant's policy is GiveBack.
+                      description: |-
+                        Stopped is true if the claim requests a stop. A stopped environment counts in full against the quota, unless the tenant's policy is
+                        GiveBack.
                       type: boolean
                     type:
                       description: Type of the environment.
@@ -585,23 +588,24 @@ spec:
                         is a record, which is counted but not deployed.'
                       type: string
                     workspace:
-                      description: 'Workspace asked for. Absent: the claim has neither
-                        runtime nor repository. It is left out in a Ledger.'
+                      description: Workspace is the requested workspace. Absent if
+                        the claim has neither runtime nor repository. It is omitted
+                        in a Ledger.
                       properties:
                         digest:
                           description: Digest of the claim's runtime and repository,
                             which are granted or refused as a whole.
                           type: string
                         feature:
-                          description: 'Feature is the newest that the runtime chart
-                            needs for this claim. Default: workspace.'
+                          description: 'Feature is the newest runtime chart feature
+                            that this claim requires. Default: workspace.'
                           type: string
                         home:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: Home is the size that the claim asks for its
-                            home.
+                          description: Home is the size that the claim requests for
+                            its home.
                           pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-int-or-string: true
                         image:
@@ -613,63 +617,67 @@ spec:
                             services nor volumes.'
                           properties:
                             alone:
-                              description: Alone is whether the environment has no
+                              description: Alone is true if the environment has no
                                 runtime.
                               type: boolean
                             clones:
-                              description: Clones is whether the claim has a repository.
-                                Without a runtime, a small pod keeps the clone.
+                              description: Clones is true if the claim has a repository.
+                                Without a runtime, a small pod maintains the clone.
                               type: boolean
                             problem:
-                              description: Problem says why the services cannot be
-                                deployed as they are written.
+                              description: Problem explains why the services cannot
+                                be deployed as specified.
                               type: string
                             runtimeLinked:
-                              description: RuntimeLinked is whether the runtime's
-                                pod has the container that keeps names and local ports.
+                              description: RuntimeLinked is true if the runtime's
+                                pod has the container that maintains host aliases
+                                and local ports.
                               type: boolean
                             services:
                               description: Services in the claim's order.
                               items:
-                                description: A ServiceRequest is what admission needs
-                                  to know of a service.
+                                description: A ServiceRequest is the part of a service
+                                  that admission evaluates.
                                 properties:
                                   cpu:
                                     anyOf:
                                     - type: integer
                                     - type: string
-                                    description: 'CPU that it asks for. Absent: by
-                                      its share.'
+                                    description: CPU that the service requests. If
+                                      it is absent, the share determines the amount.
                                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                     x-kubernetes-int-or-string: true
                                   extendedResources:
                                     additionalProperties:
                                       format: int64
                                       type: integer
-                                    description: ExtendedResources that it asks for.
+                                    description: ExtendedResources that the service
+                                      requests.
                                     type: object
                                   image:
-                                    description: Image that it runs. It is empty for
-                                      the pod of a synced volume, which runs the platform's
-                                      agent.
+                                    description: Image that the service runs. It is
+                                      empty for the pod of a synced volume, which
+                                      runs the platform's agent.
                                     type: string
                                   linked:
-                                    description: Linked is whether its pod has the
-                                      container that keeps names and local ports.
+                                    description: Linked is true if the service's pod
+                                      has the container that maintains host aliases
+                                      and local ports.
                                     type: boolean
                                   memory:
                                     anyOf:
                                     - type: integer
                                     - type: string
-                                    description: 'Memory that it asks for. Absent:
-                                      by its share.'
+                                    description: Memory that the service requests.
+                                      If it is absent, the share determines the amount.
                                     pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                     x-kubernetes-int-or-string: true
                                   name:
                                     description: Name of the service.
                                     type: string
                                   share:
-                                    description: Share is its weight.
+                                    description: Share is the service's weight when
+                                      the size is divided.
                                     enum:
                                     - Small
                                     - Medium
@@ -690,12 +698,12 @@ spec:
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             volumeSizes:
-                              description: VolumeSizes are the parts of storage, each
-                                of which a class may raise.
+                              description: VolumeSizes are the individual sizes that
+                                add up to storage. A class may raise each of them.
                               items:
-                                description: Bytes is an amount with a unit, such
-                                  as 256Mi or 2Gi. It is text, since the rules that
-                                  bound a quantity cost too much in a list.
+                                description: |-
+                                  Bytes is an amount with a unit, such as 256Mi or 2Gi. It is a string, because the validation rules that bound a quantity are too
+                                  expensive in a list.
                                 maxLength: 12
                                 pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                                 type: string
@@ -705,8 +713,9 @@ spec:
                           - storage
                           type: object
                         sized:
-                          description: Sized is whether the runtime gets what components
-                            and docker leave of the size, instead of the chart's limits.
+                          description: Sized is true if the runtime gets the part
+                            of the size that components and docker do not use, instead
+                            of the chart's limits.
                           type: boolean
                       required:
                       - digest
@@ -716,8 +725,8 @@ spec:
                   type: object
                 reserved:
                   description: |-
-                    Reserved counts in the tenant's total instead of the grant's caps, from when they are lowered until the cluster
-                    reports that what is in use fits them. Absent: the caps count.
+                    Reserved is counted in the tenant's total instead of the grant's caps after the caps are lowered, until the cluster reports that the
+                    usage fits the new caps. If it is absent, the caps are counted.
                   properties:
                     cpu:
                       anyOf:

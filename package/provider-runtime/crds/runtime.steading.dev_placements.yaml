@@ -43,8 +43,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Placement asks admission for a cluster and a size, and holds the answer: what was granted, and why the current request
-          was refused. It is the first part of an environment to be made and the last to be deleted.
+          A Placement requests a cluster and a size from admission, and records the decision: the grant, and the reason if the current request was
+          rejected. It is the first resource of an environment to be created, and the last to be deleted.
         properties:
           apiVersion:
             description: |-
@@ -67,7 +67,7 @@ spec:
             description: PlacementSpec is the desired state of a Placement.
             properties:
               forProvider:
-                description: ForProvider is what the environment's claim asks for.
+                description: ForProvider is the request of the environment's claim.
                 properties:
                   claim:
                     description: Claim that the Placement serves.
@@ -86,8 +86,8 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -103,25 +103,25 @@ spec:
                     description: Request to decide on.
                     properties:
                       builder:
-                        description: Builder asks for a builder. Admission takes its
+                        description: Builder requests a builder. Admission takes its
                           image, size, class and idle period from the operator's settings.
                         type: boolean
                       class:
-                        description: 'Class asked for by name. Empty: the tenant''s
-                          default, if it has one.'
+                        description: 'Class is the name of the requested class. Default:
+                          the tenant''s default class, if it has one.'
                         type: string
                       clusterOnly:
-                        description: ClusterOnly names further settings of the claim
-                          that a machine cannot honour. It is empty if no machine
-                          is in question.
+                        description: |-
+                          ClusterOnly names other settings of the claim that a machine does not support. It is empty if the environment cannot be placed on a
+                          machine anyway.
                         items:
                           type: string
                         type: array
                         x-kubernetes-list-type: atomic
                       components:
-                        description: 'Components to deploy beside the runtime. In
-                          a Ledger they are left out: the grant tells what was asked
-                          for.'
+                        description: Components to deploy alongside the runtime. They
+                          are omitted in a Ledger, where the grant shows what was
+                          requested.
                         items:
                           description: A ComponentRequest is the part of a component's
                             spec that admission decides on.
@@ -131,8 +131,8 @@ spec:
                               type: string
                             moreValues:
                               description: |-
-                                MoreValues is whether Secrets or ConfigMaps hold further values. Admission does not read them, so what the chart needs
-                                because of them is not counted.
+                                MoreValues is true if Secrets or ConfigMaps contain additional values. Admission does not read them, so resources that the chart
+                                needs because of those values are not counted.
                               type: boolean
                             name:
                               description: Name of the component.
@@ -155,19 +155,19 @@ spec:
                         - name
                         x-kubernetes-list-type: map
                       context:
-                        description: 'Context asked for by name. Empty: admission
-                          chooses.'
+                        description: Context is the name of the requested context.
+                          If it is empty, admission chooses one.
                         type: string
                       docker:
-                        description: Docker asks for the docker sidecar.
+                        description: Docker requests the docker sidecar.
                         type: boolean
                       dryRun:
                         description: DryRun decides without granting. The decision
                           is in status.atProvider.plan.
                         type: boolean
                       person:
-                        description: 'Person against whose limit it counts. Absent:
-                          nobody''s.'
+                        description: 'Person is the user against whose limit the environment
+                          counts. Absent: none.'
                         type: string
                       planFor:
                         description: 'PlanFor names the environment of the same tenant
@@ -180,7 +180,8 @@ spec:
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       size:
-                        description: 'Size asked for. Absent: the tenant''s quota.perEnvironment.'
+                        description: 'Size is the requested size. Default: the tenant''s
+                          quota.perEnvironment.'
                         properties:
                           cpu:
                             anyOf:
@@ -212,8 +213,9 @@ spec:
                         - storage
                         type: object
                       stopped:
-                        description: Stopped is whether the claim asks for that. It
-                          counts in full, unless the tenant's policy is GiveBack.
+                        description: |-
+                          Stopped is true if the claim requests a stop. A stopped environment counts in full against the quota, unless the tenant's policy is
+                          GiveBack.
                         type: boolean
                       type:
                         description: Type of the environment.
@@ -227,23 +229,24 @@ spec:
                           is a record, which is counted but not deployed.'
                         type: string
                       workspace:
-                        description: 'Workspace asked for. Absent: the claim has neither
-                          runtime nor repository. It is left out in a Ledger.'
+                        description: Workspace is the requested workspace. Absent
+                          if the claim has neither runtime nor repository. It is omitted
+                          in a Ledger.
                         properties:
                           digest:
                             description: Digest of the claim's runtime and repository,
                               which are granted or refused as a whole.
                             type: string
                           feature:
-                            description: 'Feature is the newest that the runtime chart
-                              needs for this claim. Default: workspace.'
+                            description: 'Feature is the newest runtime chart feature
+                              that this claim requires. Default: workspace.'
                             type: string
                           home:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: Home is the size that the claim asks for
-                              its home.
+                            description: Home is the size that the claim requests
+                              for its home.
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                           image:
@@ -255,65 +258,69 @@ spec:
                               services nor volumes.'
                             properties:
                               alone:
-                                description: Alone is whether the environment has
+                                description: Alone is true if the environment has
                                   no runtime.
                                 type: boolean
                               clones:
-                                description: Clones is whether the claim has a repository.
-                                  Without a runtime, a small pod keeps the clone.
+                                description: Clones is true if the claim has a repository.
+                                  Without a runtime, a small pod maintains the clone.
                                 type: boolean
                               problem:
-                                description: Problem says why the services cannot
-                                  be deployed as they are written.
+                                description: Problem explains why the services cannot
+                                  be deployed as specified.
                                 type: string
                               runtimeLinked:
-                                description: RuntimeLinked is whether the runtime's
-                                  pod has the container that keeps names and local
-                                  ports.
+                                description: RuntimeLinked is true if the runtime's
+                                  pod has the container that maintains host aliases
+                                  and local ports.
                                 type: boolean
                               services:
                                 description: Services in the claim's order.
                                 items:
-                                  description: A ServiceRequest is what admission
-                                    needs to know of a service.
+                                  description: A ServiceRequest is the part of a service
+                                    that admission evaluates.
                                   properties:
                                     cpu:
                                       anyOf:
                                       - type: integer
                                       - type: string
-                                      description: 'CPU that it asks for. Absent:
-                                        by its share.'
+                                      description: CPU that the service requests.
+                                        If it is absent, the share determines the
+                                        amount.
                                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                       x-kubernetes-int-or-string: true
                                     extendedResources:
                                       additionalProperties:
                                         format: int64
                                         type: integer
-                                      description: ExtendedResources that it asks
-                                        for.
+                                      description: ExtendedResources that the service
+                                        requests.
                                       type: object
                                     image:
-                                      description: Image that it runs. It is empty
-                                        for the pod of a synced volume, which runs
-                                        the platform's agent.
+                                      description: Image that the service runs. It
+                                        is empty for the pod of a synced volume, which
+                                        runs the platform's agent.
                                       type: string
                                     linked:
-                                      description: Linked is whether its pod has the
-                                        container that keeps names and local ports.
+                                      description: Linked is true if the service's
+                                        pod has the container that maintains host
+                                        aliases and local ports.
                                       type: boolean
                                     memory:
                                       anyOf:
                                       - type: integer
                                       - type: string
-                                      description: 'Memory that it asks for. Absent:
-                                        by its share.'
+                                      description: Memory that the service requests.
+                                        If it is absent, the share determines the
+                                        amount.
                                       pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                       x-kubernetes-int-or-string: true
                                     name:
                                       description: Name of the service.
                                       type: string
                                     share:
-                                      description: Share is its weight.
+                                      description: Share is the service's weight when
+                                        the size is divided.
                                       enum:
                                       - Small
                                       - Medium
@@ -334,12 +341,13 @@ spec:
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                               volumeSizes:
-                                description: VolumeSizes are the parts of storage,
-                                  each of which a class may raise.
+                                description: VolumeSizes are the individual sizes
+                                  that add up to storage. A class may raise each of
+                                  them.
                                 items:
-                                  description: Bytes is an amount with a unit, such
-                                    as 256Mi or 2Gi. It is text, since the rules that
-                                    bound a quantity cost too much in a list.
+                                  description: |-
+                                    Bytes is an amount with a unit, such as 256Mi or 2Gi. It is a string, because the validation rules that bound a quantity are too
+                                    expensive in a list.
                                   maxLength: 12
                                   pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                                   type: string
@@ -349,9 +357,9 @@ spec:
                             - storage
                             type: object
                           sized:
-                            description: Sized is whether the runtime gets what components
-                              and docker leave of the size, instead of the chart's
-                              limits.
+                            description: Sized is true if the runtime gets the part
+                              of the size that components and docker do not use, instead
+                              of the chart's limits.
                             type: boolean
                         required:
                         - digest
@@ -426,10 +434,10 @@ spec:
             description: PlacementStatus is the observed state of a Placement.
             properties:
               atProvider:
-                description: AtProvider is what admission decided.
+                description: AtProvider is admission's decision.
                 properties:
                   certificates:
-                    description: Certificates is whether the platform issues certificates
+                    description: Certificates is true if the platform issues certificates
                       for that exposure.
                     type: boolean
                   decidedGeneration:
@@ -438,11 +446,12 @@ spec:
                     format: int64
                     type: integer
                   deployed:
-                    description: Deployed is what last served on a machine, and has
-                      its usage events. Its revision is the Workload's generation.
+                    description: |-
+                      Deployed is the last deployment that became ready on a machine and whose usage events are recorded. Its revision is the Workload's
+                      generation.
                     properties:
                       caps:
-                        description: Caps it was deployed with.
+                        description: Caps are the resource limits of the deployment.
                         properties:
                           cpu:
                             anyOf:
@@ -474,7 +483,7 @@ spec:
                         - storage
                         type: object
                       class:
-                        description: Class it was deployed in.
+                        description: Class of the deployment.
                         type: string
                       extendedResources:
                         additionalProperties:
@@ -485,12 +494,12 @@ spec:
                         type: object
                       made:
                         description: |-
-                          Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
-                          again: they are then counted from 1 again.
+                          Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
+                          revision numbers then restart at 1.
                         format: date-time
                         type: string
                       power:
-                        description: Power it is in.
+                        description: Power state of the deployment.
                         enum:
                         - Running
                         - Stopped
@@ -514,13 +523,12 @@ spec:
                       no ingress or no zone.
                     properties:
                       ingress:
-                        description: Ingress they are reached through.
+                        description: Ingress through which the services are reached.
                         properties:
                           addresses:
                             description: |-
-                              Addresses that the names of exposed services resolve to: the IP addresses, v4 or v6, of the ingress controller or
-                              Gateway, or the one host name of its load balancer. After a change, clients that looked up a name before may take a
-                              minute to follow.
+                              Addresses that the hostnames of exposed services resolve to: the IPv4 or IPv6 addresses of the ingress controller or Gateway, or the
+                              single hostname of its load balancer. After a change, clients that have already resolved a hostname may take a minute to switch.
                             items:
                               maxLength: 254
                               type: string
@@ -541,25 +549,24 @@ spec:
                             additionalProperties:
                               type: string
                             description: |-
-                              Annotations that each Ingress or HTTPRoute gets, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Those that give out
-                              hosts or certificates, or hold a controller's configuration, are refused with the route. Default: none. A change also applies to
-                              what is exposed already.
+                              Annotations to add to each Ingress or HTTPRoute, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Annotations that assign
+                              hostnames or certificates, or that contain a controller's configuration, cause the route to be rejected. Default: none. A change also
+                              applies to services that are already exposed.
                             maxProperties: 32
                             type: object
                           className:
                             description: |-
-                              ClassName is the IngressClass of the Ingresses, of which each environment gets one, such as nginx or traefik. The
-                              cluster needs a controller for it. Default: none; set either this or gatewayRef. A change also applies to what is
-                              exposed already.
+                              ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
+                              Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             type: string
                           gatewayRef:
                             description: |-
-                              GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's
-                              listeners have to accept routes from the environments' namespaces, and need certificates of their own. Default: none;
-                              set either this or className. A change also applies to what is exposed already.
+                              GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's listeners must
+                              accept routes from the environments' namespaces, and need their own certificates. Default: none; set either this or className. A
+                              change also applies to services that are already exposed.
                             properties:
                               name:
                                 description: Name of the Gateway.
@@ -578,30 +585,30 @@ spec:
                             - namespace
                             type: object
                           port:
-                            description: |-
-                              Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
-                              certificate.
+                            description: 'Port at which browsers reach the ingress
+                              controller or Gateway. It is used only in URLs. Default:
+                              443, or 80 without a certificate.'
                             format: int32
                             maximum: 65535
                             minimum: 1
                             type: integer
                           requestTimeout:
                             description: |-
-                              RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is
-                              15 seconds at Envoy Gateway. A change also applies to what is exposed already.
+                              RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is 15
+                              seconds for Envoy Gateway. A change also applies to services that are already exposed.
                             maxLength: 28
                             pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                             type: string
                           wildcardCertificate:
                             description: |-
-                              WildcardCertificate says that the ingress controller or Gateway has a certificate for *.<zone>. Hosts then have one label,
-                              <service>--<tenant>-<environment>.<zone>, and Steading orders no certificates. Default false. What is exposed already keeps its
-                              hosts and its certificate after a change, as long as the zone stays.
+                              WildcardCertificate declares that the ingress controller or Gateway has a certificate for *.<zone>. Hostnames then have a single
+                              label below the zone, <service>--<tenant>-<environment>.<zone>, and Steading requests no certificates. Default false. After a change,
+                              services that are already exposed keep their hostnames and certificates, as long as the zone is unchanged.
                             type: boolean
                           wildcardRecord:
                             description: |-
-                              WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
-                              external-dns. Default false. A change to true removes the records that Steading has made.
+                              WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
+                              external-dns. Default false. A change to true removes the records that Steading has created.
                             type: boolean
                         required:
                         - addresses
@@ -610,23 +617,24 @@ spec:
                         - message: ingress needs exactly one of className and gatewayRef
                           rule: has(self.className) != has(self.gatewayRef)
                       zone:
-                        description: Zone of their names.
+                        description: Zone is the DNS zone of the services' hostnames.
                         type: string
                     required:
                     - ingress
                     - zone
                     type: object
                   firstDeployedAt:
-                    description: FirstDeployedAt is when the environment first served
-                      on its machine.
+                    description: FirstDeployedAt is when the environment first became
+                      ready on its machine.
                     format: date-time
                     type: string
                   grant:
-                    description: Grant that holds. A refusal leaves it as it was.
+                    description: Grant is the grant in effect. A refusal does not
+                      change it.
                     properties:
                       builder:
-                        description: 'Builder that was granted. Absent: the environment
-                          is none.'
+                        description: Builder that was granted. Absent if the environment
+                          is not a builder.
                         properties:
                           image:
                             description: Image of BuildKit.
@@ -642,7 +650,7 @@ spec:
                         - image
                         type: object
                       caps:
-                        description: Caps are the size. Absent for records.
+                        description: Caps are the granted size. Absent for records.
                         properties:
                           cpu:
                             anyOf:
@@ -706,14 +714,15 @@ spec:
                               format: int64
                               type: integer
                             description: |-
-                              ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-                              count in spec.quota.extendedResources of the Tenant. Default: none.
+                              ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+                              components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
                             maxProperties: 8
                             type: object
                           minVolumeSize:
                             description: |-
-                              MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-                              gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                              MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+                              spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+                              none.
                             maxLength: 12
                             pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                             type: string
@@ -726,9 +735,9 @@ spec:
                               maxLength: 63
                               pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                               type: string
-                            description: 'NodeSelector has the labels of the nodes
-                              that pods run on. A chart may add further labels. Default:
-                              any node.'
+                            description: 'NodeSelector contains the labels of the
+                              nodes that pods run on. A chart may add more labels.
+                              Default: any node.'
                             maxProperties: 16
                             type: object
                           overheadCPU:
@@ -751,7 +760,7 @@ spec:
                             additionalProperties:
                               type: string
                             description: |-
-                              PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                              PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
                               Default: none.
                             maxProperties: 16
                             type: object
@@ -771,14 +780,14 @@ spec:
                             type: object
                           storageClassName:
                             description: |-
-                              StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-                              charts name, or else the cluster's default.
+                              StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+                              one that a chart names, or else the cluster's default.
                             maxLength: 253
                             pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                             type: string
                           tolerations:
-                            description: 'Tolerations that every pod has. A pod that
-                              asks for others is refused. Default: none.'
+                            description: 'Tolerations that every pod gets. A pod with
+                              other tolerations is rejected. Default: none.'
                             items:
                               description: A Toleration lets pods run on nodes that
                                 have a taint.
@@ -816,14 +825,14 @@ spec:
                             x-kubernetes-list-type: atomic
                           userNamespace:
                             description: |-
-                              UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-                              1.33 on. Default false.
+                              UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+                              or later. Default false.
                             type: boolean
                         required:
                         - name
                         type: object
                       components:
-                        description: Components to deploy beside the runtime.
+                        description: Components to deploy alongside the runtime.
                         items:
                           description: A GrantedComponent is a component that was
                             admitted.
@@ -847,16 +856,15 @@ spec:
                               - version
                               type: object
                             chartName:
-                              description: ChartName is the chart's name as the claim
-                                has it.
+                              description: ChartName is the chart's name in the claim.
                               type: string
                             defaultMemory:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: 'DefaultMemory is the limit of those containers
-                                of its Deployments and StatefulSets that set none.
-                                Absent: the namespace''s.'
+                              description: |-
+                                DefaultMemory is the memory limit for containers of the component's Deployments and StatefulSets that set none. Absent: the
+                                namespace's default.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             name:
@@ -882,12 +890,12 @@ spec:
                           which run nowhere.
                         type: string
                       docker:
-                        description: Docker is whether the docker sidecar was granted.
+                        description: Docker is true if the docker sidecar was granted.
                         type: boolean
                       givenBack:
-                        description: GivenBack is whether CPU, memory and extended
-                          resources are free for others. The environment stays stopped
-                          while they are.
+                        description: |-
+                          GivenBack is true if the environment's CPU, memory and extended resources are released for others to use. The environment stays
+                          stopped while they are released.
                         type: boolean
                       image:
                         description: Image to run on a machine, in place of a chart.
@@ -916,7 +924,7 @@ spec:
                         - ref
                         type: object
                       reason:
-                        description: Reason for the context.
+                        description: Reason why the context was chosen.
                         enum:
                         - Requested
                         - FirstWithRoom
@@ -926,8 +934,8 @@ spec:
                         description: Version of the runtime.
                         type: string
                       workspace:
-                        description: 'Workspace that was granted. Absent: the runtime
-                          is as its chart has it.'
+                        description: Workspace that was granted. If it is absent,
+                          the runtime uses its chart's defaults.
                         properties:
                           digest:
                             description: 'Digest of the request. Empty: the claim
@@ -974,9 +982,9 @@ spec:
                                 the size.
                               properties:
                                 asked:
-                                  description: Asked identifies the share and amounts
-                                    that it asked for. While they and the size stay,
-                                    it keeps its part if that fits.
+                                  description: |-
+                                    Asked identifies the share and the amounts that the service requested. While they and the size are unchanged, the service keeps its
+                                    part, provided that it fits.
                                   type: string
                                 cpu:
                                   anyOf:
@@ -1044,13 +1052,14 @@ spec:
                     format: date-time
                     type: string
                   plan:
-                    description: Plan says, for a dry run, what would happen, in order.
+                    description: Plan lists, for a dry run, the actions that would
+                      be taken, in order.
                     items:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
                   planVerdict:
-                    description: PlanVerdict says, for a dry run, whether the request
+                    description: PlanVerdict reports, for a dry run, whether the request
                       would be granted.
                     properties:
                       addresses:
@@ -1061,8 +1070,8 @@ spec:
                           They are absent if nothing would be exposed.
                         type: object
                       admitted:
-                        description: Admitted is false if admission would refuse.
-                          The plan's last step is then the refusal.
+                        description: Admitted is false if admission would reject the
+                          request. The plan's last step is then the refusal.
                         type: boolean
                       message:
                         description: Message of the refusal.
@@ -1075,18 +1084,18 @@ spec:
                     - admitted
                     type: object
                   refusal:
-                    description: Refusal of what is asked for now. Absent when all
-                      of it was granted.
+                    description: Refusal explains why the current request was rejected.
+                      Absent if the whole request was granted.
                     properties:
                       message:
-                        description: Message with the numbers and what to do.
+                        description: Message states the relevant amounts and the remedy.
                         type: string
                       placing:
-                        description: Placing is whether the request failed for lack
-                          of a context, and not of quota.
+                        description: Placing is true if the request failed because
+                          no context was available, rather than because of the quota.
                         type: boolean
                       reason:
-                        description: Reason in a word, one of the reasons of the Admitted
+                        description: Reason is one of the reasons of the Admitted
                           and Placed conditions.
                         type: string
                     required:
@@ -1094,8 +1103,8 @@ spec:
                     - reason
                     type: object
                   schedule:
-                    description: 'Schedule says whether the environment may run now.
-                      Absent: it always may.'
+                    description: Schedule reports whether the environment may run
+                      now. Absent if it may always run.
                     properties:
                       expiresAt:
                         description: ExpiresAt is when the environment's namespace
@@ -1103,24 +1112,24 @@ spec:
                         format: date-time
                         type: string
                       expiring:
-                        description: Expiring is true during the last day before that.
+                        description: Expiring is true during the last day before expiresAt.
                         type: boolean
                       message:
-                        description: Message says why the environment does not run,
+                        description: Message explains why the environment is not running,
                           and how to start it.
                         type: string
                       problem:
-                        description: Problem says which part of the schedule cannot
-                          be read. Hours and idleness then stop nothing.
+                        description: Problem describes which part of the schedule
+                          is invalid. Hours and idleness then do not stop the environment.
                         type: string
                       since:
                         description: Since is when the state began.
                         format: date-time
                         type: string
                       state:
-                        description: State is Awake while spec.state alone decides.
-                          OutsideHours, Idle and WaitingForRoom stop the environment.
-                          Expired is final.
+                        description: |-
+                          State is Awake if the schedule does not override spec.state. OutsideHours, Idle and WaitingForRoom stop the environment. Expired is
+                          final.
                         enum:
                         - Awake
                         - OutsideHours
@@ -1129,8 +1138,8 @@ spec:
                         - Expired
                         type: string
                       stopAfterIdle:
-                        description: StopAfterIdle is the period that holds, after
-                          the tenant's default and limit.
+                        description: StopAfterIdle is the effective period, with the
+                          tenant's default and limit applied.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -1146,8 +1155,8 @@ spec:
                     - state
                     type: object
                   tenant:
-                    description: Tenant has the tenant's settings that the environment's
-                      other parts need.
+                    description: Tenant contains the tenant's settings that the environment's
+                      other resources need.
                     properties:
                       allowedImages:
                         description: AllowedImages are the registries, paths and repositories
@@ -1158,17 +1167,18 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       allowedImagesFor:
-                        description: AllowedImagesFor says which pods allowedImages
-                          holds for.
+                        description: AllowedImagesFor specifies the pods to which
+                          allowedImages applies.
                         enum:
                         - Runtime
                         - AllPods
                         type: string
                       expose:
-                        description: Expose is the tenant's policy for addresses.
+                        description: Expose is the tenant's policy for the URLs of
+                          its environments.
                         properties:
                           access:
-                            description: Access holds where an environment does not
+                            description: Access applies to environments that do not
                               set expose.access. Default Public.
                             enum:
                             - Owners
@@ -1177,17 +1187,18 @@ spec:
                             - Public
                             type: string
                           wake:
-                            description: Wake holds where an environment does not
+                            description: Wake applies to environments that do not
                               set expose.wake. Default false.
                             type: boolean
                           wakeOutsideHours:
                             description: |-
-                              WakeOutsideHours lets a request also start an environment outside its hours. It then runs until no request has come for
-                              its stopAfterIdle, or for an hour if it has none. Default false.
+                              WakeOutsideHours lets a request also start an environment outside its hours. The environment then runs until it has received no
+                              request for its stopAfterIdle, or for an hour if that is not set. Default false.
                             type: boolean
                           widestAccess:
-                            description: WidestAccess replaces an access that is wider.
-                              SignedIn forbids public addresses. Default Public.
+                            description: WidestAccess is the widest access allowed,
+                              and replaces any wider setting. SignedIn forbids public
+                              URLs. Default Public.
                             enum:
                             - Owners
                             - Team
@@ -1196,8 +1207,9 @@ spec:
                             type: string
                         type: object
                       keepDeleted:
-                        description: 'KeepDeleted is how long the bundle of an export
-                          before a deletion stays. Absent: there is no such export.'
+                        description: KeepDeleted is how long the backup that is taken
+                          before a deletion is retained. If it is absent, no such
+                          backup is taken.
                         maxLength: 32
                         type: string
                         x-kubernetes-validations:
@@ -1290,8 +1302,9 @@ spec:
                         - prefix
                         type: object
                       reserved:
-                        description: 'Reserved is closed to the tenant''s environments
-                          without a class. Absent: nothing is.'
+                        description: Reserved lists the settings that the tenant's
+                          environments without a class may not use. Absent if nothing
+                          is reserved.
                         properties:
                           extendedResources:
                             description: ExtendedResources that a class has.
@@ -1314,7 +1327,7 @@ spec:
                             x-kubernetes-list-type: atomic
                         type: object
                       team:
-                        description: Team has the tenant's members and viewers.
+                        description: Team lists the tenant's members and viewers.
                         items:
                           description: A Subject of RBAC that has a role in a tenant.
                           properties:

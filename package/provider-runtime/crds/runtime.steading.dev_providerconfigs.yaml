@@ -53,19 +53,19 @@ spec:
           metadata:
             type: object
           spec:
-            description: ProviderConfigSpec is what the operator sets for the whole
-              platform.
+            description: ProviderConfigSpec contains the operator's settings for the
+              whole platform.
             properties:
               agentImage:
                 description: |-
-                  AgentImage is the image that the runtime chart copies into pods, without tag: registry.internal/copies/agent. Set it for a
-                  mirror. Default: the one in the registry that the chart was built for. An environment takes a change up with its next deployment.
+                  AgentImage is the agent image that the runtime chart copies into pods, without tag, such as registry.internal/copies/agent. Set it
+                  for a mirror. Default: the image in the registry that the chart was built for. A change applies at an environment's next deployment.
                 type: string
               allowedImages:
                 description: |-
-                  AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from:
-                  docker.io/library, ghcr.io/acme/tools. A tenant's own registry is always allowed to it. Default: no others. Removing
-                  one stops nothing that runs.
+                  AllowedImages are the registries, paths or repositories that spec.runtime.image of environments may come from, such as
+                  docker.io/library or ghcr.io/acme/tools. A tenant may always use its own registry. Default: no others. Removing an entry does not
+                  stop running environments.
                 items:
                   minLength: 1
                   type: string
@@ -73,16 +73,16 @@ spec:
                 x-kubernetes-list-type: set
               allowedImagesFor:
                 description: |-
-                  AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment names
-                  those that allowedImages does not cover. With AllPods, new pods with such an image are refused. Default Runtime.
+                  AllowedImagesFor is Runtime or AllPods. With Runtime, charts may run any image, and status.unlistedImages of an Environment lists the
+                  images that allowedImages does not cover. With AllPods, new pods with such an image are rejected. Default Runtime.
                 enum:
                 - Runtime
                 - AllPods
                 type: string
               allowedTargets:
                 description: |-
-                  AllowedTargets are CIDRs of loopback, link-local or control plane addresses that contexts may use. Others of these
-                  kinds are refused. Meant for a cluster on the same machine.
+                  AllowedTargets are CIDRs of loopback, link-local or control plane IP addresses that contexts may use. All other such addresses are
+                  rejected. It is intended for a cluster on the same machine.
                 items:
                   type: string
                 type: array
@@ -99,8 +99,9 @@ spec:
                 minLength: 1
                 type: string
               certificates:
-                description: 'Certificates says who issues the certificates of exposed
-                  services. Default: none, and they have no certificates.'
+                description: 'Certificates specifies the issuer of the certificates
+                  of exposed services. Default: none, and exposed services have no
+                  certificates.'
                 properties:
                   challenge:
                     description: |-
@@ -111,8 +112,8 @@ spec:
                     - HTTP01
                     type: string
                   issuerRef:
-                    description: IssuerRef names cert-manager's issuer. Certificates
-                      are made in namespace steading-edge of the control plane.
+                    description: IssuerRef names the cert-manager issuer. Certificates
+                      are created in the namespace steading-edge of the control plane.
                     properties:
                       kind:
                         default: ClusterIssuer
@@ -133,11 +134,11 @@ spec:
                 type: object
               classes:
                 description: |-
-                  Classes that Tenants may allow. An environment takes a change of its class up when it next stops. Removing a class stops nothing.
-                  Default: none.
+                  Classes that Tenants may allow. A change to a class applies to an environment when it next stops. Removing a class stops no
+                  environment. Default: none.
                 items:
-                  description: A Class says on which nodes and volumes an environment
-                    runs, and in which sandbox. It holds for every pod of the environment.
+                  description: A Class specifies the nodes, the storage and the sandbox
+                    that an environment uses. It applies to every pod of the environment.
                   properties:
                     description:
                       description: Description is shown to the owners of tenants that
@@ -149,14 +150,15 @@ spec:
                         format: int64
                         type: integer
                       description: |-
-                        ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-                        count in spec.quota.extendedResources of the Tenant. Default: none.
+                        ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+                        components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
                       maxProperties: 8
                       type: object
                     minVolumeSize:
                       description: |-
-                        MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-                        gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                        MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+                        spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+                        none.
                       maxLength: 12
                       pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                       type: string
@@ -171,8 +173,8 @@ spec:
                         maxLength: 63
                         pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                         type: string
-                      description: 'NodeSelector has the labels of the nodes that
-                        pods run on. A chart may add further labels. Default: any
+                      description: 'NodeSelector contains the labels of the nodes
+                        that pods run on. A chart may add more labels. Default: any
                         node.'
                       maxProperties: 16
                       type: object
@@ -180,7 +182,7 @@ spec:
                       additionalProperties:
                         type: string
                       description: |-
-                        PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                        PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
                         Default: none.
                       maxProperties: 16
                       type: object
@@ -193,19 +195,19 @@ spec:
                       type: string
                     scalesFromZero:
                       description: |-
-                        ScalesFromZero says that an autoscaler adds the class's nodes when a pod needs one. Default false, and a cluster without such a
-                        node gets no environment of the class.
+                        ScalesFromZero declares that an autoscaler adds the class's nodes when a pod needs one. Default false: no environment of the class is
+                        placed on a cluster that has no such node.
                       type: boolean
                     storageClassName:
                       description: |-
-                        StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-                        charts name, or else the cluster's default.
+                        StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+                        one that a chart names, or else the cluster's default.
                       maxLength: 253
                       pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                       type: string
                     tolerations:
-                      description: 'Tolerations that every pod has. A pod that asks
-                        for others is refused. Default: none.'
+                      description: 'Tolerations that every pod gets. A pod with other
+                        tolerations is rejected. Default: none.'
                       items:
                         description: A Toleration lets pods run on nodes that have
                           a taint.
@@ -243,8 +245,8 @@ spec:
                       x-kubernetes-list-type: atomic
                     userNamespace:
                       description: |-
-                        UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-                        1.33 on. Default false.
+                        UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+                        or later. Default false.
                       type: boolean
                   required:
                   - name
@@ -292,16 +294,16 @@ spec:
                 x-kubernetes-list-type: map
               dnsPolicy:
                 description: |-
-                  DNSPolicy is the --policy that external-dns runs with: sync, or upsert-only, by which it deletes no record. Names that
-                  are given up are then made to lead nowhere. Default sync.
+                  DNSPolicy is the --policy that external-dns runs with: sync, or upsert-only, with which it never deletes records. With upsert-only,
+                  hostnames that are no longer used are pointed at an unreachable target instead. Default sync.
                 enum:
                 - sync
                 - upsert-only
                 type: string
               gate:
                 description: |-
-                  Gate turns on the proxy that expose.access and expose.wake need; {} is enough. It is installed on a cluster when the first
-                  environment there needs it. Default: none, and addresses that ask for a login stay closed.
+                  Gate enables the auth proxy that expose.access and expose.wake need; {} is enough. The proxy is installed on a cluster when the first
+                  environment there needs it. Default: none, and URLs that require sign-in stay unavailable.
                 properties:
                   image:
                     description: 'Image of the gate, with its tag. Default: the image
@@ -309,8 +311,8 @@ spec:
                     type: string
                   loginURL:
                     description: |-
-                      LoginURL is where browsers reach the login of the Helm chart: https://login.services.example.com. Default: none, and people
-                      sign in by kubectl steading open.
+                      LoginURL is the URL at which browsers reach the Helm chart's login service, such as https://login.services.example.com. Default:
+                      none, and users sign in with kubectl steading open.
                     maxLength: 300
                     type: string
                     x-kubernetes-validations:
@@ -337,8 +339,8 @@ spec:
                 x-kubernetes-list-type: set
               keepUsageEvents:
                 description: |-
-                  KeepUsageEvents is how long a usage event stays, such as 90d. What it counts for stays in the UsageDays, and a living
-                  environment keeps its last Provisioned. Default: for ever.
+                  KeepUsageEvents is how long a usage event is retained, such as 90d. Its usage remains in the UsageDays, and an existing environment
+                  keeps its last Provisioned event. Default: forever.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
@@ -347,8 +349,8 @@ spec:
                   rule: self.matches('^[1-9][0-9]{0,3}[smhd]$')
               machineFloor:
                 description: |-
-                  MachineFloor is the least size of an environment that runs the default image on a machine: what that image needs.
-                  Default: 50m CPU, 64Mi memory, no storage. Raising it stops nothing that runs.
+                  MachineFloor is the minimum size of an environment that runs the default image on a machine, which is the size that this image needs.
+                  Default: 50m CPU, 64Mi memory, no storage. Raising it does not stop running environments.
                 properties:
                   cpu:
                     anyOf:
@@ -381,12 +383,12 @@ spec:
                 type: object
               outbound:
                 description: |-
-                  Outbound gives a company's CA and proxy to the runtime, the services, the clone and backups. On a tenant's own cluster they get only
-                  the CA. An environment takes a change up with its next start or change. Default: neither.
+                  Outbound configures a company's CA and proxy for the runtime, the services, the repository clone and backups. On a tenant's own
+                  cluster, only the CA applies. A change applies at an environment's next start or change. Default: neither.
                 properties:
                   caBundle:
-                    description: 'CABundle has the certificates to trust beside the
-                      public roots, as PEM. Default: none.'
+                    description: 'CABundle contains the certificates to trust in addition
+                      to the public roots, as PEM. Default: none.'
                     maxLength: 65536
                     type: string
                     x-kubernetes-validations:
@@ -396,8 +398,8 @@ spec:
                         KEY')
                   noProxy:
                     description: |-
-                      NoProxy has further hosts, domains and networks that are reached directly, such as .corp.example.com and 10.0.0.0/8. The loopback
-                      address, the cluster's names and an environment's own services always are.
+                      NoProxy lists additional hosts, domains and networks that bypass the proxy, such as .corp.example.com and 10.0.0.0/8. The loopback
+                      address, the cluster's hostnames and an environment's own services always bypass it.
                     items:
                       maxLength: 253
                       pattern: ^[-A-Za-z0-9.:/*_]+$
@@ -406,28 +408,28 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   proxy:
-                    description: 'Proxy for http and https, such as http://proxy.example.com:3128.
-                      Every tenant can read it, so it has no password. Default: none.'
+                    description: |-
+                      Proxy for http and https, such as http://proxy.example.com:3128. Every tenant can read it, so it cannot contain a password. Default:
+                      none.
                     maxLength: 300
                     pattern: ^https?://([-A-Za-z0-9.]+|\[[0-9A-Fa-f:.]+\])(:[0-9]{1,5})?/?$
                     type: string
                 type: object
               platformCluster:
-                description: PlatformCluster says how the platform's own cluster is
-                  used by environments.
+                description: PlatformCluster specifies how environments use the platform's
+                  own cluster.
                 properties:
                   exposure:
-                    description: 'Exposure says how environments on the platform''s
-                      own cluster are exposed. Default: they are not.'
+                    description: 'Exposure specifies how environments on the platform''s
+                      own cluster are exposed. Default: they are not exposed.'
                     properties:
                       ingress:
-                        description: Ingress they are reached through.
+                        description: Ingress through which the services are reached.
                         properties:
                           addresses:
                             description: |-
-                              Addresses that the names of exposed services resolve to: the IP addresses, v4 or v6, of the ingress controller or
-                              Gateway, or the one host name of its load balancer. After a change, clients that looked up a name before may take a
-                              minute to follow.
+                              Addresses that the hostnames of exposed services resolve to: the IPv4 or IPv6 addresses of the ingress controller or Gateway, or the
+                              single hostname of its load balancer. After a change, clients that have already resolved a hostname may take a minute to switch.
                             items:
                               maxLength: 254
                               type: string
@@ -448,25 +450,24 @@ spec:
                             additionalProperties:
                               type: string
                             description: |-
-                              Annotations that each Ingress or HTTPRoute gets, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Those that give out
-                              hosts or certificates, or hold a controller's configuration, are refused with the route. Default: none. A change also applies to
-                              what is exposed already.
+                              Annotations to add to each Ingress or HTTPRoute, such as nginx.ingress.kubernetes.io/proxy-body-size: "0". Annotations that assign
+                              hostnames or certificates, or that contain a controller's configuration, cause the route to be rejected. Default: none. A change also
+                              applies to services that are already exposed.
                             maxProperties: 32
                             type: object
                           className:
                             description: |-
-                              ClassName is the IngressClass of the Ingresses, of which each environment gets one, such as nginx or traefik. The
-                              cluster needs a controller for it. Default: none; set either this or gatewayRef. A change also applies to what is
-                              exposed already.
+                              ClassName is the IngressClass of each environment's Ingress, such as nginx or traefik. The cluster needs a controller for that class.
+                              Default: none; set either this or gatewayRef. A change also applies to services that are already exposed.
                             maxLength: 253
                             minLength: 1
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                             type: string
                           gatewayRef:
                             description: |-
-                              GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's
-                              listeners have to accept routes from the environments' namespaces, and need certificates of their own. Default: none;
-                              set either this or className. A change also applies to what is exposed already.
+                              GatewayRef names a Gateway on the cluster. Each service then gets an HTTPRoute instead of an Ingress. The Gateway's listeners must
+                              accept routes from the environments' namespaces, and need their own certificates. Default: none; set either this or className. A
+                              change also applies to services that are already exposed.
                             properties:
                               name:
                                 description: Name of the Gateway.
@@ -485,30 +486,30 @@ spec:
                             - namespace
                             type: object
                           port:
-                            description: |-
-                              Port at which browsers reach the ingress controller or Gateway. It only goes into links. Default: 443, or 80 without a
-                              certificate.
+                            description: 'Port at which browsers reach the ingress
+                              controller or Gateway. It is used only in URLs. Default:
+                              443, or 80 without a certificate.'
                             format: int32
                             maximum: 65535
                             minimum: 1
                             type: integer
                           requestTimeout:
                             description: |-
-                              RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is
-                              15 seconds at Envoy Gateway. A change also applies to what is exposed already.
+                              RequestTimeout of each HTTPRoute, such as 5m, or 0s for none. Not every Gateway supports it. Default: the Gateway's own, which is 15
+                              seconds for Envoy Gateway. A change also applies to services that are already exposed.
                             maxLength: 28
                             pattern: ^([0-9]{1,5}(h|m|s|ms)){1,4}$
                             type: string
                           wildcardCertificate:
                             description: |-
-                              WildcardCertificate says that the ingress controller or Gateway has a certificate for *.<zone>. Hosts then have one label,
-                              <service>--<tenant>-<environment>.<zone>, and Steading orders no certificates. Default false. What is exposed already keeps its
-                              hosts and its certificate after a change, as long as the zone stays.
+                              WildcardCertificate declares that the ingress controller or Gateway has a certificate for *.<zone>. Hostnames then have a single
+                              label below the zone, <service>--<tenant>-<environment>.<zone>, and Steading requests no certificates. Default false. After a change,
+                              services that are already exposed keep their hostnames and certificates, as long as the zone is unchanged.
                             type: boolean
                           wildcardRecord:
                             description: |-
-                              WildcardRecord says that *.<zone> leads to the addresses already. Steading then makes no DNS records, and needs no
-                              external-dns. Default false. A change to true removes the records that Steading has made.
+                              WildcardRecord declares that *.<zone> already resolves to the addresses. Steading then creates no DNS records, and does not need
+                              external-dns. Default false. A change to true removes the records that Steading has created.
                             type: boolean
                         required:
                         - addresses
@@ -517,7 +518,7 @@ spec:
                         - message: ingress needs exactly one of className and gatewayRef
                           rule: has(self.className) != has(self.gatewayRef)
                       zone:
-                        description: Zone of their names.
+                        description: Zone is the DNS zone of the services' hostnames.
                         type: string
                     required:
                     - ingress
@@ -533,11 +534,10 @@ spec:
                 type: object
               platformTenant:
                 description: |-
-                  PlatformTenant is the name under which the platform's operators publish the image of their own tenant, the one with
-                  operations: true, if that is not the tenant's name: <registry prefix>/<platformTenant>-devops. When the canonical
-                  image runs because the tenant's own does not exist, and an image exists under this name, status.image of its
-                  environments says so. Nothing else depends on it. Default: none. An environment takes a change up with its next
-                  version.
+                  PlatformTenant is the name under which the platform's operators publish the image of their own tenant (the one with operations:
+                  true), if it differs from that tenant's name: <registry prefix>/<platformTenant>-devops. If the canonical image runs because the
+                  tenant's own image does not exist, but an image exists under this name, status.image of the tenant's environments reports that. It
+                  has no other effect. Default: none. A change applies with an environment's next version.
                 pattern: ^[a-z0-9]{1,20}$
                 type: string
               pullSecretRef:
@@ -556,12 +556,13 @@ spec:
                 type: object
               report:
                 description: |-
-                  Report turns on one signed report a day. kubectl steading report shows it beforehand. Only the ClusterProviderConfig
-                  default is read for it. Default: none, and nothing is sent.
+                  Report enables one signed report per day. kubectl steading report previews it. It applies only in the ClusterProviderConfig named
+                  default. Default: none, and nothing is sent.
                 properties:
                   caBundle:
-                    description: 'CABundle has the PEM certificates that the receiver''s
-                      is checked with. Default: the public authorities.'
+                    description: 'CABundle contains the PEM certificates that verify
+                      the receiver''s certificate. Default: the public certificate
+                      authorities.'
                     maxLength: 65536
                     type: string
                   url:
@@ -577,19 +578,21 @@ spec:
                 type: object
               requests:
                 description: |-
-                  Requests make the runtime and the services request a part of their limits, so that the scheduler and autoscalers count what they
-                  may use. An environment takes a change up with its next start or change. Default: the runtime requests a quarter, and at most 250m
-                  CPU and 1Gi, and a service at most 25m and 128Mi.
+                  Requests sets the resource requests of the runtime and the services as a fraction of their limits, so that the scheduler and
+                  autoscalers account for what they may use. A change applies at an environment's next start or change. Default: the runtime requests a
+                  quarter, but at most 250m CPU and 1Gi, and a service at most 25m and 128Mi.
                 properties:
                   cpuPercent:
-                    description: CPUPercent of the limit, such as 10.
+                    description: CPUPercent is the CPU request as a percentage of
+                      the limit, such as 10.
                     format: int32
                     maximum: 100
                     minimum: 0
                     type: integer
                   memoryPercent:
-                    description: MemoryPercent of the limit, such as 50. With 100,
-                      no container that stays within its limit is evicted before others.
+                    description: |-
+                      MemoryPercent is the memory request as a percentage of the limit, such as 50. With 100, no container that stays within its limit is
+                      evicted before others.
                     format: int32
                     maximum: 100
                     minimum: 0
@@ -597,8 +600,8 @@ spec:
                 type: object
               runtimeChart:
                 description: |-
-                  RuntimeChart is the chart that environments are deployed from. An environment takes a change up with its next version,
-                  size, runtime or repository. One that has spec.runtime, spec.repository or stopAfterIdle also takes a newer chart with its next
+                  RuntimeChart is the chart that environments are deployed from. A change applies to an environment when its version, size, runtime or
+                  repository next changes. An environment with spec.runtime, spec.repository or stopAfterIdle also gets a newer chart at its next
                   start.
                 properties:
                   repository:
@@ -606,8 +609,9 @@ spec:
                     minLength: 1
                     type: string
                   version:
-                    description: Version of the chart, exactly. It is resolved to
-                      a digest for each version of an environment that is admitted.
+                    description: Version is the exact version of the chart. It is
+                      resolved to a digest each time a version of an environment is
+                      admitted.
                     minLength: 1
                     type: string
                 required:
@@ -678,24 +682,24 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               report:
-                description: Report is the last daily report, and what became of it.
+                description: Report is the last daily report and its outcome.
                 properties:
                   attempt:
                     description: Attempt is the last attempt to send a report.
                     properties:
                       at:
-                        description: At is when it began.
+                        description: At is when the attempt began.
                         format: date-time
                         type: string
                       error:
-                        description: Error says why it was not accepted.
+                        description: Error explains why the report was not accepted.
                         type: string
                       failures:
                         description: Failures counts the attempts in a row that were
                           not accepted.
                         type: integer
                       httpStatus:
-                        description: HTTPStatus of the answer, if there was one.
+                        description: HTTPStatus of the response, if there was one.
                         type: integer
                       nextAt:
                         description: NextAt is when the next attempt is due.
@@ -706,7 +710,7 @@ spec:
                           or not delivered) or not-sent (there was no report to send).
                         type: string
                       url:
-                        description: URL that it was for.
+                        description: URL to which the report was sent.
                         type: string
                     required:
                     - at

@@ -66,30 +66,30 @@ spec:
             description: ReleaseSpec is the desired state of a Release.
             properties:
               forProvider:
-                description: ForProvider is what to deploy.
+                description: ForProvider specifies what to deploy.
                 properties:
                   acceptLoss:
-                    description: AcceptLoss gives up the data of lost volumes, if
-                      it equals status.atProvider.volumes.loss. A change redeploys
+                    description: AcceptLoss accepts the loss of the data of lost volumes,
+                      if it equals status.atProvider.volumes.loss. A change redeploys
                       nothing.
                     maxLength: 64
                     type: string
                   addresses:
                     additionalProperties:
                       type: string
-                    description: 'Addresses are the variables with the environment''s
-                      addresses, for the runtime and the services. Absent: it has
-                      none.'
+                    description: Addresses are the variables with the environment's
+                      URLs and hostnames, for the runtime and the services. Absent
+                      if it has none.
                     type: object
                   behindLogin:
-                    description: BehindLogin is whether only the gate may reach the
+                    description: BehindLogin is true if only the gate may reach the
                       namespace's pods. The chart's network policies then open no
                       port.
                     type: boolean
                   caps:
                     description: |-
-                      Caps of the namespace. The runtime's chart sizes its containers by them. A component is not redeployed when they
-                      change.
+                      Caps are the resource limits of the namespace. The runtime's chart sizes its containers from them. A component is not redeployed when
+                      they change.
                     properties:
                       cpu:
                         anyOf:
@@ -165,14 +165,15 @@ spec:
                           format: int64
                           type: integer
                         description: |-
-                          ExtendedResources that each environment has, as whole numbers: {nvidia.com/gpu: 1}. The runtime gets what components leave. They
-                          count in spec.quota.extendedResources of the Tenant. Default: none.
+                          ExtendedResources that each environment gets, as whole numbers, such as {nvidia.com/gpu: 1}. The runtime gets the amount that
+                          components do not use. They count toward spec.quota.extendedResources of the Tenant. Default: none.
                         maxProperties: 8
                         type: object
                       minVolumeSize:
                         description: |-
-                          MinVolumeSize is the smallest volume that the storage can make, such as 4Gi for Hyperdisk. A smaller home or entry of spec.volumes
-                          gets this size, which counts in spec.size.storage. An environment keeps the one that it was created with. Default: none.
+                          MinVolumeSize is the smallest volume that the storage can provision, such as 4Gi for Hyperdisk. A smaller home or entry of
+                          spec.volumes gets this size, which counts toward spec.size.storage. An environment keeps the value that it was created with. Default:
+                          none.
                         maxLength: 12
                         pattern: ^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$
                         type: string
@@ -185,9 +186,9 @@ spec:
                           maxLength: 63
                           pattern: ^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$
                           type: string
-                        description: 'NodeSelector has the labels of the nodes that
-                          pods run on. A chart may add further labels. Default: any
-                          node.'
+                        description: 'NodeSelector contains the labels of the nodes
+                          that pods run on. A chart may add more labels. Default:
+                          any node.'
                         maxProperties: 16
                         type: object
                       overheadCPU:
@@ -208,7 +209,7 @@ spec:
                         additionalProperties:
                           type: string
                         description: |-
-                          PodAnnotations that the pods of the runtime, the services and the components have, such as karpenter.sh/do-not-disrupt: "true".
+                          PodAnnotations are added to the pods of the runtime, the services and the components, such as karpenter.sh/do-not-disrupt: "true".
                           Default: none.
                         maxProperties: 16
                         type: object
@@ -228,14 +229,14 @@ spec:
                         type: object
                       storageClassName:
                         description: |-
-                          StorageClassName names the StorageClass of every volume. An environment keeps the one that it was created with. Default: what
-                          charts name, or else the cluster's default.
+                          StorageClassName names the StorageClass of every volume. An environment keeps the StorageClass that it was created with. Default: the
+                          one that a chart names, or else the cluster's default.
                         maxLength: 253
                         pattern: ^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$
                         type: string
                       tolerations:
-                        description: 'Tolerations that every pod has. A pod that asks
-                          for others is refused. Default: none.'
+                        description: 'Tolerations that every pod gets. A pod with
+                          other tolerations is rejected. Default: none.'
                         items:
                           description: A Toleration lets pods run on nodes that have
                             a taint.
@@ -273,8 +274,8 @@ spec:
                         x-kubernetes-list-type: atomic
                       userNamespace:
                         description: |-
-                          UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. Kubernetes has that from
-                          1.33 on. Default false.
+                          UserNamespace runs every pod with hostUsers: false, so that root in a container is not root on the node. It requires Kubernetes 1.33
+                          or later. Default false.
                         type: boolean
                     required:
                     - name
@@ -286,14 +287,14 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: 'DefaultMemory is the limit of those containers
-                          of its Deployments and StatefulSets that set none. Absent:
-                          the namespace''s.'
+                        description: |-
+                          DefaultMemory is the memory limit for containers of the component's Deployments and StatefulSets that set none. Absent: the
+                          namespace's default.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       keepVolumes:
-                        description: KeepVolumes spares its volume claims and Secrets
-                          when it is uninstalled. A change redeploys nothing.
+                        description: KeepVolumes retains the component's volume claims
+                          and Secrets when it is uninstalled. A change redeploys nothing.
                         type: boolean
                       name:
                         description: Name of the component.
@@ -333,18 +334,19 @@ spec:
                     - name
                     type: object
                   context:
-                    description: Context whose cluster it is on, or "platform".
+                    description: Context whose cluster the environment is on, or "platform".
                     type: string
                   docker:
-                    description: Docker is whether the privileged docker sidecar may
-                      run in the namespace. The runtime's chart then has it.
+                    description: Docker is true if the privileged docker sidecar may
+                      run in the namespace. The runtime's chart then includes the
+                      sidecar.
                     type: boolean
                   identity:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -406,23 +408,26 @@ spec:
                       or <tenant>-<component>.'
                     type: string
                   restarts:
-                    description: Restarts are what the claim's annotations ask of
-                      single containers. They are no change that could be rolled back.
+                    description: Restarts are the restarts, holds and stops of single
+                      containers that the claim's annotations request. They are never
+                      rolled back.
                     properties:
                       asked:
                         additionalProperties:
                           type: string
-                        description: Asked has a value that changes with each restart.
+                        description: Asked contains, for each container, a value that
+                          changes with each requested restart.
                         type: object
                       held:
                         additionalProperties:
                           type: string
-                        description: Held has the time at which somebody has asked
-                          that the container's command wait for a one-off command.
+                        description: Held contains, for each container, the time at
+                          which a user requested that its command wait for a one-off
+                          command.
                         type: object
                       stopped:
-                        description: Stopped are the services that have no pod while
-                          the others run. They keep their parts of the size.
+                        description: Stopped lists the services that have no pod while
+                          the others run. They keep their shares of the size.
                         items:
                           type: string
                         type: array
@@ -434,8 +439,8 @@ spec:
                     format: date-time
                     type: string
                   stopAfterIdle:
-                    description: StopAfterIdle is after how long without use the workspace
-                      is reported as idle. A change redeploys nothing.
+                    description: StopAfterIdle is how long the workspace must be unused
+                      before it is reported as idle. A change redeploys nothing.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -452,12 +457,12 @@ spec:
                     minLength: 1
                     type: string
                   workspace:
-                    description: 'Workspace shapes the runtime. Absent: it is as its
-                      chart has it.'
+                    description: Workspace customizes the runtime. If it is absent,
+                      the runtime uses its chart's defaults.
                     properties:
                       builder:
-                        description: 'Builder makes the runtime a builder, and its
-                          home the cache. Absent: it is none.'
+                        description: Builder runs the runtime as a builder, with its
+                          home as the cache. Absent if it is not a builder.
                         properties:
                           image:
                             description: Image of BuildKit.
@@ -480,7 +485,7 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       repository:
-                        description: Repository as the claim has it.
+                        description: Repository as specified in the claim.
                         properties:
                           ref:
                             description: |-
@@ -491,8 +496,8 @@ spec:
                             type: string
                           secretRef:
                             description: |-
-                              SecretRef names a Secret of the tenant's namespace with the keys that the server needs: password (or a token there), username
-                              and ca.crt, or for SSH ssh-privatekey, known_hosts and passphrase. Everything in the runtime can read them. Default: none.
+                              SecretRef names a Secret in the tenant's namespace with the keys that the server needs: password (which may be a token), username and
+                              ca.crt, or ssh-privatekey, known_hosts and passphrase for SSH. Every process in the runtime can read them. Default: none.
                             properties:
                               name:
                                 description: Name of the Secret.
@@ -505,8 +510,8 @@ spec:
                             type: object
                           url:
                             description: |-
-                              URL of the repository as git clone takes it, by https, http or SSH, without a password. The clone's folder is called as its
-                              last part, without .git. Another spelling of the same repository keeps the clone.
+                              URL of the repository as git clone accepts it, with https, http or SSH, and without a password. The clone's folder is named after the
+                              last part of the URL, without .git. Changing to another URL of the same repository keeps the clone.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -529,12 +534,12 @@ spec:
                             to a Secret with ssh-privatekey and known_hosts
                           rule: has(self.secretRef) || !self.url.matches('^(ssh://|[^:/]+@)')
                       runtime:
-                        description: Runtime as the claim has it.
+                        description: Runtime as specified in the claim.
                         properties:
                           aliases:
-                            description: 'Aliases are further host names at which
-                              the services and the runtime reach it, such as root_db.
-                              Default: none.'
+                            description: 'Aliases are additional hostnames at which
+                              the services and the runtime reach this container, such
+                              as root_db. Default: none.'
                             items:
                               maxLength: 128
                               pattern: ^[A-Za-z0-9_][A-Za-z0-9_.-]*$
@@ -553,8 +558,8 @@ spec:
                             x-kubernetes-list-type: atomic
                           command:
                             description: |-
-                              Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) stands for the variable NAME if that has from
-                              in env. All else is passed as written. Default: the image's.
+                              Command replaces the image's entrypoint. Here, in args and in ready.command, $(NAME) is replaced with the variable NAME if that
+                              variable sets from in env. Everything else is passed as written. Default: the image's.
                             items:
                               maxLength: 4096
                               type: string
@@ -562,16 +567,16 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           dependsOn:
-                            description: 'DependsOn are the services that it waits
-                              for at each start. Default: none.'
+                            description: 'DependsOn lists the services that this container
+                              waits for at each start. Default: none.'
                             items:
-                              description: A Dependency is a service that has to come
-                                first.
+                              description: A Dependency is a service that a container
+                                waits for.
                               properties:
                                 restart:
                                   description: |-
-                                    Restart replaces this container's pod whenever that of the service is replaced. A new pod has a new address,
-                                    and programs such as nginx look a name up only once. Default false.
+                                    Restart replaces this container's pod whenever the service's pod is replaced. A new pod has a new IP address, and servers such as
+                                    nginx resolve a hostname only once. Default false.
                                   type: boolean
                                 service:
                                   description: Service by its name. The runtime is
@@ -580,8 +585,8 @@ spec:
                                   type: string
                                 until:
                                   description: |-
-                                    Until is Started, Healthy (it passes its ready check) or Completed (it has once, and has exited with 0). Default: Started, or
-                                    Completed for a service with once.
+                                    Until is Started, Healthy (the service passes its ready check) or Completed (the service has once set, and has exited with 0).
+                                    Default: Started, or Completed for a service with once.
                                   enum:
                                   - Started
                                   - Healthy
@@ -596,16 +601,16 @@ spec:
                             - service
                             x-kubernetes-list-type: map
                           env:
-                            description: 'Env are its variables. They override those
-                              of envFrom. Default: none.'
+                            description: 'Env are the runtime''s environment variables.
+                              They override those of envFrom. Default: none.'
                             items:
                               description: A Variable of a runtime's or a runner's
                                 processes.
                               properties:
                                 from:
-                                  description: From is the key that holds the value,
-                                    for spec.runtime alone. Changed data restart the
-                                    runtime once nobody uses it.
+                                  description: |-
+                                    From is the key that contains the value. It is allowed only in spec.runtime. A change of the data restarts the runtime once it is no
+                                    longer in use.
                                   properties:
                                     key:
                                       description: Key in the object.
@@ -631,7 +636,7 @@ spec:
                                   type: object
                                 name:
                                   description: Name of the variable. Names that begin
-                                    with STEADING_ are the platform's.
+                                    with STEADING_ are reserved for the platform.
                                   maxLength: 128
                                   pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                                   type: string
@@ -657,8 +662,8 @@ spec:
                             x-kubernetes-list-type: map
                           envFrom:
                             description: |-
-                              EnvFrom are Secrets or ConfigMaps of the tenant's namespace whose keys become variables, 256 KiB at most. Later ones
-                              override earlier ones. Changed data restart the runtime once nobody uses it. Default: none.
+                              EnvFrom are Secrets or ConfigMaps in the tenant's namespace whose keys become variables, 256 KiB at most. Later ones override earlier
+                              ones. A change of their data restarts the runtime once it is no longer in use. Default: none.
                             items:
                               description: VariablesFrom names an object whose keys
                                 become variables.
@@ -683,14 +688,14 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           extraHosts:
-                            description: 'ExtraHosts are further lines of its /etc/hosts.
-                              Default: none.'
+                            description: 'ExtraHosts are additional entries in the
+                              container''s /etc/hosts. Default: none.'
                             items:
-                              description: An ExtraHost gives a host name a fixed
-                                address.
+                              description: An ExtraHost maps a hostname to a fixed
+                                IP address.
                               properties:
                                 ip:
-                                  description: IP is its IPv4 or IPv6 address.
+                                  description: IP is the host's IPv4 or IPv6 address.
                                   maxLength: 45
                                   type: string
                                 name:
@@ -706,15 +711,15 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           files:
-                            description: 'Files of settings, read-only. Changed data
-                              of a Secret or ConfigMap restart the runtime once nobody
-                              uses it. Default: none.'
+                            description: |-
+                              Files are read-only configuration files. A change of the data in a Secret or ConfigMap restarts the runtime once it is no longer in
+                              use. Default: none.
                             items:
-                              description: A File of settings.
+                              description: A File is a configuration file in a container.
                               properties:
                                 content:
-                                  description: 'Content that is not secret. Default:
-                                    empty.'
+                                  description: 'Content of the file. Do not put secrets
+                                    here. Default: empty.'
                                   maxLength: 65536
                                   type: string
                                 executable:
@@ -764,18 +769,18 @@ spec:
                             - path
                             x-kubernetes-list-type: map
                           home:
-                            description: 'Home is the volume that outlives stops and
-                              restarts. Default: 2Gi at /home/steading.'
+                            description: 'Home is the volume that persists across
+                              stops and restarts. Default: 2Gi at /home/steading.'
                             properties:
                               keepUserHome:
                                 description: |-
-                                  KeepUserHome also keeps the home of the runtime's user on the volume, such as /root, where path is another folder. Its files
-                                  follow a new image in the same way. Default false.
+                                  KeepUserHome also stores the home directory of the runtime's user, such as /root, on the volume if path is a different folder. Its
+                                  unmodified files are also updated with a new image. Default false.
                                 type: boolean
                               path:
                                 description: |-
-                                  Path at which the volume is mounted, such as the home of the image's user. The volume starts with the files that the image
-                                  has there, and those that nobody changed follow a new image. Default: /home/steading, which is then HOME too.
+                                  Path at which the volume is mounted, such as the home of the image's user. The volume is initialized with the image's files at that
+                                  path, and unmodified files are updated with a new image. Default: /home/steading, which is then also HOME.
                                 maxLength: 255
                                 type: string
                                 x-kubernetes-validations:
@@ -788,8 +793,8 @@ spec:
                                 - type: integer
                                 - type: string
                                 description: |-
-                                  Size of the volume, which counts in spec.size.storage. It can grow where the storage class allows that, and never
-                                  shrinks. Default: 2Gi, or what it has.
+                                  Size of the volume, which counts toward spec.size.storage. It can grow if the storage class allows that, and never shrinks. Default:
+                                  2Gi, or the volume's current size.
                                 pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                 x-kubernetes-int-or-string: true
                                 x-kubernetes-validations:
@@ -803,8 +808,8 @@ spec:
                             properties:
                               afterBackup:
                                 description: |-
-                                  AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-                                  It must be safe to repeat, and to run without beforeBackup. Default: none.
+                                  AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+                                  restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -814,8 +819,8 @@ spec:
                                 x-kubernetes-list-type: atomic
                               afterRestore:
                                 description: |-
-                                  AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-                                  name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+                                  AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+                                  STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
                                 items:
                                   maxLength: 4096
                                   type: string
@@ -836,8 +841,8 @@ spec:
                                 x-kubernetes-list-type: atomic
                               needs:
                                 description: |-
-                                  Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                                  dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+                                  Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+                                  services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
                                 items:
                                   maxLength: 63
                                   type: string
@@ -846,8 +851,8 @@ spec:
                                 x-kubernetes-list-type: atomic
                               timeoutSeconds:
                                 description: TimeoutSeconds is how long each command
-                                  may take. Its container is then restarted. Default
-                                  300.
+                                  may take. After a timeout, its container is restarted.
+                                  Default 300.
                                 format: int32
                                 maximum: 21600
                                 minimum: 1
@@ -859,15 +864,16 @@ spec:
                               rule: '!has(self.beforeBackup) || has(self.afterBackup)'
                           hostname:
                             description: |-
-                              Hostname is what the container calls itself. For others to reach it by that name, list it in aliases too. Default: a service's
-                              name, and devops for a runtime with an image. The default runtime has its pod's name, as has any before the runtime chart 0.5.0.
+                              Hostname is the container's own hostname. For other containers to reach it by that name, also list it in aliases. Default: a
+                              service's name, or devops for a runtime with an image. The default runtime uses its pod's name, as does any runtime with a runtime
+                              chart before 0.5.0.
                             maxLength: 63
                             pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                             type: string
                           image:
                             description: |-
-                              Image to run, such as node:22, from a registry that the operator allows. It runs as its own user, without a token of the
-                              cluster. Each VOLUME that it declares is kept. Default: the tenant's or the platform's image at spec.version.
+                              Image to run, such as node:22, from a registry that the operator allows. It runs as the image's own user, without a Kubernetes API
+                              token. Each VOLUME that the image declares is persistent. Default: the tenant's or the platform's image at spec.version.
                             maxLength: 512
                             type: string
                             x-kubernetes-validations:
@@ -876,14 +882,14 @@ spec:
                               rule: self.matches('^([a-z0-9]+([.-]+[a-z0-9]+)*:[0-9]+/)?[a-z0-9]+(([._]|__|-+|/)[a-z0-9]+)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$')
                           init:
                             description: |-
-                              Init says whether an init is the container's first process, as with docker run --init. An init reaps orphans, and lets a
-                              stop end programs that ignore signals as the first process. Set it to false for a program that has to be the first.
-                              Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
+                              Init specifies whether an init process is the container's first process, as with docker run --init. An init reaps orphaned processes,
+                              and lets a stop terminate commands that ignore signals when they are the first process. Set it to false for a command that must be
+                              the first process. Default: true if command is set, or if the image is known to start only a shell, an interpreter or sleep.
                             type: boolean
                           localhost:
-                            description: 'Localhost names services whose ports also
-                              answer at its 127.0.0.1, as if they shared a network.
-                              Default: none.'
+                            description: 'Localhost names services whose ports are
+                              also reachable at this container''s 127.0.0.1, as if
+                              they shared a network. Default: none.'
                             items:
                               maxLength: 30
                               type: string
@@ -891,16 +897,16 @@ spec:
                             type: array
                             x-kubernetes-list-type: set
                           mounts:
-                            description: 'Mounts are its volumes, and its folders
-                              of the clone. Default: none.'
+                            description: 'Mounts lists the volumes and the folders
+                              of the clone that this container mounts. Default: none.'
                             items:
                               description: A Mount puts a volume, a part of the clone,
                                 or a folder in memory at a path.
                               properties:
                                 followsImage:
                                   description: |-
-                                    FollowsImage adds the files that the image has at path to a subPath of a synced volume. A file that nobody has changed is replaced
-                                    or removed with the image's. Default false.
+                                    FollowsImage adds the image's files at path to a subPath of a synced volume. Unmodified files are replaced or removed when the image
+                                    changes them. Default false.
                                   type: boolean
                                 path:
                                   description: Path in the container.
@@ -930,8 +936,8 @@ spec:
                                   maxLength: 255
                                   type: string
                                 temporary:
-                                  description: Temporary is an empty folder in memory,
-                                    as docker's tmpfs.
+                                  description: Temporary mounts an empty folder in
+                                    memory, like docker's tmpfs.
                                   type: boolean
                                 volume:
                                   description: Volume of spec.volumes. Several services
@@ -970,8 +976,8 @@ spec:
                                   type: string
                                 port:
                                   description: Port is the TCP port's number. The
-                                    Service has it under this number, and as port
-                                    80.
+                                    Service exposes it under this number, and also
+                                    as port 80.
                                   format: int32
                                   maximum: 65535
                                   minimum: 1
@@ -991,12 +997,13 @@ spec:
                               after them. If one fails, or they take more than ten minutes, the container is restarted. Default: none.
                             items:
                               description: A LifecycleHook is a command that runs
-                                in a container beside its own command.
+                                in a container in addition to the container's own
+                                command.
                               properties:
                                 command:
                                   description: Command with its arguments. Here and
-                                    in env, $(NAME) stands for the container's variable
-                                    NAME if that has from.
+                                    in env, $(NAME) is replaced with the container's
+                                    variable NAME if that variable sets from.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1039,12 +1046,13 @@ spec:
                               stopTimeoutSeconds, and the pod's grace period is doubled for them. A failure does not prevent the stop. Default: none.
                             items:
                               description: A LifecycleHook is a command that runs
-                                in a container beside its own command.
+                                in a container in addition to the container's own
+                                command.
                               properties:
                                 command:
                                   description: Command with its arguments. Here and
-                                    in env, $(NAME) stands for the container's variable
-                                    NAME if that has from.
+                                    in env, $(NAME) is replaced with the container's
+                                    variable NAME if that variable sets from.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1117,8 +1125,8 @@ spec:
                                 type: integer
                               withinSeconds:
                                 description: |-
-                                  WithinSeconds is how long after its start the runtime may take to pass the check. After that the environment has failed
-                                  until the check passes, and a change is rolled back. Default: 120.
+                                  WithinSeconds is how long after its start the runtime may take to pass the check. After that, the environment counts as failed until
+                                  the check passes, and a change is rolled back. Default: 120.
                                 format: int32
                                 maximum: 1500
                                 minimum: 1
@@ -1129,16 +1137,16 @@ spec:
                               rule: '!has(self.command) || !has(self.port) && !has(self.path)'
                           setup:
                             description: |-
-                              Setup are commands that run in order before the runtime's own, in its container and as its user. They start in the clone, or
-                              else in the working directory, and their output is in the log. If one fails, the container exits and is tried again. The
-                              runtime is ready only after them. Default: none.
+                              Setup lists commands that run in order before the runtime's own command, in its container and as its user. They start in the clone,
+                              or else in the working directory, and their output goes to the log. If one fails, the container exits and is restarted. The runtime
+                              is ready only after they have succeeded. Default: none.
                             items:
                               description: A SetupStep is a command that prepares
                                 the runtime or a service.
                               properties:
                                 command:
-                                  description: Command that has to exit with 0. It
-                                    runs without a shell, and is passed as written.
+                                  description: Command that must exit with 0. It runs
+                                    without a shell, and is passed as written.
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1154,8 +1162,8 @@ spec:
                                   type: string
                                 timeoutSeconds:
                                   description: 'TimeoutSeconds is how long the step
-                                    may take before it is killed and has failed. Default:
-                                    900.'
+                                    may run before it is killed and counts as failed.
+                                    Default: 900.'
                                   format: int32
                                   maximum: 7200
                                   minimum: 1
@@ -1183,9 +1191,9 @@ spec:
                             anyOf:
                             - type: integer
                             - type: string
-                            description: 'ShmSize is the size of /dev/shm. What is
-                              written there counts as the runtime''s memory. Default:
-                              64Mi.'
+                            description: 'ShmSize is the size of /dev/shm. Data that
+                              is written there counts toward the runtime''s memory.
+                              Default: 64Mi.'
                             pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                             x-kubernetes-int-or-string: true
                             x-kubernetes-validations:
@@ -1194,20 +1202,20 @@ spec:
                               rule: string(self).matches('^[1-9][0-9]{0,5}([.][0-9]{1,3})?[MGT]i?$')
                           stopTimeoutSeconds:
                             description: |-
-                              StopTimeoutSeconds is how long processes may take to end at a stop or a change, before they are killed. A stop is over as
-                              soon as all have ended. Default: 30 on a cluster, and on a machine the operator's setting or 10.
+                              StopTimeoutSeconds is how long processes may take to exit at a stop or a change, before they are killed. A stop finishes as soon as
+                              all of them have exited. Default: 30 on a cluster, and the operator's setting or 10 on a machine.
                             format: int32
                             maximum: 600
                             minimum: 1
                             type: integer
                           stores:
                             description: |-
-                              Stores say how to back up a database that runs in the runtime, as a service's stores do. Its data has to be on a volume of mounts.
+                              Stores specify how to back up a database that runs in the runtime, like a service's stores. Its data must be on a volume in mounts.
                               Default: the volumes are copied as they are.
                             items:
-                              description: 'A Store says how to back up a component''s
-                                data: by a recipe, or by a pair of commands in its
-                                image.'
+                              description: 'A Store specifies how to back up a component''s
+                                data: with a recipe, or with a pair of commands in
+                                the component''s image.'
                               properties:
                                 check:
                                   description: 'Check is a command that fails unless
@@ -1225,8 +1233,8 @@ spec:
                                   type: string
                                 down:
                                   description: 'Down runs the commands on the workload''s
-                                    volumes while it is at zero. Default false: it
-                                    runs.'
+                                    volumes while the workload is scaled to zero.
+                                    Default false: the workload keeps running.'
                                   type: boolean
                                 dump:
                                   description: Dump is a command that writes the data
@@ -1269,8 +1277,9 @@ spec:
                                   maxLength: 253
                                   type: string
                                 volumes:
-                                  description: 'Volumes of the pod that need no copy
-                                    beside this store. Default: all.'
+                                  description: 'Volumes of the pod whose data this
+                                    store covers, so that they are not copied separately.
+                                    Default: all.'
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -1290,8 +1299,8 @@ spec:
                             type: array
                             x-kubernetes-list-type: atomic
                           user:
-                            description: 'User that runs the command, as docker takes
-                              it: 1000, 1000:1000 or node. Default: the image''s.'
+                            description: 'User that runs the command, in docker''s
+                              format: 1000, 1000:1000 or node. Default: the image''s.'
                             maxLength: 65
                             pattern: ^([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*)(:([0-9]{1,9}|[A-Za-z_][A-Za-z0-9_.-]*))?$
                             type: string
@@ -1354,8 +1363,9 @@ spec:
                         - storage
                         type: object
                       stack:
-                        description: 'Stack has the claim''s services and volumes.
-                          Absent: it has neither. They are validated on the claim.'
+                        description: Stack contains the claim's services and volumes,
+                          which are validated on the claim. Absent if the claim has
+                          neither.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                     required:
@@ -1436,14 +1446,14 @@ spec:
             description: ReleaseStatus is the observed state of a Release.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   deployed:
-                    description: 'Deployed is what serves: the last deployment that
-                      succeeded.'
+                    description: Deployed is the last successful deployment, which
+                      is the one that currently serves.
                     properties:
                       caps:
-                        description: Caps it was deployed with.
+                        description: Caps are the resource limits of the deployment.
                         properties:
                           cpu:
                             anyOf:
@@ -1475,7 +1485,7 @@ spec:
                         - storage
                         type: object
                       class:
-                        description: Class it was deployed in.
+                        description: Class of the deployment.
                         type: string
                       extendedResources:
                         additionalProperties:
@@ -1486,12 +1496,12 @@ spec:
                         type: object
                       made:
                         description: |-
-                          Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
-                          again: they are then counted from 1 again.
+                          Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
+                          revision numbers then restart at 1.
                         format: date-time
                         type: string
                       power:
-                        description: Power it is in.
+                        description: Power state of the deployment.
                         enum:
                         - Running
                         - Stopped
@@ -1513,19 +1523,20 @@ spec:
                   digests:
                     additionalProperties:
                       type: string
-                    description: Digests are what the tags of its images stood for
-                      when they were first seen, by image.
+                    description: Digests maps each image to the digest that its tag
+                      resolved to when it was first observed.
                     type: object
                   failedRequest:
                     description: FailedRequest is a digest of the request that failed
                       and was rolled back; the same request is not tried again.
                     type: string
                   firstDeployedAt:
-                    description: FirstDeployedAt is when the release first served.
+                    description: FirstDeployedAt is when the release first became
+                      ready.
                     format: date-time
                     type: string
                   image:
-                    description: Image chosen for the version asked for.
+                    description: Image that was chosen for the requested version.
                     properties:
                       choice:
                         description: Choice is Tenant (the tenant's own image), Canonical
@@ -1555,9 +1566,9 @@ spec:
                       controller.
                     type: string
                   paused:
-                    description: Paused says for what and until when a Task holds
-                      the environment. Meanwhile the rest of the status stays as it
-                      was.
+                    description: Paused describes why and until when a Task pauses
+                      the environment. The rest of the status is not updated during
+                      the pause.
                     type: string
                   pausedBy:
                     description: PausedBy is the holder of that Task.
@@ -1573,11 +1584,11 @@ spec:
                     - name
                     type: object
                   ran:
-                    description: Ran is what ran last, while the release is stopped.
-                      A start that fails is rolled back to it.
+                    description: Ran is the deployment that last ran, while the release
+                      is stopped. A failed start is rolled back to it.
                     properties:
                       caps:
-                        description: Caps it was deployed with.
+                        description: Caps are the resource limits of the deployment.
                         properties:
                           cpu:
                             anyOf:
@@ -1609,7 +1620,7 @@ spec:
                         - storage
                         type: object
                       class:
-                        description: Class it was deployed in.
+                        description: Class of the deployment.
                         type: string
                       extendedResources:
                         additionalProperties:
@@ -1620,12 +1631,12 @@ spec:
                         type: object
                       made:
                         description: |-
-                          Made is when that revision was made. It tells revisions apart when the namespace was deleted and the release installed
-                          again: they are then counted from 1 again.
+                          Made is when that revision was created. It distinguishes revisions if the namespace was deleted and the release reinstalled, because
+                          revision numbers then restart at 1.
                         format: date-time
                         type: string
                       power:
-                        description: Power it is in.
+                        description: Power state of the deployment.
                         enum:
                         - Running
                         - Stopped
@@ -1660,8 +1671,8 @@ spec:
                     format: int64
                     type: integer
                   rollback:
-                    description: Rollback says why the failed request was rolled back.
-                      Absent if that is not known.
+                    description: Rollback explains why the failed request was rolled
+                      back. Absent if the cause is unknown.
                     properties:
                       message:
                         description: Message of the failure.
@@ -1674,7 +1685,7 @@ spec:
                     - reason
                     type: object
                   state:
-                    description: State in a word.
+                    description: State of the Release.
                     enum:
                     - Deploying
                     - RollingOut
@@ -1684,8 +1695,9 @@ spec:
                     - Deleting
                     type: string
                   volumes:
-                    description: Volumes that hold its data. While one is not intact,
-                      the Release deploys nothing but a stop.
+                    description: Volumes that contain the Release's data. While any
+                      of them is not intact, the only change that the Release deploys
+                      is a stop.
                     properties:
                       claims:
                         description: Claims, sorted by name.
@@ -1693,8 +1705,8 @@ spec:
                           description: A RecordedVolume is one volume claim.
                           properties:
                             fate:
-                              description: 'Fate of that volume claim. Absent: it
-                                is intact.'
+                              description: Fate describes what happened to that volume
+                                claim. Absent if it is intact.
                               enum:
                               - Deleting
                               - Gone
@@ -1704,22 +1716,25 @@ spec:
                               description: Name of the volume claim.
                               type: string
                             notGrown:
-                              description: 'NotGrown says why the volume is smaller
-                                than its claim requests. Absent: it is not.'
+                              description: NotGrown explains why the volume is smaller
+                                than its claim requests. Absent if it has the requested
+                                size.
                               properties:
                                 message:
-                                  description: Message in a sentence.
+                                  description: Message is a human-readable explanation.
                                   type: string
                                 ok:
-                                  description: OK is whether it is so.
+                                  description: OK is true if the check passed.
                                   type: boolean
                                 reason:
-                                  description: Reason in a word.
+                                  description: Reason is a machine-readable, one-word
+                                    cause.
                                   type: string
                               type: object
                             uid:
-                              description: UID of the volume claim that has the data.
-                                It stays when another takes its name.
+                              description: UID of the volume claim that contains the
+                                data. It does not change if another volume claim takes
+                                the same name.
                               type: string
                           required:
                           - name
@@ -1729,30 +1744,31 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       loss:
-                        description: 'Loss identifies the volumes that are not intact.
-                          It is the value of acceptLoss that gives their data up.
-                          Absent: all are intact.'
+                        description: |-
+                          Loss identifies the volumes that are not intact. Set acceptLoss to this value to accept the loss of their data. Absent if all are
+                          intact.
                         type: string
                     required:
                     - claims
                     type: object
                   workspace:
-                    description: Workspace is what was seen of the workspace, if there
-                      is one.
+                    description: Workspace is the observed state of the workspace,
+                      if there is one.
                     properties:
                       fullStarts:
                         description: FullStarts are the containers that cannot start
                           quickly.
                         items:
-                          description: A FullStart names a container whose every start
-                            runs init containers, which take some seconds.
+                          description: A FullStart names a container that runs its
+                            init containers at every start, which takes a few seconds.
                           properties:
                             container:
                               description: Container is the name of a service, or
                                 devops for the runtime.
                               type: string
                             message:
-                              description: Message says what prevents a quick start.
+                              description: Message explains what prevents a quick
+                                start.
                               type: string
                           required:
                           - container
@@ -1764,19 +1780,20 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: Home is what the home's volume claim requests.
+                        description: Home is the size that the home's volume claim
+                          requests.
                         pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                         x-kubernetes-int-or-string: true
                       idle:
-                        description: Idle is whether the runtime has not been used
+                        description: Idle is true if the runtime has not been used
                           for stopAfterIdle.
                         type: boolean
                       keptAwakeBy:
-                        description: KeptAwakeBy are the signs of use that were seen
-                          within the last stopAfterIdle.
+                        description: KeptAwakeBy lists the kinds of activity that
+                          were observed within the last stopAfterIdle.
                         items:
-                          description: A SignOfUse keeps an environment from being
-                            stopped as idle.
+                          description: A SignOfUse is a kind of activity that prevents
+                            an environment from being stopped as idle.
                           enum:
                           - Sessions
                           - Connections
@@ -1787,58 +1804,58 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notCheckedOut:
-                        description: NotCheckedOut says why the repository's ref was
-                          not checked out at the last start.
+                        description: NotCheckedOut explains why the repository's ref
+                          was not checked out at the last start.
                         type: string
                       notKept:
-                        description: NotKept says which files do not outlive a stop,
-                          and what keeps them.
+                        description: NotKept describes which files are lost at a stop,
+                          and how to persist them.
                         type: string
                       ports:
-                        description: 'Ports says whether the runtime listens on its
-                          ports. Absent: it has none, or that is not known.'
+                        description: Ports reports whether the runtime listens on
+                          its ports. Absent if it has none, or if the state is unknown.
                         properties:
                           message:
-                            description: Message in a sentence.
+                            description: Message is a human-readable explanation.
                             type: string
                           ok:
-                            description: OK is whether it is so.
+                            description: OK is true if the check passed.
                             type: boolean
                           reason:
-                            description: Reason in a word.
+                            description: Reason is a machine-readable, one-word cause.
                             type: string
                         type: object
                       services:
-                        description: Services as they were seen, without their parts
-                          of the size.
+                        description: Services is the observed state of the services,
+                          without their shares of the size.
                         items:
-                          description: ServiceStatus is what is true of a service.
+                          description: ServiceStatus is the observed state of a service.
                           properties:
                             cpu:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: CPU is its part of the size. Absent until
-                                it was admitted.
+                              description: CPU is the service's part of the size.
+                                Absent until the service is admitted.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             memory:
                               anyOf:
                               - type: integer
                               - type: string
-                              description: Memory is its part of the size. Absent
-                                until it was admitted.
+                              description: Memory is the service's part of the size.
+                                Absent until the service is admitted.
                               pattern: ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-int-or-string: true
                             message:
-                              description: Message says what the service waits for
-                                or why it failed. Absent when all is well.
+                              description: Message describes what the service is waiting
+                                for, or why it failed. Absent if there is no problem.
                               type: string
                             name:
                               description: Name of the service.
                               type: string
                             state:
-                              description: State in a word.
+                              description: State of the service.
                               enum:
                               - Pending
                               - Waiting
@@ -1855,12 +1872,12 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       unmeasured:
-                        description: Unmeasured says why use cannot be measured. The
-                          runtime then counts as used.
+                        description: Unmeasured explains why activity cannot be measured.
+                          The runtime then counts as in use.
                         type: string
                       variablesWait:
-                        description: VariablesWait is whether changed variables wait
-                          until nobody uses the runtime.
+                        description: VariablesWait is true if changed variables will
+                          be applied only when the runtime is no longer in use.
                         type: boolean
                     type: object
                 type: object

@@ -28,8 +28,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A SignIn is the login's word on who somebody is, in steading-system. If a Tenant names that person, the provider answers with a token
-          that may act as them. It deletes the SignIn after a minute.
+          A SignIn is the login service's assertion of a user's identity, in steading-system. If a Tenant lists that user, the provider responds
+          with a token that may impersonate the user. The provider deletes the SignIn after a minute.
         properties:
           apiVersion:
             description: |-
@@ -49,8 +49,8 @@ spec:
           metadata:
             type: object
           spec:
-            description: SignInSpec says who has signed in, and how. It cannot be
-              changed.
+            description: SignInSpec specifies who has signed in, and how. It cannot
+              be changed.
             properties:
               groups:
                 description: Groups of that user. Each begins with login:. Only those
@@ -63,19 +63,19 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               invitation:
-                description: Invitation is the digest that the user's Account has.
+                description: Invitation is the invitation digest in the user's Account.
                 maxLength: 22
                 type: string
               provider:
-                description: Provider is the person at the identity provider. The
-                  first SignIn binds the name to it.
+                description: Provider identifies the user at the identity provider.
+                  The first SignIn binds the user name to this identity.
                 properties:
                   issuer:
                     description: Issuer is the provider's URL.
                     maxLength: 512
                     type: string
                   subject:
-                    description: Subject is the claim sub.
+                    description: Subject is the value of the OIDC claim sub.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -114,11 +114,12 @@ spec:
               SignIn is answered.
             properties:
               expiresAt:
-                description: ExpiresAt is when the token ends.
+                description: ExpiresAt is when the token expires.
                 format: date-time
                 type: string
               failure:
-                description: Failure tells the operator why no token could be made.
+                description: Failure explains to the operator why a token could not
+                  be created.
                 type: string
               groups:
                 description: Groups that the token may impersonate.
@@ -127,8 +128,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               refusal:
-                description: Refusal tells the person why there is no token, and what
-                  to do.
+                description: Refusal explains to the user why no token was issued,
+                  and what to do.
                 type: string
               token:
                 description: Token is a bearer token, encrypted with age. It may impersonate

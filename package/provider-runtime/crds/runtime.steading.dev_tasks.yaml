@@ -36,8 +36,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A Task is work on an environment's data: provider-backup writes it, and provider-runtime carries it out on the environment's
-          cluster. It has the name of the environment's Boundary, so an environment has one at a time.
+          A Task is an operation on an environment's data. provider-backup creates it, and provider-runtime carries it out on the environment's
+          cluster. It has the name of the environment's Boundary, so an environment has at most one Task at a time.
         properties:
           apiVersion:
             description: |-
@@ -60,28 +60,30 @@ spec:
             description: TaskSpec is the desired state of the Task.
             properties:
               forProvider:
-                description: ForProvider is what is asked for.
+                description: ForProvider is the desired state.
                 properties:
                   beside:
-                    description: Beside are steps that run at the same time as Step.
-                      They start before the hold, and their orders make them wait
-                      for it.
+                    description: Beside lists steps that run concurrently with step.
+                      They start before the hold, and their orders instruct them to
+                      wait for it.
                     items:
-                      description: A Step is one run of the mover in a pod.
+                      description: A Step is one run of the mover, the process that
+                        copies data, in a pod.
                       properties:
                         id:
-                          description: ID tells steps apart. The mover's order is
-                            in a Secret of steading-system that is named after it.
+                          description: ID identifies the step. The mover's instructions,
+                            called the order, are in a Secret in steading-system that
+                            is named after the ID.
                           pattern: ^[0-9a-f]{12}$
                           type: string
                         limit:
-                          description: 'Limit is how long a step may take that begins
-                            before the hold. Absent: as long as the hold.'
+                          description: 'Limit is the maximum duration of a step that
+                            begins before the hold. Absent: the limit of the hold.'
                           type: string
                         revision:
-                          description: Revision counts the orders that have replaced
-                            the first, with newly signed URLs. The running pod gets
-                            the last.
+                          description: |-
+                            Revision is the number of times that the order was replaced with one that has newly signed URLs. The running pod receives the latest
+                            order.
                           format: int32
                           type: integer
                         store:
@@ -89,11 +91,12 @@ spec:
                             none.'
                           properties:
                             component:
-                              description: Component that has it, or devops for the
-                                runtime.
+                              description: Component that contains the store, or devops
+                                for the runtime.
                               type: string
                             kind:
-                              description: Kind is its recipe, or command.
+                              description: Kind is the name of the store's recipe,
+                                or command.
                               type: string
                             name:
                               description: Name within the component.
@@ -123,13 +126,14 @@ spec:
                     - namespace
                     type: object
                   context:
-                    description: Context whose cluster it is on, or "platform".
+                    description: Context whose cluster the environment is on, or "platform".
                     type: string
                   declared:
                     additionalProperties:
                       items:
-                        description: 'A Store says how to back up a component''s data:
-                          by a recipe, or by a pair of commands in its image.'
+                        description: 'A Store specifies how to back up a component''s
+                          data: with a recipe, or with a pair of commands in the component''s
+                          image.'
                         properties:
                           check:
                             description: 'Check is a command that fails unless the
@@ -147,7 +151,8 @@ spec:
                             type: string
                           down:
                             description: 'Down runs the commands on the workload''s
-                              volumes while it is at zero. Default false: it runs.'
+                              volumes while the workload is scaled to zero. Default
+                              false: the workload keeps running.'
                             type: boolean
                           dump:
                             description: Dump is a command that writes the data to
@@ -190,8 +195,9 @@ spec:
                             maxLength: 253
                             type: string
                           volumes:
-                            description: 'Volumes of the pod that need no copy beside
-                              this store. Default: all.'
+                            description: 'Volumes of the pod whose data this store
+                              covers, so that they are not copied separately. Default:
+                              all.'
                             items:
                               maxLength: 4096
                               type: string
@@ -218,8 +224,8 @@ spec:
                       properties:
                         afterBackup:
                           description: |-
-                            AfterBackup runs after that pause, whatever has failed. It also runs after a restore or clone, whose data may be in maintenance.
-                            It must be safe to repeat, and to run without beforeBackup. Default: none.
+                            AfterBackup runs after the pause, even if the backup or another hook failed. It also runs after a restore or clone, because the
+                            restored data may be in maintenance mode. It must be safe to repeat, and to run without beforeBackup. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -229,8 +235,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         afterRestore:
                           description: |-
-                            AfterRestore runs once after a restore or clone, before the addresses open. Variables such as STEADING_OLD_URL and STEADING_NEW_URL
-                            name both ends. If it fails, so does the restore, and a clone does not start. Default: none.
+                            AfterRestore runs once after a restore or clone, before the URLs become available. Variables such as STEADING_OLD_URL and
+                            STEADING_NEW_URL describe the source and the target. If it fails, the restore fails, and a clone does not start. Default: none.
                           items:
                             maxLength: 4096
                             type: string
@@ -256,8 +262,8 @@ spec:
                           type: string
                         needs:
                           description: |-
-                            Needs names further components and services that have to run for the hooks after a restore. The servers of stores and what
-                            dependsOn names run anyway. A name that the claim lacks is refused. Default: none.
+                            Needs names additional components and services that must be running for the hooks after a restore. The servers of stores and the
+                            services in dependsOn always run. A name that is not in the claim is rejected. Default: none.
                           items:
                             maxLength: 63
                             type: string
@@ -266,7 +272,8 @@ spec:
                           x-kubernetes-list-type: atomic
                         timeoutSeconds:
                           description: TimeoutSeconds is how long each command may
-                            take. Its container is then restarted. Default 300.
+                            take. After a timeout, its container is restarted. Default
+                            300.
                           format: int32
                           maximum: 21600
                           minimum: 1
@@ -308,16 +315,19 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   expected:
-                    description: Expected are the stores of a bundle to restore. Volumes
-                      among them that a StatefulSet would claim are claimed ahead.
+                    description: |-
+                      Expected are the stores of the bundle to restore. If a StatefulSet would create the claim of one of these volumes, the claim is
+                      created in advance.
                     items:
                       description: A StoreReference names a store within an environment.
                       properties:
                         component:
-                          description: Component that has it, or devops for the runtime.
+                          description: Component that contains the store, or devops
+                            for the runtime.
                           type: string
                         kind:
-                          description: Kind is its recipe, or command.
+                          description: Kind is the name of the store's recipe, or
+                            command.
                           type: string
                         name:
                           description: Name within the component.
@@ -333,24 +343,23 @@ spec:
                     description: Hold pauses the environment until the Task ends.
                     properties:
                       closed:
-                        description: Closed is whether the environment's addresses
-                          answer 503 meanwhile, as a restore needs it.
+                        description: Closed is true if the environment's URLs respond
+                          with 503 during the hold, as a restore requires.
                         type: boolean
                       freeze:
-                        description: 'Freeze stops the processes of the runtime and
-                          the services where they are. Default: they are scaled to
-                          zero.'
+                        description: 'Freeze suspends the processes of the runtime
+                          and the services in place. Default: they are scaled to zero.'
                         enum:
                         - All
                         - Possible
                         type: string
                       limit:
-                        description: Limit is how long it may last. Then the Task
-                          ends, whatever runs.
+                        description: Limit is the maximum duration of the hold. After
+                          that, the Task is terminated even if a step is running.
                         type: string
                       up:
-                        description: Up are the workloads that have to run instead,
-                          as kind/name.
+                        description: Up lists the workloads that must run during the
+                          hold, as kind/name.
                         items:
                           type: string
                         type: array
@@ -364,13 +373,13 @@ spec:
                     type: string
                   hooks:
                     description: |-
-                      Hooks to run, in this order. Those before a backup run as the hold begins, and the others under it. Once one was due, the Task runs
-                      afterBackup by itself when the hold ends.
+                      Hooks to run, in this order. Hooks that precede a backup run when the hold begins, and the others run during the hold. Once any hook
+                      was due, the Task runs afterBackup automatically when the hold ends.
                     items:
-                      description: A HookCall asks for one hook.
+                      description: A HookCall requests one run of a hook.
                       properties:
                         event:
-                          description: Event for which it runs.
+                          description: Event for which the hook runs.
                           enum:
                           - beforeBackup
                           - afterBackup
@@ -396,8 +405,8 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -410,21 +419,22 @@ spec:
                     - uid
                     type: object
                   prepared:
-                    description: Prepared is true once the steps that come before
-                      any pause have passed. Only the holder reads it.
+                    description: Prepared is true once the steps that precede any
+                      pause have succeeded. Only the holder reads it.
                     type: boolean
                   purpose:
                     description: 'Purpose is the holder''s kind and name, with a space
                       between them: TenantExport nightly.'
                     type: string
                   renewedUntil:
-                    description: RenewedUntil is when the Task ends unless its holder
-                      renews it. A step that runs may finish first.
+                    description: RenewedUntil is when the Task expires unless its
+                      holder renews it. A running step may finish first.
                     format: date-time
                     type: string
                   restoreSecrets:
-                    description: RestoreSecrets asks to put back what charts generated,
-                      from a Secret of steading-system that is named after the Task.
+                    description: |-
+                      RestoreSecrets requests that the Secrets that charts generated be restored, from a Secret in steading-system that is named after the
+                      Task.
                     type: boolean
                   restoredFrom:
                     description: RestoredFrom is a bundle to record on the home's
@@ -434,29 +444,31 @@ spec:
                     description: Step to run, once the hold is in force.
                     properties:
                       id:
-                        description: ID tells steps apart. The mover's order is in
-                          a Secret of steading-system that is named after it.
+                        description: ID identifies the step. The mover's instructions,
+                          called the order, are in a Secret in steading-system that
+                          is named after the ID.
                         pattern: ^[0-9a-f]{12}$
                         type: string
                       limit:
-                        description: 'Limit is how long a step may take that begins
-                          before the hold. Absent: as long as the hold.'
+                        description: 'Limit is the maximum duration of a step that
+                          begins before the hold. Absent: the limit of the hold.'
                         type: string
                       revision:
-                        description: Revision counts the orders that have replaced
-                          the first, with newly signed URLs. The running pod gets
-                          the last.
+                        description: |-
+                          Revision is the number of times that the order was replaced with one that has newly signed URLs. The running pod receives the latest
+                          order.
                         format: int32
                         type: integer
                       store:
                         description: 'Store that the pod gets access to. Absent: none.'
                         properties:
                           component:
-                            description: Component that has it, or devops for the
-                              runtime.
+                            description: Component that contains the store, or devops
+                              for the runtime.
                             type: string
                           kind:
-                            description: Kind is its recipe, or command.
+                            description: Kind is the name of the store's recipe, or
+                              command.
                             type: string
                           name:
                             description: Name within the component.
@@ -470,8 +482,8 @@ spec:
                     - id
                     type: object
                   storeNetworks:
-                    description: 'StoreNetworks are the CIDRs in which they may reach
-                      that port. Default: all.'
+                    description: 'StoreNetworks are the CIDRs in which steps may connect
+                      to that port. Default: all.'
                     items:
                       type: string
                     type: array
@@ -482,8 +494,8 @@ spec:
                     format: int32
                     type: integer
                   unitImage:
-                    description: 'UnitImage has the program that steps run. Default:
-                      the one beside the runtime chart.'
+                    description: 'UnitImage is the image with the binary that steps
+                      run. Default: the image that is published with the runtime chart.'
                     type: string
                 required:
                 - claim
@@ -556,29 +568,30 @@ spec:
             description: TaskStatus is the observed state of the Task.
             properties:
               atProvider:
-                description: AtProvider is what was seen.
+                description: AtProvider is the observed state.
                 properties:
                   beside:
-                    description: Beside are the steps that run beside it, or have
-                      ended.
+                    description: Beside lists the concurrent steps that are running
+                      or have finished.
                     properties:
                       steps:
                         description: Steps that may have a pod.
                         items:
-                          description: StepObservation is how far a step is.
+                          description: StepObservation is the progress of a step.
                           properties:
                             exited:
-                              description: Exited is true once the mover has ended.
+                              description: Exited is true once the mover has exited.
                               type: boolean
                             id:
                               description: ID of the step.
                               type: string
                             report:
-                              description: Report is the mover's last line.
+                              description: Report is the last line of the mover's
+                                output.
                               type: string
                             revision:
-                              description: Revision of the order that its pod has
-                                got.
+                              description: Revision of the order that the step's pod
+                                has received.
                               format: int32
                               type: integer
                             silent:
@@ -592,18 +605,18 @@ spec:
                         x-kubernetes-list-type: atomic
                     type: object
                   ended:
-                    description: Ended says why the Task gave up. It then runs nothing
-                      more.
+                    description: Ended explains why the Task was aborted. It then
+                      runs nothing more.
                     properties:
                       at:
-                        description: At is when.
+                        description: At is when the Task was aborted.
                         format: date-time
                         type: string
                       message:
-                        description: Message in a sentence.
+                        description: Message is a human-readable explanation.
                         type: string
                       reason:
-                        description: Reason in a word.
+                        description: Reason is a machine-readable, one-word cause.
                         type: string
                     required:
                     - at
@@ -611,8 +624,7 @@ spec:
                     - reason
                     type: object
                   freeze:
-                    description: Freeze of the runtime, if the hold has asked for
-                      one.
+                    description: Freeze of the runtime, if the hold requested one.
                     properties:
                       milliseconds:
                         description: Milliseconds for which they were frozen.
@@ -623,8 +635,8 @@ spec:
                           they are thawed.
                         type: string
                       refused:
-                        description: Refused says why the pod's workload is scaled
-                          to zero instead.
+                        description: Refused explains why the pod's workload is scaled
+                          to zero instead of frozen.
                         type: string
                       renewedAt:
                         description: RenewedAt is when the timer that thaws them was
@@ -632,8 +644,8 @@ spec:
                         format: date-time
                         type: string
                       running:
-                        description: Running names a process that goes on, as the
-                          freeze Possible allows.
+                        description: Running names a process that continues to run,
+                          as the freeze mode Possible allows.
                         type: string
                       service:
                         description: Service by its name. Absent for the runtime.
@@ -642,38 +654,38 @@ spec:
                   hooks:
                     description: Hooks that were due so far.
                     items:
-                      description: HookObservation is how far a hook is. Each state
-                        is written before its work begins.
+                      description: HookObservation is the progress of a hook. Each
+                        state is recorded before its work begins.
                       properties:
                         event:
-                          description: Event for which it runs.
+                          description: Event for which the hook runs.
                           enum:
                           - beforeBackup
                           - afterBackup
                           - afterRestore
                           type: string
                         message:
-                          description: Message says why the last try has failed.
+                          description: Message explains why the last attempt failed.
                           type: string
                         of:
                           description: Of is the name of the component or the service,
                             or devops for the runtime.
                           type: string
                         pod:
-                          description: Pod of the last try.
+                          description: Pod of the last attempt.
                           type: string
                         podUID:
-                          description: PodUID tells that pod from a later one of the
-                            same name.
+                          description: PodUID distinguishes that pod from a later
+                            pod of the same name.
                           type: string
                         since:
                           description: Since is when the hook was first due.
                           format: date-time
                           type: string
                         state:
-                          description: State is Waiting for a pod or another try,
-                            Running, Stopping while a command that may still run loses
-                            its pod, Succeeded or Failed.
+                          description: |-
+                            State is Waiting (for a pod or a retry), Running, Stopping (the pod of a command that may still be running is being removed),
+                            Succeeded or Failed.
                           enum:
                           - Waiting
                           - Running
@@ -707,8 +719,8 @@ spec:
                             container, and where they run.
                           properties:
                             needs:
-                              description: Needs are the workloads of what the declaration
-                                needs, as kind/name.
+                              description: Needs lists the workloads that the hook
+                                declaration depends on, as kind/name.
                               items:
                                 type: string
                               type: array
@@ -718,11 +730,12 @@ spec:
                                 service, or devops for the runtime.
                               type: string
                             problem:
-                              description: Problem says why they cannot run.
+                              description: Problem explains why the hooks cannot run.
                               type: string
                             workload:
-                              description: Workload in one of whose pods they run,
-                                as kind/name. Absent if there is a problem.
+                              description: Workload is the workload, as kind/name,
+                                in one of whose pods the hooks run. Absent if there
+                                is a problem.
                               type: string
                           required:
                           - of
@@ -730,19 +743,20 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       notIncluded:
-                        description: NotIncluded is the rest.
+                        description: NotIncluded lists the data that cannot be copied.
                         items:
                           description: An Omission is something that an export or
                             a restore leaves out.
                           properties:
                             message:
-                              description: Message in a sentence.
+                              description: Message is a human-readable explanation.
                               type: string
                             name:
-                              description: Name of what is left out.
+                              description: Name of the omitted item.
                               type: string
                             reason:
-                              description: Reason in a word.
+                              description: Reason is a machine-readable, one-word
+                                cause.
                               type: string
                           required:
                           - message
@@ -764,8 +778,8 @@ spec:
                             component declares.
                           properties:
                             broken:
-                              description: Broken says why the store's server does
-                                not run, although it should.
+                              description: Broken explains why the store's server
+                                is not running although it should be.
                               type: string
                             capacity:
                               description: Capacity of the store's volumes in bytes.
@@ -778,12 +792,13 @@ spec:
                               description: ChartVersion that is deployed.
                               type: string
                             component:
-                              description: Component that has it, or devops for the
-                                runtime.
+                              description: Component that contains the store, or devops
+                                for the runtime.
                               type: string
                             covered:
                               description: Covered is true for a volume whose data
-                                a declared store has. Only a cold copy takes it.
+                                is backed up through a declared store. Only a cold
+                                copy includes the volume.
                               type: boolean
                             coveredBy:
                               description: CoveredBy is the workload of that store,
@@ -808,8 +823,8 @@ spec:
                                   type: string
                                 down:
                                   description: 'Down runs the commands on the workload''s
-                                    volumes while it is at zero. Default false: it
-                                    runs.'
+                                    volumes while the workload is scaled to zero.
+                                    Default false: the workload keeps running.'
                                   type: boolean
                                 dump:
                                   description: Dump is a command that writes the data
@@ -852,8 +867,9 @@ spec:
                                   maxLength: 253
                                   type: string
                                 volumes:
-                                  description: 'Volumes of the pod that need no copy
-                                    beside this store. Default: all.'
+                                  description: 'Volumes of the pod whose data this
+                                    store covers, so that they are not copied separately.
+                                    Default: all.'
                                   items:
                                     maxLength: 4096
                                     type: string
@@ -877,7 +893,8 @@ spec:
                               description: Image of that container.
                               type: string
                             kind:
-                              description: Kind is its recipe, or command.
+                              description: Kind is the name of the store's recipe,
+                                or command.
                               type: string
                             name:
                               description: Name within the component.
@@ -895,8 +912,8 @@ spec:
                                 pod can read while its workload runs.
                               type: boolean
                             users:
-                              description: Users are the workloads that have the volume,
-                                as kind/name.
+                              description: Users are the workloads that mount the
+                                volume, as kind/name.
                               items:
                                 type: string
                               type: array
@@ -905,8 +922,9 @@ spec:
                               description: VolumeClaim of a volume.
                               type: string
                             workload:
-                              description: Workload whose container the commands run
-                                like, as kind/name. Absent for a volume.
+                              description: Workload is the workload, as kind/name,
+                                whose container settings the commands run with. Absent
+                                for a volume.
                               type: string
                           required:
                           - component
@@ -921,8 +939,8 @@ spec:
                         type: string
                     type: object
                   pausedAt:
-                    description: PausedAt is when the hold began. It is absent again
-                      once the workloads are back.
+                    description: PausedAt is when the hold began. It is cleared once
+                      the workloads have resumed.
                     format: date-time
                     type: string
                   restoredFrom:
@@ -930,12 +948,12 @@ spec:
                       claim records.
                     type: string
                   secretsRestored:
-                    description: SecretsRestored is true once what charts generated
-                      is back.
+                    description: SecretsRestored is true once the Secrets that charts
+                      generated are restored.
                     type: boolean
                   serviceFreezes:
-                    description: ServiceFreezes are those of the services that could
-                      write.
+                    description: ServiceFreezes are the freezes of the services that
+                      could write data.
                     items:
                       description: FreezeObservation is the freeze of the runtime
                         or of one service. It is written before the freeze begins.
@@ -949,8 +967,8 @@ spec:
                             they are thawed.
                           type: string
                         refused:
-                          description: Refused says why the pod's workload is scaled
-                            to zero instead.
+                          description: Refused explains why the pod's workload is
+                            scaled to zero instead of frozen.
                           type: string
                         renewedAt:
                           description: RenewedAt is when the timer that thaws them
@@ -958,8 +976,8 @@ spec:
                           format: date-time
                           type: string
                         running:
-                          description: Running names a process that goes on, as the
-                            freeze Possible allows.
+                          description: Running names a process that continues to run,
+                            as the freeze mode Possible allows.
                           type: string
                         service:
                           description: Service by its name. Absent for the runtime.
@@ -971,16 +989,17 @@ spec:
                     description: Step that runs, or ran last.
                     properties:
                       exited:
-                        description: Exited is true once the mover has ended.
+                        description: Exited is true once the mover has exited.
                         type: boolean
                       id:
                         description: ID of the step.
                         type: string
                       report:
-                        description: Report is the mover's last line.
+                        description: Report is the last line of the mover's output.
                         type: string
                       revision:
-                        description: Revision of the order that its pod has got.
+                        description: Revision of the order that the step's pod has
+                          received.
                         format: int32
                         type: integer
                       silent:
@@ -991,22 +1010,22 @@ spec:
                     - id
                     type: object
                   still:
-                    description: Still says that the hold is in force, and what has
-                      become of the runtime and the services.
+                    description: Still is set while the hold is in effect, and reports
+                      whether the runtime and the services are frozen or stopped.
                     enum:
                     - Frozen
                     - Stopped
                     type: string
                   unserved:
-                    description: Unserved says that a step cannot start, because the
-                      server that it needs does not run.
+                    description: Unserved is set if a step cannot start because the
+                      server that it needs is not running.
                     properties:
                       damaged:
                         description: Damaged is true if the server was started and
                           does not get ready, so its data may be the cause.
                         type: boolean
                       message:
-                        description: Message says what is wrong with the server.
+                        description: Message describes the problem with the server.
                         type: string
                       step:
                         description: Step by its ID.

@@ -36,8 +36,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          An Updater watches the registries for an environment that has an update policy, and says which builds it should run. It takes one
-          update at a time through its steps. The function deploys what the status asks for, and reports the outcome in the spec.
+          An Updater watches the registries for an environment that has an update policy, and determines which builds the environment should run.
+          It processes one update at a time. The function deploys the builds in the status, and reports the outcome in the spec.
         properties:
           apiVersion:
             description: |-
@@ -60,7 +60,7 @@ spec:
             description: UpdaterSpec is the desired state of an Updater.
             properties:
               forProvider:
-                description: ForProvider is what to keep up to date.
+                description: ForProvider specifies the targets to keep up to date.
                 properties:
                   claim:
                     description: Claim that the Updater serves.
@@ -79,8 +79,8 @@ spec:
                     description: Identity of the environment.
                     properties:
                       environment:
-                        description: Environment by name. Empty for what belongs to
-                          the tenant as a whole.
+                        description: Environment by name. Empty for objects that belong
+                          to the tenant as a whole.
                         type: string
                       tenant:
                         description: Tenant by name.
@@ -94,7 +94,7 @@ spec:
                     type: object
                   onMachine:
                     description: OnMachine is true if the environment runs on a machine,
-                      which backups do not reach.
+                      where backups are not available.
                     type: boolean
                   pullSecretRef:
                     description: PullSecretRef names the tenant's pull Secret in steading-system.
@@ -110,19 +110,19 @@ spec:
                     type: object
                   readyWithinSeconds:
                     description: |-
-                      ReadyWithinSeconds is the longest of the containers' ready checks, which also judge the updates of other parts. Absent: there is
-                      no check.
+                      ReadyWithinSeconds is the longest timeout among the containers' ready checks, which also validate the updates of other parts. Absent
+                      if there is no check.
                     format: int32
                     type: integer
                   report:
-                    description: Report on the step of the attempt in the status.
-                      Absent while there is nothing to tell.
+                    description: Report is the outcome of the current step of the
+                      attempt in the status. Absent while there is no outcome yet.
                     properties:
                       message:
-                        description: Message says what is wrong.
+                        description: Message describes the problem.
                         type: string
                       outcome:
-                        description: Outcome in a word.
+                        description: Outcome of the step.
                         enum:
                         - Serves
                         - Stopped
@@ -132,7 +132,7 @@ spec:
                         type: string
                       step:
                         description: Step is the attempt's number and step, so that
-                          a late report is not taken for the next step.
+                          a late report is not mistaken for a report on the next step.
                         type: string
                     required:
                     - outcome
@@ -149,7 +149,7 @@ spec:
                       properties:
                         claimed:
                           description: Claimed is the image or version in the claim.
-                            With another, the updates begin anew.
+                            If it changes, updates start over from the new value.
                           type: string
                         component:
                           description: Component by name. Absent for the runtime and
@@ -170,12 +170,13 @@ spec:
                           - version
                           type: object
                         policy:
-                          description: Policy as the claim has it.
+                          description: Policy as specified in the claim.
                           properties:
                             range:
                               description: |-
-                                Range of the versions that may be taken, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its form: 16.2-alpine moves
-                                to 16.3-alpine. With runtime.image or a service, a new image under the same tag is an update too. Default: only that.
+                                Range of the versions that may be installed, such as 1.4.x, ^1.4 or ">=1.4 <3". An image's tag keeps its format: 16.2-alpine is
+                                updated to 16.3-alpine. For runtime.image or a service, a new image under the same tag is also an update. Default: only new images
+                                under the same tag.
                               maxLength: 128
                               type: string
                               x-kubernetes-validations:
@@ -186,8 +187,8 @@ spec:
                                   ]*$')
                             when:
                               description: |-
-                                When is Immediately, InWindow or OnRequest. OnRequest only shows an update in status.updates, until kubectl steading update or
-                                a new value of the annotation steading.dev/update asks for it. Default OnRequest.
+                                When is Immediately, InWindow or OnRequest. With OnRequest, an update is only shown in status.updates until kubectl steading update
+                                or a new value of the annotation steading.dev/update requests it. Default OnRequest.
                               enum:
                               - Immediately
                               - InWindow
@@ -235,8 +236,8 @@ spec:
                             claim's tag. It is absent once a digest is pinned.
                           type: string
                         repository:
-                          description: Repository to ask, with its host. Absent until
-                            the operator's rules have allowed it.
+                          description: Repository to query, including its host. Absent
+                            until the operator's rules have allowed it.
                           type: string
                         service:
                           description: Service by name. Absent for the runtime and
@@ -332,7 +333,8 @@ spec:
             description: UpdaterStatus is the observed state of an Updater.
             properties:
               atProvider:
-                description: AtProvider is what should run, and what is newer.
+                description: AtProvider lists the builds that should run, and the
+                  available updates.
                 properties:
                   attempt:
                     description: Attempt is the update under way.
@@ -342,16 +344,16 @@ spec:
                           for a service.
                         type: string
                       export:
-                        description: 'Export is the TenantExport with the data from
-                          before. Absent: there is none.'
+                        description: Export is the TenantExport with the data from
+                          before the update. Absent if there is none.
                         type: string
                       failingSince:
-                        description: FailingSince is when it first did not work.
+                        description: FailingSince is when the newer build first failed.
                         format: date-time
                         type: string
                       restore:
-                        description: Restore is the TenantRestore that brings that
-                          data back.
+                        description: Restore is the TenantRestore that restores that
+                          data.
                         type: string
                       servesSince:
                         description: ServesSince is when the newer build last became
@@ -368,7 +370,7 @@ spec:
                         format: date-time
                         type: string
                       step:
-                        description: Step that it has reached.
+                        description: Step that the attempt has reached.
                         enum:
                         - Waiting
                         - Exporting
@@ -390,7 +392,7 @@ spec:
                         - version
                         type: object
                       why:
-                        description: Why it goes back.
+                        description: Why is the reason for the rollback.
                         type: string
                     required:
                     - step
@@ -402,13 +404,13 @@ spec:
                     type: integer
                   parts:
                     description: Parts has an entry for each target whose repository
-                      was asked.
+                      was queried.
                     items:
-                      description: An UpdatedPart is what is remembered of a target.
+                      description: An UpdatedPart is the recorded state of a target.
                       properties:
                         available:
                           description: Available is the newest build in the range,
-                            if that is another.
+                            if it differs from the running build.
                           properties:
                             digest:
                               description: Digest of the manifest. Absent while it
@@ -451,12 +453,12 @@ spec:
                               - version
                               type: object
                             message:
-                              description: Message says why, and what became of the
-                                data.
+                              description: Message explains the failure, and what
+                                happened to the data.
                               type: string
                             retryAt:
-                              description: RetryAt is set if the build was not to
-                                blame.
+                              description: RetryAt is the time of the next attempt.
+                                It is set if the build did not cause the failure.
                               format: date-time
                               type: string
                             settings:
@@ -468,12 +470,12 @@ spec:
                           - settings
                           type: object
                         message:
-                          description: Message says what an update waits for, what
-                            it does, or why it failed.
+                          description: Message describes what an update is waiting
+                            for, what it is doing, or why it failed.
                           type: string
                         requested:
-                          description: Requested is true until the update that a request
-                            has asked for is over.
+                          description: Requested is true until a manually requested
+                            update has finished.
                           type: boolean
                         service:
                           description: Service by name. Absent for the runtime and
@@ -500,8 +502,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   request:
-                    description: Request is the last one for which the registries
-                      were asked.
+                    description: Request is the last request for which the registries
+                      were queried.
                     type: string
                 type: object
               conditions:

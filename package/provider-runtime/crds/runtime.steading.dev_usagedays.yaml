@@ -25,8 +25,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A UsageDay holds what a tenant's environments and runners reserved and used on one day of UTC. provider-runtime derives it from usage events and
-          samples, and keeps a copy in the tenant's namespace. A day without either has no object: what was last held goes on.
+          A UsageDay records the resources that a tenant's environments and runners reserved and used on one UTC day. provider-runtime derives it
+          from usage events and samples, and maintains a copy in the tenant's namespace. A day without events or samples has no object, and the
+          previous reservations continue.
         properties:
           apiVersion:
             description: |-
@@ -59,8 +60,8 @@ spec:
                         description: A ReservationChange begins another reservation.
                         properties:
                           holds:
-                            description: 'Holds is the number of the reservation.
-                              Absent: the environment is gone.'
+                            description: Holds is the number of the new reservation.
+                              Absent if the environment no longer exists.
                             type: integer
                           second:
                             description: Second of the day.
@@ -72,18 +73,19 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     context:
-                      description: Context it ran on.
+                      description: Context on which the environment ran.
                       type: string
                     held:
-                      description: 'Held is the number of the reservation that it
-                        had when the day began. Absent: it did not exist.'
+                      description: Held is the number of the environment's reservation
+                        at the start of the day. Absent if the environment did not
+                        exist then.
                       type: integer
                     name:
                       description: Name of the environment.
                       type: string
                     person:
-                      description: 'Person whose environment it was at its last event.
-                        Absent: nobody''s.'
+                      description: 'Person is the user to whom the environment belonged
+                        at its last event. Absent: none.'
                       type: string
                     uid:
                       description: UID of its composite.
@@ -152,8 +154,9 @@ spec:
                   description: A PoolDay is one runner pool's part of a day.
                   properties:
                     counted:
-                      description: Counted names the runners in these seconds whose
-                        UsageSample still exists, so that none counts twice.
+                      description: Counted names the runners that are included in
+                        seconds and whose UsageSample still exists, so that none is
+                        counted twice.
                       items:
                         type: string
                       type: array
@@ -184,7 +187,8 @@ spec:
                 description: Reservations that occur on this day. Environments refer
                   to them by number, from 1.
                 items:
-                  description: A Reservation is what an environment holds for a time.
+                  description: A Reservation is the set of resources that an environment
+                    reserves during a period.
                   properties:
                     extendedResources:
                       additionalProperties:
@@ -201,7 +205,7 @@ spec:
                       format: int64
                       type: integer
                     stopped:
-                      description: Stopped is whether the environment is stopped meanwhile.
+                      description: Stopped is true if the environment is stopped meanwhile.
                       type: boolean
                     storage:
                       description: Storage in bytes.
@@ -223,8 +227,8 @@ spec:
                 format: date-time
                 type: string
               tenantUID:
-                description: 'TenantUID is the UID of the Tenant. Empty: a tenant
-                  that was gone before events carried one.'
+                description: TenantUID is the UID of the Tenant. It is empty for a
+                  tenant that was deleted before events included the UID.
                 type: string
             required:
             - start

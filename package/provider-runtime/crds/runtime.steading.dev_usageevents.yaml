@@ -37,9 +37,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A UsageEvent records one transition of an environment, exactly once. It is immutable, has no owner and outlives the
-          environment. Its name derives from the environment's UID and the transition, so that recording twice is recording
-          once.
+          A UsageEvent records one transition of an environment, exactly once. It is immutable, has no owner and outlives the environment. Its name
+          is derived from the environment's UID and the transition, so that recording it is idempotent.
         properties:
           apiVersion:
             description: |-
@@ -62,7 +61,7 @@ spec:
             description: Spec is the transition.
             properties:
               caps:
-                description: Caps it had.
+                description: Caps are the resource limits that the environment had.
                 properties:
                   cpu:
                     anyOf:
@@ -94,23 +93,24 @@ spec:
                 - storage
                 type: object
               class:
-                description: Class it had.
+                description: Class that the environment had.
                 type: string
               context:
-                description: Context it ran on.
+                description: Context on which the environment ran.
                 type: string
               extendedResources:
                 additionalProperties:
                   format: int64
                   type: integer
-                description: ExtendedResources it had by its class.
+                description: ExtendedResources that the environment had through its
+                  class.
                 type: object
               identity:
                 description: Identity of the environment.
                 properties:
                   environment:
-                    description: Environment by name. Empty for what belongs to the
-                      tenant as a whole.
+                    description: Environment by name. Empty for objects that belong
+                      to the tenant as a whole.
                     type: string
                   tenant:
                     description: Tenant by name.
@@ -123,14 +123,16 @@ spec:
                 - uid
                 type: object
               person:
-                description: 'Person whose environment it was. Absent: nobody''s.'
+                description: 'Person is the user to whom the environment belonged.
+                  Absent: none.'
                 type: string
               tenantUID:
                 description: TenantUID is the UID of the Tenant. An event without
-                  it belongs to the Tenant of its name that existed at its time.
+                  it belongs to the Tenant of the same name that existed at the time
+                  of the event.
                 type: string
               time:
-                description: Time it was seen to have happened.
+                description: Time at which the transition was observed.
                 format: date-time
                 type: string
               transition:
@@ -146,7 +148,7 @@ spec:
                 type: string
               whileStopped:
                 description: WhileStopped is the tenant's policy at that time. With
-                  GiveBack, a stopped environment holds only its storage.
+                  GiveBack, a stopped environment reserves only its storage.
                 enum:
                 - Keep
                 - GiveBack

@@ -18,8 +18,9 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          A UsageSample holds what the environments of the tenant in its label used at one moment, or how long one of its runners ran.
-          The provider that reaches them creates it. provider-runtime adds it to the UsageDay, and deletes it.
+          A UsageSample records the resource usage of a tenant's environments at one moment, or how long one of the tenant's runners ran. A label
+          names the tenant. The provider that runs the environments or the runner creates the sample. provider-runtime adds it to the UsageDay, and
+          then deletes it.
         properties:
           apiVersion:
             description: |-
@@ -39,12 +40,12 @@ spec:
           metadata:
             type: object
           spec:
-            description: Spec has the figures.
+            description: Spec contains the measurements.
             properties:
               environments:
-                description: Environments that had figures.
+                description: Environments for which measurements were available.
                 items:
-                  description: EnvironmentUse is what one environment uses.
+                  description: EnvironmentUse is the resource usage of one environment.
                   properties:
                     memory:
                       description: Memory is the working set, in bytes.
@@ -67,7 +68,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               runner:
-                description: Runner that has ended. Absent in a sample of environments.
+                description: Runner is the usage of a finished runner. Absent in a
+                  sample of environments.
                 properties:
                   name:
                     description: Name of its RunnerInstance.
