@@ -202,8 +202,8 @@ mutants: ## Break the code on purpose; each patch in test/mutants has to be noti
 
 # The code that decides without I/O: folders, or single files of a package.
 DECIDERS ?= $(addprefix functions/,compose context environment runnerpool tenant) \
-	$(addprefix providers/runtime/,admission floor release/state.go release/verdict.go) \
-	$(addprefix providers/forgejo/,pool/decide.go instance/verdict.go)
+	$(addprefix providers/runtime/,admission minresources release/state.go release/decision.go) \
+	$(addprefix providers/forgejo/,pool/decide.go instance/result.go)
 
 .PHONY: gremlins
 gremlins: ## Mutate the operators in DECIDERS one by one, and list the changes that no test notices.

@@ -2,7 +2,7 @@
 // to a runtime's pod. The subpackages implement the agent, and package/images/agent is its main package.
 package agent
 
-import "github.com/steading-dev/steading/agent/ready"
+import "github.com/steading-dev/steading/agent/listening"
 
 // Path is the agent's path in the pod's containers.
 const Path = "/.steading/bin/agent"
@@ -26,7 +26,7 @@ func SessionArgument(id string) string { return "session=" + id }
 
 // An Inspection is what the agent sees in the runtime's own container.
 type Inspection struct {
-	ready.Ports
+	listening.Ports
 	// Passing lists the image's VOLUMEs whose files are lost when the container exits.
 	Passing []string `json:"passing,omitempty"`
 	// Repeated are the set-up steps that have written outside the volumes, each with one such path.

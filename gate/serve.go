@@ -20,7 +20,7 @@ import (
 	"k8s.io/client-go/tools/cache"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 )
 
 const (
@@ -66,7 +66,7 @@ func withHealthCheck(ctx context.Context, h http.Handler) http.Handler {
 		if ctx.Err() != nil && r.Header.Get("Upgrade") == "" {
 			w.Header().Set("Connection", "close")
 		}
-		if r.Method == http.MethodGet && r.URL.Path == "/" && net.ParseIP(strings.Trim(site.Hostname(r.Host), "[]")) != nil {
+		if r.Method == http.MethodGet && r.URL.Path == "/" && net.ParseIP(strings.Trim(httpproto.Hostname(r.Host), "[]")) != nil {
 			return
 		}
 		h.ServeHTTP(w, r)

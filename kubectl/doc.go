@@ -9,23 +9,23 @@
 //
 //   - client loads the kubeconfig, finds claims by name, and implements power changes, deletion, backups and logs. It waits with Await for
 //     objects that can be watched, and with Poll otherwise.
-//   - chain reads a claim's status with its managed resources, and finds the cause of a failure.
+//   - trace reads a claim's status with its managed resources, and finds the cause of a failure.
 //   - power implements the rules for stopping and starting, and argocd detects claims that Argo CD manages.
 //   - credential supplies the tokens of a kubeconfig context that login has created.
 //
 // The gate's binary hosts the web UI, so ui and the packages that it imports must not import a command package. For that reason the
-// commands ui and usage are in ui/uicmd and statement/usagecmd.
+// commands ui and usage are in ui/uicmd and usagereport/usagecmd.
 //
 // The commands also share these packages:
 //
 //   - terminal provides streams, tables, JSON output, exit codes and the progress meter. It escapes control characters.
-//   - cmdline provides common flags and shell completion, and settings provides the flags that describe an environment.
+//   - cmdline provides common flags and shell completion, and specflags provides the flags that describe an environment.
 //   - project finds a directory's compose file or dev container, and decides which environment a command refers to.
-//   - habits handles the commands and flags of docker compose that the plugin does not implement, using the table in
+//   - composecompat handles the commands and flags of docker compose that the plugin does not implement, using the table in
 //     docs/reference/compose.md.
-//   - change implements dry runs, the report and the wait for commands that write a claim.
-//   - show prints the status that chain has read.
+//   - applyenv implements dry runs, the report and the wait for commands that write a claim.
+//   - traceprint prints the status that trace has read.
 //
-// The plugin bases its decisions on fields, and uses messages only for display. The exception is chain/earlier.go, which parses the
+// The plugin bases its decisions on fields, and uses messages only for display. The exception is trace/legacy.go, which parses the
 // messages of older platforms that do not have those fields.
 package kubectl

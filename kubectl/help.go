@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/habits"
+	"github.com/steading-dev/steading/kubectl/composecompat"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -16,7 +16,9 @@ func shortenHelp(root *cobra.Command) {
 		"{{if .HasAvailableLocalFlags}}", "{{if and .HasParent .HasAvailableLocalFlags}}",
 		"{{if .HasAvailableInheritedFlags}}", "{{if false}}",
 	).Replace(root.UsageTemplate()) + "\nUse \"kubectl steading options\" for kubectl's flags, such as -n and --context.\n")
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return terminal.UsageError(habits.ExplainFlag(cmd, err)) })
+	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error {
+		return terminal.UsageError(composecompat.ExplainFlag(cmd, err))
+	})
 }
 
 func optionsCommand() *cobra.Command {

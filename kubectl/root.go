@@ -9,11 +9,11 @@ import (
 
 	"github.com/steading-dev/steading/kubectl/backups"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/composecompat"
 	"github.com/steading-dev/steading/kubectl/config"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/dailyreport"
 	"github.com/steading-dev/steading/kubectl/doctor"
-	"github.com/steading-dev/steading/kubectl/enter"
-	"github.com/steading-dev/steading/kubectl/habits"
 	"github.com/steading-dev/steading/kubectl/install"
 	"github.com/steading-dev/steading/kubectl/invite"
 	"github.com/steading-dev/steading/kubectl/lifecycle"
@@ -23,11 +23,11 @@ import (
 	"github.com/steading-dev/steading/kubectl/preview"
 	"github.com/steading-dev/steading/kubectl/sealing"
 	"github.com/steading-dev/steading/kubectl/share"
-	"github.com/steading-dev/steading/kubectl/statement/usagecmd"
 	"github.com/steading-dev/steading/kubectl/status"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/ui/uicmd"
 	"github.com/steading-dev/steading/kubectl/up"
+	"github.com/steading-dev/steading/kubectl/usagereport/usagecmd"
 	"github.com/steading-dev/steading/kubectl/version"
 	bundles "github.com/steading-dev/steading/providers/backup/cli"
 )
@@ -59,7 +59,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupSignIn, login.Commands(c)...)
 	add(root, groupInspect, status.Command(c), status.WhyCommand(c), status.PSCommand(c), config.Command(), uicmd.Command(c))
 	add(root, groupInspect, usagecmd.Command(c), dailyreport.Command(c), version.Command(c))
-	add(root, groupUse, append(enter.Commands(c, up.Provide, up.Define, up.RunAndFetch), mcp.Command(c))...)
+	add(root, groupUse, append(containercmd.Commands(c, up.Provide, up.Define, up.RunAndFetch), mcp.Command(c))...)
 	add(root, groupManage, up.Command(c), up.SyncCommand(c), up.DownCommand(c), preview.Command(c), lifecycle.CreateCommand(c), plan.Command(c))
 	add(root, groupManage, lifecycle.StopCommand(c), lifecycle.StartCommand(c), lifecycle.RestartCommand(c), lifecycle.RemoveCommand(c, root.PersistentFlags()))
 	add(root, groupManage, lifecycle.UpdateCommand(c), share.Command(c), share.HandOverCommand(c), lifecycle.DeleteCommand(c))
@@ -67,7 +67,7 @@ func Command(pluginVersion string) *cobra.Command {
 	add(root, groupSetUp, install.Command(c), install.UninstallCommand(c))
 	add(root, groupSetUp, doctor.Command(c), invite.Command(c), sealing.Command(), bundles.Command(c.Config))
 	root.AddCommand(completionCommand(), optionsCommand())
-	habits.Add(root)
+	composecompat.Add(root)
 	completeKubectlFlags(root, c)
 	shortenHelp(root)
 	return root
@@ -98,7 +98,7 @@ func Run(ctx context.Context, root *cobra.Command) int {
 	for line := range strings.SplitSeq(strings.TrimSpace(describe(err)), "\n") {
 		terminal.Say(root.ErrOrStderr(), line)
 	}
-	if hint := habits.Hint(cmd, err); hint != "" {
+	if hint := composecompat.Hint(cmd, err); hint != "" {
 		terminal.Say(root.ErrOrStderr(), hint)
 	}
 	if errors.As(err, new(terminal.UsageError)) {

@@ -8,7 +8,7 @@ import (
 
 	"github.com/prometheus/procfs"
 
-	"github.com/steading-dev/steading/agent/jobs"
+	"github.com/steading-dev/steading/agent/userprocs"
 )
 
 var shells = []string{"sh", "ash", "bash", "dash", "fish", "zsh"}
@@ -17,7 +17,7 @@ var shells = []string{"sh", "ash", "bash", "dash", "fish", "zsh"}
 // UID.
 func isJob(p procfs.Proc) bool {
 	variables, _ := p.Environ()
-	return slices.ContainsFunc(variables, func(v string) bool { return strings.HasPrefix(v, jobs.Variable+"=") })
+	return slices.ContainsFunc(variables, func(v string) bool { return strings.HasPrefix(v, userprocs.Variable+"=") })
 }
 
 // writtenBy returns the number of bytes that a job and its exited children have written to files, pipes and terminals.

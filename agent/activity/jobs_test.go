@@ -9,10 +9,10 @@ import (
 	"testing/fstest"
 	"time"
 
-	"github.com/steading-dev/steading/agent/jobs"
+	"github.com/steading-dev/steading/agent/userprocs"
 )
 
-const marked = "HOME=/\x00" + jobs.Variable + "=1\x00"
+const marked = "HOME=/\x00" + userprocs.Variable + "=1\x00"
 
 func counters(written int) string {
 	return fmt.Sprintf("rchar: 9\nwchar: %d\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: 0\ncancelled_write_bytes: 0\n", written)

@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/agent/jobs"
+	"github.com/steading-dev/steading/agent/userprocs"
 )
 
 func TestTheCallerIsGitsAuthorUnlessTheEnvironmentHasOne(t *testing.T) {
@@ -35,13 +35,13 @@ func TestTheCallerIsGitsAuthorUnlessTheEnvironmentHasOne(t *testing.T) {
 func TestALoginKeepsTheProfilesPathInFrontAndSaysWhatAStopHasEnded(t *testing.T) {
 	a, client := startSSHD(t, heartbeat)
 	must(t, os.WriteFile(filepath.Join(a.dir, ".profile"), []byte("export PATH=/venv/bin:/usr/bin:/bin HISTFILE=\n"), 0o600))
-	must(t, jobs.Note(a.dir, []string{"make\x1b[2Jtest"}, time.Unix(0, 0)))
+	must(t, userprocs.Note(a.dir, []string{"make\x1b[2Jtest"}, time.Unix(0, 0)))
 	s, out := newSession(t, client), &screen{}
-	s.Stdout, s.Stdin = out, strings.NewReader(`echo "$`+jobs.Variable+` $PATH."; exit`+"\n")
+	s.Stdout, s.Stdin = out, strings.NewReader(`echo "$`+userprocs.Variable+` $PATH."; exit`+"\n")
 	must(t, errors.Join(s.RequestPty("vt220", 24, 80, nil), s.Shell()))
 	out.shows(t, "The stop at 1970-01-01 00:00 UTC has ended:\r\n  make [2Jtest")
 	out.shows(t, "1 /venv/bin:"+os.Getenv("PATH")+":/usr/bin:/bin.")
-	if note := jobs.TakeNote(a.dir); note != "" {
+	if note := userprocs.TakeNote(a.dir); note != "" {
 		t.Errorf("the next login is told again: %s", note)
 	}
 }

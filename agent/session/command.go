@@ -18,7 +18,7 @@ import (
 	"golang.org/x/crypto/ssh"
 	"golang.org/x/sys/unix"
 
-	"github.com/steading-dev/steading/agent/jobs"
+	"github.com/steading-dev/steading/agent/userprocs"
 )
 
 // maxLeft limits how much is read from a terminal or a pipe after its command has exited. Their buffers are no larger than this.
@@ -81,7 +81,7 @@ func (l launch) start(children *children) (*command, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot open the command's streams: %w", err)
 	}
-	attributes := &syscall.ProcAttr{Dir: l.dir, Env: withEnv(l.env, jobs.Variable, "1"), Sys: &syscall.SysProcAttr{Setsid: true, Setctty: c.terminal}}
+	attributes := &syscall.ProcAttr{Dir: l.dir, Env: withEnv(l.env, userprocs.Variable, "1"), Sys: &syscall.SysProcAttr{Setsid: true, Setctty: c.terminal}}
 	if c.terminal {
 		attributes.Env = withEnv(attributes.Env, "TERM", l.terminal.Term)
 	}
@@ -89,7 +89,7 @@ func (l launch) start(children *children) (*command, error) {
 		attributes.Env = withEnv(attributes.Env, "SSH_TTY", theirs[0].Name())
 	}
 	if c.terminal && l.login {
-		_, _ = theirs[0].WriteString(jobs.TakeNote(ownAccount().home)) // The note is shorter than the terminal's buffer.
+		_, _ = theirs[0].WriteString(userprocs.TakeNote(ownAccount().home)) // The note is shorter than the terminal's buffer.
 	}
 	for _, f := range theirs {
 		defer f.Close() //nolint:errcheck // The command has its own copy.

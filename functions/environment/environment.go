@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/functions/compose"
 	"github.com/steading-dev/steading/functions/environment/boundary"
 	"github.com/steading-dev/steading/functions/environment/edge"
-	"github.com/steading-dev/steading/functions/environment/final"
+	"github.com/steading-dev/steading/functions/environment/finalexport"
 	"github.com/steading-dev/steading/functions/environment/machine"
 	"github.com/steading-dev/steading/functions/environment/observed"
 	"github.com/steading-dev/steading/functions/environment/origin"
@@ -57,7 +57,7 @@ type composition struct {
 	workspace workspace.Workspace
 	exposure  edge.Exposure
 	power     steading.Power
-	export    final.Export
+	export    finalexport.Export
 
 	out    compose.Output
 	status steading.EnvironmentStatus
@@ -71,7 +71,7 @@ func (c *composition) compose() (err error) {
 	if origin.AwaitsBundle(e) {
 		return c.withoutBundle()
 	}
-	c.export, err = final.Emit(e, &c.out)
+	c.export, err = finalexport.Emit(e, &c.out)
 	if err != nil {
 		return err
 	}

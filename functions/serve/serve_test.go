@@ -34,7 +34,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/functions/compose"
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/testca"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -172,7 +172,7 @@ func TestNumbersKeepTheirKind(t *testing.T) {
 }
 
 // leaf returns a key and a certificate for 127.0.0.1 with the given key usage.
-func leaf(t *testing.T, ca *authority.Authority, usage x509.ExtKeyUsage) (*ecdsa.PrivateKey, []byte) {
+func leaf(t *testing.T, ca *testca.Authority, usage x509.ExtKeyUsage) (*ecdsa.PrivateKey, []byte) {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
@@ -188,7 +188,7 @@ func leaf(t *testing.T, ca *authority.Authority, usage x509.ExtKeyUsage) (*ecdsa
 // serving runs f behind mutual TLS, and returns a function that calls it with or without a client certificate.
 func serving(t *testing.T, f fnv1.FunctionRunnerServiceServer) (call func(req *fnv1.RunFunctionRequest, certified bool) (*fnv1.RunFunctionResponse, error)) {
 	t.Helper()
-	ca, err := authority.New("test")
+	ca, err := testca.New("test")
 	if err != nil {
 		t.Fatal(err)
 	}

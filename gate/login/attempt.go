@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -66,7 +66,7 @@ func parseAttempt(cookie string) attempt {
 func (a attempt) wellFormed() bool {
 	switch a.purpose {
 	case forEnvironment:
-		return digest.MatchString(a.client) && len(a.back) <= maxOrigin+site.MaxReturn
+		return digest.MatchString(a.client) && len(a.back) <= maxOrigin+httpproto.MaxReturn
 	case forWebUI:
 		return a.back == ownPath(a.back)
 	case forTerminal:

@@ -10,9 +10,9 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 )
 
 const (
@@ -96,10 +96,10 @@ func (l *Login) Source(p Person) signin.Source {
 
 // signIn signs a browser in at the login service's own host.
 func (l *Login) signIn(w http.ResponseWriter, r *http.Request) {
-	back := ownPath(r.URL.Query().Get(site.ParamReturn))
+	back := ownPath(r.URL.Query().Get(httpproto.ParamReturn))
 	switch _, err := l.sessionOf(r); {
 	case err == nil:
-		page.Redirect(w, back)
+		errorpage.Redirect(w, back)
 	case refused(err):
 		l.toProvider(w, r, attempt{purpose: forWebUI, back: back, verifier: oauth2.GenerateVerifier()})
 	default:
@@ -110,7 +110,7 @@ func (l *Login) signIn(w http.ResponseWriter, r *http.Request) {
 // ownPath returns path if no browser could interpret it as another host, and otherwise "/".
 func ownPath(path string) string {
 	unsafe := func(r rune) bool { return r <= ' ' || r == '\\' }
-	if !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") || strings.ContainsFunc(path, unsafe) || len(path) > site.MaxReturn {
+	if !strings.HasPrefix(path, "/") || strings.HasPrefix(path, "//") || strings.ContainsFunc(path, unsafe) || len(path) > httpproto.MaxReturn {
 		return "/"
 	}
 	return path
@@ -136,7 +136,7 @@ func (l *Login) setSessionCookie(w http.ResponseWriter, r *http.Request, s sessi
 	l.cookies.Set(w, sessionCookie, sealed, life)
 	l.signIns.ok.Inc()
 	l.log.Info("Signed a browser in", "user", s.User)
-	page.Redirect(w, back)
+	errorpage.Redirect(w, back)
 }
 
 // home serves the root path if no web UI is hosted.
@@ -150,9 +150,9 @@ func (l *Login) home(w http.ResponseWriter, r *http.Request) {
 		nothingHere.Write(w, r)
 		return
 	}
-	page.Page{
-		Status: http.StatusOK, Tone: page.Done, Title: "You are signed in", User: s.User,
+	errorpage.Page{
+		Status: http.StatusOK, Tone: errorpage.Done, Title: "You are signed in", User: s.User,
 		Advice: "To sign in a terminal too:", Command: "kubectl steading login " + l.o.URL,
-		Link: page.Link{Label: "Sign in another device", URL: site.LoginDevicePath},
+		Link: errorpage.Link{Label: "Sign in another device", URL: httpproto.LoginDevicePath},
 	}.Write(w, r)
 }

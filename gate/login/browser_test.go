@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/validity"
 )
 
@@ -35,30 +35,30 @@ func TestAnInvitationReturnsToNoOtherHost(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	at, _ := url.Parse(w.login)
 	foreign := attempt{purpose: forEnvironment, back: "https://example.org/", client: browser}
-	w.client.Jar.SetCookies(at, []*http.Cookie{{Name: site.Cookies{Plain: true}.Name(destinationCookie), Value: foreign.String()}})
+	w.client.Jar.SetCookies(at, []*http.Cookie{{Name: httpproto.Cookies{Plain: true}.Name(destinationCookie), Value: foreign.String()}})
 	w.want(w.inviteBrowser(), "You are signed in")
 }
 
 func TestABrowserSignsInASecondDeviceOnce(t *testing.T) {
 	w := newWorld(t, withoutProvider)
-	w.want(w.post(w.login+site.LoginDevicePath), "not signed in")
+	w.want(w.post(w.login+httpproto.LoginDevicePath), "not signed in")
 	w.inviteBrowser()
-	if a := w.get(w.login + site.LoginDevicePath); strings.Contains(a.body, signin.InvitationPath) {
+	if a := w.get(w.login + httpproto.LoginDevicePath); strings.Contains(a.body, signin.InvitationPath) {
 		t.Errorf("a GET has created a link: %s", a.body)
 	}
-	words := strings.Fields(w.post(w.login + site.LoginDevicePath).body)
+	words := strings.Fields(w.post(w.login + httpproto.LoginDevicePath).body)
 	phone, tablet := newUser(t, w.login), newUser(t, w.login)
 	phone.want(phone.post(words[len(words)-1]), "You are signed in")
 	tablet.want(tablet.post(words[len(words)-1]), "used before")
-	w.post(w.login + site.LoginConfirmSignOutPath)
+	w.post(w.login + httpproto.LoginConfirmSignOutPath)
 	phone.want(phone.get(w.login), "You are signed in")
 }
 
 func TestAUserOfTheProviderSignsOutWithoutAQuestion(t *testing.T) {
 	w := newWorld(t, asIs)
-	w.want(w.submit(w.get(w.login+site.LoginSignInPath)), "You are signed in")
+	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "You are signed in")
 	listed := len(validity.Sessions(w.team.Account(jane), time.Now()))
-	w.want(w.post(w.login+site.LoginSignOutPath), "You are signed out")
+	w.want(w.post(w.login+httpproto.LoginSignOutPath), "You are signed out")
 	if left := validity.Sessions(w.team.Account(jane), time.Now()); listed != 1 || len(left) != 0 {
 		t.Errorf("of %d sessions, %v are left", listed, left)
 	}
@@ -68,7 +68,7 @@ func TestAnOutageOfTheAPIServerSignsNobodyOut(t *testing.T) {
 	w := newWorld(t, withoutProvider)
 	w.inviteBrowser()
 	w.team.apiOutage = errors.New("connection refused")
-	if a := w.post(w.login + site.LoginConfirmSignOutPath); a.status != http.StatusServiceUnavailable {
+	if a := w.post(w.login + httpproto.LoginConfirmSignOutPath); a.status != http.StatusServiceUnavailable {
 		t.Errorf("a sign-out that cannot be recorded gives %+v", a)
 	}
 	w.want(w.get(w.login), "You are signed in")
@@ -77,7 +77,7 @@ func TestAnOutageOfTheAPIServerSignsNobodyOut(t *testing.T) {
 	cold := newWorld(t, withoutProvider)
 	cold.team.apiOutage = w.team.apiOutage
 	cold.client.Jar = w.client.Jar
-	for _, a := range []answer{cold.get(cold.login), cold.get(cold.login + site.LoginSignInPath), cold.begin("https://"+host, browser), cold.post(cold.login + site.LoginSignOutPath)} {
+	for _, a := range []answer{cold.get(cold.login), cold.get(cold.login + httpproto.LoginSignInPath), cold.begin("https://"+host, browser), cold.post(cold.login + httpproto.LoginSignOutPath)} {
 		if a.status != http.StatusServiceUnavailable {
 			t.Errorf("%s gives %+v", a.at, a)
 		}

@@ -10,7 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/ticket"
 )
@@ -102,14 +102,14 @@ func asOldLink(err error) error {
 func (l *Login) showInvitation(w http.ResponseWriter, r *http.Request) {
 	o, err := l.offer(r.Context(), r.URL.Query())
 	if s, signedOut := l.sessionOf(r); signedOut == nil && err != nil && s.User == o.user {
-		page.Redirect(w, "/") // Users often reopen the link that they were sent.
+		errorpage.Redirect(w, "/") // Users often reopen the link that they were sent.
 		return
 	}
 	if err != nil {
 		l.fail(w, r, "", err)
 		return
 	}
-	p := page.Page{Status: http.StatusOK, Tone: page.Locked, Title: "Sign in as " + o.user, Text: "This link works once.", Submit: "Sign in this browser"}
+	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in as " + o.user, Text: "This link works once.", Submit: "Sign in this browser"}
 	if !r.URL.Query().Has(signin.ParamLink) {
 		p.Title = "You are invited as " + o.user
 		p.Text = "This link works once. Whichever you sign in first, browser or terminal, can then sign in the other."

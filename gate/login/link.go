@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/validity"
 )
 
@@ -68,7 +68,7 @@ func (l *Login) redeemLink(ctx context.Context, link session, t v1alpha1.Session
 // link returns the URL that signs a browser in as the user of a session that the caller has checked.
 func (l *Login) link(ctx context.Context, s session) (string, error) {
 	if !s.invited() {
-		return l.o.URL + site.LoginSignInPath, nil
+		return l.o.URL + httpproto.LoginSignInPath, nil
 	}
 	if a := l.platform.Account(s.User); a == nil || forCI(a) {
 		return "", errForCI
@@ -81,10 +81,10 @@ func (l *Login) link(ctx context.Context, s session) (string, error) {
 func (l *Login) device(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
 	if refused(err) {
-		page.Redirect(w, site.LoginSignInPath+"?"+url.Values{site.ParamReturn: {site.LoginDevicePath}}.Encode())
+		errorpage.Redirect(w, httpproto.LoginSignInPath+"?"+url.Values{httpproto.ParamReturn: {httpproto.LoginDevicePath}}.Encode())
 		return
 	}
-	p := page.Page{Status: http.StatusOK, Tone: page.Locked, Title: "Sign in another device", User: s.User}
+	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in another device", User: s.User}
 	switch {
 	case err != nil:
 	case s.invited() && r.Method != http.MethodPost:
@@ -98,7 +98,7 @@ func (l *Login) device(w http.ResponseWriter, r *http.Request) {
 		p.Command, err = l.link(r.Context(), s)
 	}
 	if err != nil {
-		l.fail(w, r, site.LoginDevicePath, err)
+		l.fail(w, r, httpproto.LoginDevicePath, err)
 		return
 	}
 	p.Write(w, r)

@@ -20,10 +20,10 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/gate/validity"
 )
@@ -54,7 +54,7 @@ type Environment struct {
 type Login struct {
 	o        Options
 	address  *url.URL
-	cookies  site.Cookies
+	cookies  httpproto.Cookies
 	provider *discovery
 	platform Platform
 	sealer   *sealer
@@ -73,7 +73,7 @@ func New(o Options, p Platform, log *slog.Logger) (*Login, error) {
 		o.Claims.UsernamePrefix, o.Claims.GroupsPrefix = names.AccountPrefix, names.AccountPrefix
 	}
 	return &Login{
-		o: o, address: address, cookies: site.Cookies{Plain: address.Scheme == "http"}, platform: p, log: log, sealer: &sealer{platform: p},
+		o: o, address: address, cookies: httpproto.Cookies{Plain: address.Scheme == "http"}, platform: p, log: log, sealer: &sealer{platform: p},
 		provider: newDiscovery(o), signIns: newSignIns(o.Metrics),
 	}, nil
 }
@@ -88,7 +88,7 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 			h(w, r)
 		})))
 	}
-	mux.HandleFunc("GET "+site.StartPath, l.start)
+	mux.HandleFunc("GET "+httpproto.StartPath, l.start)
 	handle("GET "+CallbackPath, l.callback)
 	if hosted == nil {
 		hosted = http.HandlerFunc(l.home)
@@ -97,12 +97,12 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 	if l.o.APIServer == nil {
 		return mux
 	}
-	handle("GET "+site.LoginSignInPath, l.signIn)
-	handle("POST "+site.LoginSignOutPath, l.signOut)
-	handle("GET "+site.LoginConfirmSignOutPath, l.confirmSignOut)
-	handle("POST "+site.LoginConfirmSignOutPath, l.signOut)
-	handle("GET "+site.LoginDevicePath, l.device)
-	handle("POST "+site.LoginDevicePath, l.device)
+	handle("GET "+httpproto.LoginSignInPath, l.signIn)
+	handle("POST "+httpproto.LoginSignOutPath, l.signOut)
+	handle("GET "+httpproto.LoginConfirmSignOutPath, l.confirmSignOut)
+	handle("POST "+httpproto.LoginConfirmSignOutPath, l.signOut)
+	handle("GET "+httpproto.LoginDevicePath, l.device)
+	handle("POST "+httpproto.LoginDevicePath, l.device)
 	handle("GET "+signin.InvitationPath, l.showInvitation)
 	handle("POST "+signin.InvitationPath, l.acceptInvitation)
 	handle("GET "+signin.TerminalPath, l.terminal)
@@ -117,12 +117,12 @@ func (l *Login) Handler(hosted http.Handler) http.Handler {
 // start begins a browser's sign-in for an environment's URL.
 func (l *Login) start(w http.ResponseWriter, r *http.Request) {
 	query := r.URL.Query()
-	a := attempt{purpose: forEnvironment, back: query.Get(site.ParamReturn), client: query.Get(site.ParamBrowser), verifier: oauth2.GenerateVerifier()}
+	a := attempt{purpose: forEnvironment, back: query.Get(httpproto.ParamReturn), client: query.Get(httpproto.ParamBrowser), verifier: oauth2.GenerateVerifier()}
 	if _, _, ok := l.returnURL(a); !ok {
 		invalidReturnURL.Write(w, r)
 		return
 	}
-	another := query.Has(site.ParamAgain) && l.o.Provider.Issuer != ""
+	another := query.Has(httpproto.ParamAgain) && l.o.Provider.Issuer != ""
 	switch s, err := l.sessionOf(r); {
 	case err != nil && !refused(err):
 		l.fail(w, r, a.retry(), err)
@@ -150,13 +150,13 @@ func (l *Login) toProvider(w http.ResponseWriter, r *http.Request, a attempt) {
 	options := []oauth2.AuthCodeOption{
 		oauth2.SetAuthURLParam("code_challenge_method", "S256"), oauth2.SetAuthURLParam("code_challenge", a.challenge()), oidc.Nonce(a.nonce()),
 	}
-	if r.URL.Query().Has(site.ParamAgain) {
+	if r.URL.Query().Has(httpproto.ParamAgain) {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login"))
 	}
 	if a.purpose == forTerminal {
 		options = append(options, client.offline()...)
 	}
-	page.Redirect(w, client.config.AuthCodeURL(state, options...))
+	errorpage.Redirect(w, client.config.AuthCodeURL(state, options...))
 }
 
 // callback completes an attempt when the browser returns from the OIDC provider.
@@ -246,14 +246,14 @@ func (l *Login) redirectWithTicket(w http.ResponseWriter, r *http.Request, a att
 	}
 	l.signIns.ok.Inc()
 	l.log.Info("Issued a ticket", "user", who.User, "host", back.Hostname())
-	page.Redirect(w, site.Link(back, signed))
+	errorpage.Redirect(w, httpproto.Link(back, signed))
 }
 
 // returnURL validates an attempt's return URL, and returns it with its environment. It accepts only a host that an environment exposes, and
 // no port other than the login service's own, because another party may listen there.
 func (l *Login) returnURL(a attempt) (*url.URL, Environment, bool) {
 	u, err := url.Parse(a.back)
-	if err != nil || !a.wellFormed() || !secure(u) || u.User != nil || u.Port() != "" && u.Port() != l.address.Port() && !site.Local(u.Hostname()) {
+	if err != nil || !a.wellFormed() || !secure(u) || u.User != nil || u.Port() != "" && u.Port() != l.address.Port() && !httpproto.Local(u.Hostname()) {
 		return nil, Environment{}, false
 	}
 	env, ok := l.platform.Environment(u.Hostname())

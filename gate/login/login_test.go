@@ -16,8 +16,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/test/oidc"
 )
@@ -71,7 +71,7 @@ func start(t *testing.T, change func(*Options)) *user {
 func newUser(t *testing.T, login string) *user {
 	t.Helper()
 	jar, _ := cookiejar.New(nil)
-	u := &user{T: t, login: login, stop: site.EnterPath}
+	u := &user{T: t, login: login, stop: httpproto.EnterPath}
 	u.client = &http.Client{
 		Jar: jar,
 		Transport: &http.Transport{DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
@@ -79,7 +79,7 @@ func newUser(t *testing.T, login string) *user {
 			return (&net.Dialer{}).DialContext(ctx, network, "127.0.0.1:"+port)
 		}},
 		CheckRedirect: func(r *http.Request, _ []*http.Request) error {
-			if r.URL.Path == u.stop || r.URL.Path == site.EnterPath {
+			if r.URL.Path == u.stop || r.URL.Path == httpproto.EnterPath {
 				return http.ErrUseLastResponse
 			}
 			return nil
@@ -107,7 +107,7 @@ func (u *user) read(res *http.Response, err error) answer {
 func (u *user) get(address string) answer { return u.read(u.client.Get(address)) } //nolint:bodyclose // It is closed by read.
 
 func (u *user) begin(back, browser string) answer {
-	return u.get(u.login + site.StartPath + "?" + url.Values{site.ParamReturn: {back}, site.ParamBrowser: {browser}}.Encode())
+	return u.get(u.login + httpproto.StartPath + "?" + url.Values{httpproto.ParamReturn: {back}, httpproto.ParamBrowser: {browser}}.Encode())
 }
 
 func (u *user) submit(form answer) answer {
@@ -122,7 +122,7 @@ func TestALoginEndsWithATicketForThePathThatWasAskedFor(t *testing.T) {
 	first, second := u.begin("https://"+host+"/a%2Fb//c?d=1;e", browser), u.begin("https://"+host+"/second-tab", browser)
 	for path, form := range map[string]answer{"/a%2Fb//c?d=1;e": first, "/second-tab": second} {
 		a := u.submit(form)
-		signed, ok := strings.CutPrefix(a.to, "https://"+host+site.EnterPath+"?ticket=")
+		signed, ok := strings.CutPrefix(a.to, "https://"+host+httpproto.EnterPath+"?ticket=")
 		p, err := ticket.Verify(signed, ed25519.PublicKey(key[ed25519.SeedSize:]))
 		if !ok || err != nil {
 			t.Fatalf("the login ends with %+v: %v", a, err)

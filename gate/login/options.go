@@ -10,7 +10,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 )
 
 // Options configure the login service.
@@ -73,5 +73,5 @@ func (o Options) address() (*url.URL, error) {
 }
 
 func secure(u *url.URL) bool {
-	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && site.Local(u.Hostname())
+	return u.Scheme == "https" && u.Host != "" || u.Scheme == "http" && httpproto.Local(u.Hostname())
 }

@@ -22,9 +22,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/gate/validity"
 	"github.com/steading-dev/steading/test/oidc"
@@ -235,7 +235,7 @@ func TestANameStaysWithItsFirstPerson(t *testing.T) {
 	w.team.accounts[jane].Spec.Provider.Subject = "who had that address before"
 	w.want(w.submit(w.begin("https://"+host, browser)), "belongs to an invitation, or to another account")
 	w.team.invite(jane, time.Hour, false)
-	w.want(w.submit(w.get(w.login+site.LoginSignInPath)), "belongs to an invitation, or to another account")
+	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "belongs to an invitation, or to another account")
 }
 
 func TestASignInForAURLPutsARecoveredAccountInUse(t *testing.T) {
@@ -253,7 +253,7 @@ func TestAStrangerGetsATicketAndNoAccount(t *testing.T) {
 	w := newWorld(t, asIs)
 	w.users["jane"] = []string{"private"}
 	w.ask(signin.BeginPath, w.code(), "add the user "+jane)
-	w.want(w.submit(w.get(w.login+site.LoginSignInPath)), "no Tenant names you")
+	w.want(w.submit(w.get(w.login+httpproto.LoginSignInPath)), "no Tenant names you")
 	_, signed, _ := strings.Cut(w.submit(w.begin("https://"+host, browser)).to, "?ticket=")
 	if signed == "" || len(w.team.accounts) > 0 {
 		t.Errorf("the ticket is %q, and the accounts are %v", signed, w.team.accounts)
@@ -319,9 +319,9 @@ func TestAnInvitedBrowserOpensAddressesAndSignsATerminalIn(t *testing.T) {
 	at, _ := url.Parse(w.login)
 	cookies := w.client.Jar.Cookies(at)
 	w.ask(signin.TokenPath, signin.Request{Session: cookies[0].Value}, "has ended")
-	w.want(w.post(w.login+site.LoginSignOutPath), "To sign in again, you need another device")
+	w.want(w.post(w.login+httpproto.LoginSignOutPath), "To sign in again, you need another device")
 	w.want(w.get(w.login), "You are signed in")
-	w.want(w.post(w.login+site.LoginConfirmSignOutPath), "You are signed out")
+	w.want(w.post(w.login+httpproto.LoginConfirmSignOutPath), "You are signed out")
 	third.client.Jar.SetCookies(at, cookies)
 	third.want(third.begin("https://"+host, browser), "not signed in")
 	second.want(second.get(w.login), "You are signed in")

@@ -3,33 +3,33 @@ package login
 import (
 	"net/http"
 
-	"github.com/steading-dev/steading/gate/page"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 )
 
 // signOut sends an invited user to a confirmation page first, because that user has no identity provider to sign in at again.
 func (l *Login) signOut(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
-	if err == nil && s.invited() && r.URL.Path != site.LoginConfirmSignOutPath {
-		page.Redirect(w, site.LoginConfirmSignOutPath)
+	if err == nil && s.invited() && r.URL.Path != httpproto.LoginConfirmSignOutPath {
+		errorpage.Redirect(w, httpproto.LoginConfirmSignOutPath)
 		return
 	}
 	if err == nil {
 		err = l.revokeSession(r.Context(), s)
 	}
 	if err != nil && !refused(err) {
-		l.fail(w, r, site.LoginConfirmSignOutPath, err) // The browser keeps its cookie, so the user can try again.
+		l.fail(w, r, httpproto.LoginConfirmSignOutPath, err) // The browser keeps its cookie, so the user can try again.
 		return
 	}
 	l.cookies.Set(w, sessionCookie, "", 0)
-	p := page.Page{Status: http.StatusOK, Tone: page.Locked, Title: "You are signed out"}
+	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Locked, Title: "You are signed out"}
 	switch {
 	case err == nil && s.invited(), l.o.Provider.Issuer == "":
 		p.Text = "To sign in again, create a link on a device that is signed in, or ask the platform's operator for a new invitation."
 		p.Advice, p.Command = "In a terminal that is signed in:", "kubectl steading login --link"
 	default:
 		p.Text = "You may still be signed in at the identity provider, and at the URLs of environments that you have opened."
-		p.Link = page.Link{Label: "Sign in", URL: site.LoginSignInPath}
+		p.Link = errorpage.Link{Label: "Sign in", URL: httpproto.LoginSignInPath}
 	}
 	p.Write(w, r)
 }
@@ -38,15 +38,15 @@ func (l *Login) confirmSignOut(w http.ResponseWriter, r *http.Request) {
 	s, err := l.sessionOf(r)
 	switch {
 	case refused(err):
-		page.Redirect(w, "/")
+		errorpage.Redirect(w, "/")
 		return
 	case err != nil:
-		l.fail(w, r, site.LoginConfirmSignOutPath, err)
+		l.fail(w, r, httpproto.LoginConfirmSignOutPath, err)
 		return
 	}
-	p := page.Page{
-		Status: http.StatusOK, Tone: page.Locked, Title: "Sign out of this browser", User: s.User,
-		Link: page.Link{Label: "Stay signed in", URL: "/"}, Submit: "Sign out",
+	p := errorpage.Page{
+		Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign out of this browser", User: s.User,
+		Link: errorpage.Link{Label: "Stay signed in", URL: "/"}, Submit: "Sign out",
 	}
 	if s.invited() {
 		p.Text = "Your invitation works only once. To sign in again, you need another device that is signed in, " +

@@ -11,7 +11,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/signin"
 )
 
@@ -51,12 +51,12 @@ func (l *Login) terminal(w http.ResponseWriter, r *http.Request) {
 
 // codePage returns the page that gives a code to the terminal. It requires a click, because any site can begin this sign-in, and a local
 // port may be forwarded to someone's environment.
-func codePage(a attempt, code, user string) page.Page {
-	return page.Page{
-		Status: http.StatusOK, Tone: page.Locked, Title: "Sign in your terminal", User: user,
+func codePage(a attempt, code, user string) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusOK, Tone: errorpage.Locked, Title: "Sign in your terminal", User: user,
 		Text:   "Go on only if you have just run kubectl steading login. Give this code to nobody.",
 		Advice: "If the terminal is on this computer, choose Continue. Otherwise paste this into it:", Command: code,
-		Link: page.Link{Label: "Continue", URL: "http://127.0.0.1:" + a.back + "/" + a.client + "?" + url.Values{signin.ParamCode: {code}}.Encode()},
+		Link: errorpage.Link{Label: "Continue", URL: "http://127.0.0.1:" + a.back + "/" + a.client + "?" + url.Values{signin.ParamCode: {code}}.Encode()},
 	}
 }
 

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 )
 
 // discardLog discards the log messages about apps and clients that disconnect, because tenants could fill the gate's log with them.
@@ -28,8 +28,8 @@ var fromIngress = []string{"Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "
 // their headers.
 var tunnelsHTTP = regexp.MustCompile(`(?i)h2|http|tls`)
 
-var noResponse = page.Page{
-	Status: http.StatusBadGateway, Tone: page.Broken, Title: "The app gave no answer",
+var noResponse = errorpage.Page{
+	Status: http.StatusBadGateway, Tone: errorpage.Broken, Title: "The app gave no answer",
 	Text: "It closed the connection, or does not speak HTTP on this port. It may have received your request.",
 }
 
@@ -92,15 +92,15 @@ func (v *visit) rewrite(p *httputil.ProxyRequest, backend string) {
 		out.Header.Del("Cookie")
 	}
 	if who := v.visitor; who != nil {
-		out.Header.Set(site.HeaderUser, who.User)
+		out.Header.Set(httpproto.HeaderUser, who.User)
 		if who.Email != "" {
-			out.Header.Set(site.HeaderEmail, who.Email)
+			out.Header.Set(httpproto.HeaderEmail, who.Email)
 		}
 	}
 }
 
 // identityHeaders are the gate's own, and those that an app written for oauth2-proxy also trusts.
-var identityHeaders = []string{site.HeaderToken, site.HeaderUser, site.HeaderEmail, "X-Forwarded-Groups", "X-Forwarded-Preferred-Username"}
+var identityHeaders = []string{httpproto.HeaderToken, httpproto.HeaderUser, httpproto.HeaderEmail, "X-Forwarded-Groups", "X-Forwarded-Preferred-Username"}
 
 // urlHeaders cause some servers and frameworks to serve a different URL than that of the request.
 var urlHeaders = []string{
@@ -143,7 +143,7 @@ func appCookies(lines []string) string {
 	var kept []string
 	for _, line := range lines {
 		for pair := range strings.SplitSeq(line, ";") {
-			if pair = strings.TrimSpace(pair); pair != "" && !site.OurCookie(pair) {
+			if pair = strings.TrimSpace(pair); pair != "" && !httpproto.OurCookie(pair) {
 				kept = append(kept, pair)
 			}
 		}
@@ -154,7 +154,7 @@ func appCookies(lines []string) string {
 func (v *visit) prepareResponse(res *http.Response) error {
 	v.gate.metrics.count(outcomePassed)
 	if set, ok := res.Header["Set-Cookie"]; ok {
-		res.Header["Set-Cookie"] = slices.DeleteFunc(set, site.OurCookie)
+		res.Header["Set-Cookie"] = slices.DeleteFunc(set, httpproto.OurCookie)
 	}
 	if _, ok := res.Header["Content-Type"]; !ok {
 		v.w.Header()["Content-Type"] = nil // Otherwise the server guesses one.

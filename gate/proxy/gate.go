@@ -14,8 +14,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 )
 
 // DefaultHold is the default time that a request waits for a start. It is below the one-minute timeout of many load balancers.
@@ -107,7 +107,7 @@ func (g *Gate) Remove(name string) { g.Set(name, route.Route{}) }
 // ServeHTTP authenticates the visitor before anything else, so that unauthenticated clients can neither start an environment nor learn
 // anything about it.
 func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	host := site.Hostname(r.Host)
+	host := httpproto.Hostname(r.Host)
 	g.mu.RLock()
 	e := g.byHost[host]
 	g.mu.RUnlock()
@@ -121,9 +121,9 @@ func (g *Gate) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case v.route.Restore != "":
 		v.show(restoring())
 	case v.matchedPath().Access != route.AccessPublic && !v.signIn(r.Context()):
-	case r.URL.Path == site.WaitPath:
+	case r.URL.Path == httpproto.WaitPath:
 		v.watch(r.Context())
-	case r.URL.Path == site.EnterPath, r.URL.Path == site.JoinPath, r.URL.Path == site.SignInPath, r.URL.Path == site.SignOutPath:
+	case r.URL.Path == httpproto.EnterPath, r.URL.Path == httpproto.JoinPath, r.URL.Path == httpproto.SignInPath, r.URL.Path == httpproto.SignOutPath:
 		v.redirect("/") // The host does not require sign-in, or no longer does.
 	default:
 		v.serveApp(r.Context())

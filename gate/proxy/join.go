@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -31,7 +31,7 @@ func (v *visit) refer(session ticket.Pass) bool {
 		return false
 	}
 	session.Hosts = digest
-	p := page.Page{Status: http.StatusOK, Tone: page.Busy, Title: "Signing you in", Reload: true}
+	p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Busy, Title: "Signing you in", Reload: true}
 	referral := session
 	referral.Kind = ticket.Referral
 	referral.SessionEnds = session.Expires
@@ -39,7 +39,7 @@ func (v *visit) refer(session ticket.Pass) bool {
 	for _, host := range hosts {
 		referral.Host = host
 		if sealed, err := referral.Seal(v.secret()); err == nil && host != v.host {
-			p.Calls = append(p.Calls, page.Call{Origin: v.origin(host), Path: site.JoinPath, Body: sealed})
+			p.Calls = append(p.Calls, errorpage.Call{Origin: v.origin(host), Path: httpproto.JoinPath, Body: sealed})
 		}
 	}
 	if v.setSession(session) != nil {
@@ -77,7 +77,7 @@ func (v *visit) signOut() {
 	p := v.signedOut()
 	for _, host := range v.route.protectedHosts() {
 		if host != v.host {
-			p.Calls = append(p.Calls, page.Call{Origin: v.origin(host), Path: site.SignOutPath})
+			p.Calls = append(p.Calls, errorpage.Call{Origin: v.origin(host), Path: httpproto.SignOutPath})
 		}
 	}
 	v.show(p)

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -37,7 +37,7 @@ func (w *world) signInEverywhere() ([]string, map[string]string) {
 
 func (w *world) join(host, from, referral string) answer {
 	w.Helper()
-	return w.do(w.request(http.MethodPost, host, site.JoinPath, strings.NewReader(referral), []string{"Origin", "https://" + from}))
+	return w.do(w.request(http.MethodPost, host, httpproto.JoinPath, strings.NewReader(referral), []string{"Origin", "https://" + from}))
 }
 
 func TestOneSignInOpensAllHostsOfItsEnvironmentAndNoOther(t *testing.T) {
@@ -60,7 +60,7 @@ func TestOneSignInOpensAllHostsOfItsEnvironmentAndNoOther(t *testing.T) {
 	}
 	w.get(api, "/", joined.cookie(), browser).want(http.StatusOK, "X-Forwarded-User: jane")
 	w.get(web, "/", atWeb, browser).want(http.StatusOK, "X-Forwarded-User: jane")
-	if _, ends := w.get(web, site.SignOutPath, atWeb, browser).calls()[api]; !ends {
+	if _, ends := w.get(web, httpproto.SignOutPath, atWeb, browser).calls()[api]; !ends {
 		t.Error("signing out leaves the session at the other host")
 	}
 
@@ -84,22 +84,22 @@ func TestEachHostAndPathHasItsOwnAccess(t *testing.T) {
 	}
 	w.set(func(r *route.Route) { paths(r); r.State = route.Asleep })
 	w.get(web, "/hooks").want(http.StatusServiceUnavailable, "does not start it")
-	w.get(web, site.WaitPath+"?prefix=/hooks&seen="+ticket.Digest("Asleep")).want(http.StatusOK, "")
-	for _, closed := range []string{"/", "/tea", "/hooks/../", "/hooks/%2e%2e/", site.WaitPath} {
+	w.get(web, httpproto.WaitPath+"?prefix=/hooks&seen="+ticket.Digest("Asleep")).want(http.StatusOK, "")
+	for _, closed := range []string{"/", "/tea", "/hooks/../", "/hooks/%2e%2e/", httpproto.WaitPath} {
 		w.get(web, closed).want(http.StatusUnauthorized, "")
 	}
 	w.wantUntouched()
 
 	w.set(paths)
 	forged := []string{
-		"Origin", "https://idp.example.org", site.HeaderUser, "forged", "X-Original-URL", "/forged", "x_rewrite_url", "/forged",
+		"Origin", "https://idp.example.org", httpproto.HeaderUser, "forged", "X-Original-URL", "/forged", "x_rewrite_url", "/forged",
 		"X-Forwarded-Host", "x/forged?", "X-Forwarded-Proto", "http://x/forged?",
 	}
 	a := w.do(w.request(http.MethodPost, web, "/hooks/git?a=../b", nil, forged, w.cookie()))
 	if a.want(http.StatusOK, "/hooks/git?a=../b"); strings.Contains(a.body, "forged") || strings.Contains(a.body, "jane") {
 		t.Errorf("a public path got too much:\n%s", a.body)
 	}
-	joe := []string{site.HeaderToken, w.sign(ticket.Token, func(p *ticket.Pass) { p.User = "joe" })}
+	joe := []string{httpproto.HeaderToken, w.sign(ticket.Token, func(p *ticket.Pass) { p.User = "joe" })}
 	w.get(web, "/tea/a%2Fb", joe).want(http.StatusTeapot, "")
 	w.get(api, "/", joe).want(http.StatusForbidden, "has no access")
 }

@@ -8,8 +8,8 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -53,7 +53,7 @@ func TestAnOpenRequestEndsWithItsOrigin(t *testing.T) {
 			time.AfterFunc(revokedAfter, func() { w.gate.SetOrigins(originsWith()) })
 			began, answer := time.Now(), httptest.NewRecorder()
 			r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "https://"+web, nil)
-			r.Header.Set(site.HeaderToken, w.sign(ticket.Token, func(p *ticket.Pass) { p.Origin = ticket.Origin{OriginID: "session", IssuedAt: began.Unix()} }))
+			r.Header.Set(httpproto.HeaderToken, w.sign(ticket.Token, func(p *ticket.Pass) { p.Origin = ticket.Origin{OriginID: "session", IssuedAt: began.Unix()} }))
 			w.gate.ServeHTTP(answer, r)
 			if lasted := time.Since(began); lasted != want || answer.Code != http.StatusUnauthorized {
 				t.Errorf("revoked after %s: status %d after %s, want 401 after %s", revokedAfter, answer.Code, lasted, want)

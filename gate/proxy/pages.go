@@ -5,63 +5,63 @@ import (
 	"net/http"
 	"net/url"
 
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 )
 
-var unknownHost = page.Page{
-	Status: http.StatusNotFound, Tone: page.Broken, Title: "Nothing is at this address",
+var unknownHost = errorpage.Page{
+	Status: http.StatusNotFound, Tone: errorpage.Broken, Title: "Nothing is at this address",
 	Text: "Its environment was deleted, or no longer exposes this service.",
 }
 
-var crossOriginRejected = page.Page{
-	Status: http.StatusForbidden, Tone: page.Locked, Title: "Another site sent this request",
+var crossOriginRejected = errorpage.Page{
+	Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "Another site sent this request",
 	Text: "Your login counts only for links that you follow, and for requests from this environment's own pages.",
 }
 
-var needsTLS = page.Page{
-	Status: http.StatusServiceUnavailable, Tone: page.Broken, Title: "The login needs https",
+var needsTLS = errorpage.Page{
+	Status: http.StatusServiceUnavailable, Tone: errorpage.Broken, Title: "The login needs https",
 	Text: "This request came without TLS. If https does not work at this address, ask the platform's operator for a certificate.",
 }
 
-func restoring() page.Page {
-	return page.Page{
-		Status: http.StatusServiceUnavailable, Tone: page.Busy, Title: "A restore is in progress",
-		Text: "This address answers again when the restore has ended.", Watch: site.WaitPath,
+func restoring() errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusServiceUnavailable, Tone: errorpage.Busy, Title: "A restore is in progress",
+		Text: "This address answers again when the restore has ended.", Watch: httpproto.WaitPath,
 	}
 }
 
-func tooManyWaiting() page.Page {
-	return page.Page{
-		Status: http.StatusServiceUnavailable, Tone: page.Paused, Title: "Too many requests are waiting",
+func tooManyWaiting() errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusServiceUnavailable, Tone: errorpage.Paused, Title: "Too many requests are waiting",
 		Text: "The environment is not ready yet. Your request was not passed on, so you can send it again.",
 	}
 }
 
 // timedOut returns the page for a held request that timed out before the environment was ready.
-func (v *visit) timedOut() page.Page {
+func (v *visit) timedOut() errorpage.Page {
 	p := v.waiting()
-	p.Tone, p.Title = page.Paused, v.route.Environment+" is not ready yet"
+	p.Tone, p.Title = errorpage.Paused, v.route.Environment+" is not ready yet"
 	p.Text = "Your request was not passed on, so you can send it again."
 	return p
 }
 
-func stopped(r *routeSnapshot) page.Page {
-	return page.Page{
-		Status: http.StatusServiceUnavailable, Tone: page.Paused, Title: r.Environment + " is stopped", Detail: r.Message,
+func stopped(r *routeSnapshot) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusServiceUnavailable, Tone: errorpage.Paused, Title: r.Environment + " is stopped", Detail: r.Message,
 		Text: "Opening this address does not start it.", Advice: "Its owners can start it with:", Command: r.command("start"),
 	}
 }
 
-func (v *visit) waiting() page.Page {
+func (v *visit) waiting() errorpage.Page {
 	r := v.route
-	watch := site.WaitPath + "?seen=" + r.progress()
+	watch := httpproto.WaitPath + "?seen=" + r.progress()
 	if prefix := v.matchedPath().Prefix; prefix != "/" {
-		watch += "&" + site.ParamPrefix + "=" + prefix
+		watch += "&" + httpproto.ParamPrefix + "=" + prefix
 	}
-	p := page.Page{
-		Status: http.StatusServiceUnavailable, Tone: page.Busy, Title: r.Environment + " is starting", Detail: r.Message,
+	p := errorpage.Page{
+		Status: http.StatusServiceUnavailable, Tone: errorpage.Busy, Title: r.Environment + " is starting", Detail: r.Message,
 		Text: "Keep this tab open. Your page appears as soon as the app answers.", Watch: watch,
 	}
 	switch r.State {
@@ -74,7 +74,7 @@ func (v *visit) waiting() page.Page {
 		p.Text = "The environment runs, but nothing accepts connections on this service's port. Your page appears when that changes."
 		p.Advice, p.Command = "A server has to listen on 0.0.0.0, not only on 127.0.0.1. Its owners learn more with:", r.command("status")
 	case route.Blocked:
-		p.Tone, p.Title = page.Paused, r.Environment+" cannot start now"
+		p.Tone, p.Title = errorpage.Paused, r.Environment+" cannot start now"
 		p.Text = "Your page appears here as soon as it can."
 		p.Advice, p.Command = "Its owners learn more with:", r.command("why")
 	default:
@@ -86,32 +86,32 @@ func (v *visit) waiting() page.Page {
 
 // needsToken returns the page for a client that cannot follow a sign-in redirect. problem describes why the client's token was rejected, if
 // it sent one.
-func needsToken(r *routeSnapshot, problem string) page.Page {
-	return page.Page{
-		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login", Text: problem,
-		Advice: "Open it in a browser, or send the header " + site.HeaderToken + " with the output of:", Command: r.command("token"),
+func needsToken(r *routeSnapshot, problem string) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "This address needs a login", Text: problem,
+		Advice: "Open it in a browser, or send the header " + httpproto.HeaderToken + " with the output of:", Command: r.command("token"),
 	}
 }
 
 // needsPlugin returns the page for a browser on a platform without an OIDC provider.
-func needsPlugin(r *routeSnapshot) page.Page {
-	return page.Page{
-		Status: http.StatusUnauthorized, Tone: page.Locked, Title: "This address needs a login",
+func needsPlugin(r *routeSnapshot) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusUnauthorized, Tone: errorpage.Locked, Title: "This address needs a login",
 		Advice: "This command prints a link that signs you in:", Command: r.command("open"),
 	}
 }
 
-func (v *visit) notInvited(path string) page.Page {
-	return page.Page{
-		Status: http.StatusForbidden, Tone: page.Locked, Title: "This address is not open to you",
+func (v *visit) notInvited(path string) errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This address is not open to you",
 		Text: fmt.Sprintf("Your account has no access to this environment of the tenant %s. Ask whoever sent you the link.", v.route.Tenant),
-		Link: v.signInLink("Use another account", url.Values{site.ParamReturn: {path}, site.ParamAgain: {"true"}}),
+		Link: v.signInLink("Use another account", url.Values{httpproto.ParamReturn: {path}, httpproto.ParamAgain: {"true"}}),
 	}
 }
 
-func (v *visit) badTicket(problem error) page.Page {
-	p := page.Page{
-		Status: http.StatusForbidden, Tone: page.Locked, Title: "This link does not sign you in",
+func (v *visit) badTicket(problem error) errorpage.Page {
+	p := errorpage.Page{
+		Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "This link does not sign you in",
 		Text: fmt.Sprintf("The link was refused: %s.", problem), Link: v.signInLink("Sign in", nil),
 	}
 	if v.route.Login == "" {
@@ -120,18 +120,18 @@ func (v *visit) badTicket(problem error) page.Page {
 	return p
 }
 
-func (v *visit) signedOut() page.Page {
-	return page.Page{
-		Status: http.StatusOK, Tone: page.Locked, Title: "You are signed out",
+func (v *visit) signedOut() errorpage.Page {
+	return errorpage.Page{
+		Status: http.StatusOK, Tone: errorpage.Locked, Title: "You are signed out",
 		Text: "This holds for the addresses of this environment. You stay signed in at others, and at your identity provider.", Link: v.signInLink("Sign in", nil),
 	}
 }
 
-func (v *visit) signInLink(label string, query url.Values) page.Link {
+func (v *visit) signInLink(label string, query url.Values) errorpage.Link {
 	if v.route.Login == "" {
-		return page.Link{}
+		return errorpage.Link{}
 	}
-	return page.Link{Label: label, URL: (&url.URL{Path: site.SignInPath, RawQuery: query.Encode()}).String()}
+	return errorpage.Link{Label: label, URL: (&url.URL{Path: httpproto.SignInPath, RawQuery: query.Encode()}).String()}
 }
 
 func (r *routeSnapshot) command(verb string) string {

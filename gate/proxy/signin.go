@@ -13,8 +13,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/steading-dev/steading/gate/page"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -34,15 +34,15 @@ var (
 // signIn authenticates the visitor of a host that requires sign-in. It returns false if it has already written the response.
 func (v *visit) signIn(ctx context.Context) bool {
 	switch path := v.r.URL.Path; {
-	case !site.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") == "http":
+	case !httpproto.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") == "http":
 		v.withoutTLS()
-	case path == site.EnterPath:
+	case path == httpproto.EnterPath:
 		v.redeem(ctx)
-	case path == site.SignInPath:
-		v.toLogin(v.r.URL.Query().Get(site.ParamReturn), v.r.URL.Query().Has(site.ParamAgain))
-	case path == site.JoinPath:
+	case path == httpproto.SignInPath:
+		v.toLogin(v.r.URL.Query().Get(httpproto.ParamReturn), v.r.URL.Query().Has(httpproto.ParamAgain))
+	case path == httpproto.JoinPath:
 		v.join()
-	case path == site.SignOutPath:
+	case path == httpproto.SignOutPath:
 		v.signOut()
 	case v.isOwnPreflight():
 		v.allowPreflight()
@@ -56,12 +56,12 @@ func (v *visit) signIn(ctx context.Context) bool {
 // loop behind a load balancer that terminates TLS without reporting it.
 func (v *visit) withoutTLS() {
 	p := needsTLS
-	p.Link = page.Link{Label: "Open with https", URL: "https://" + v.host + ownPath(v.r.URL.RequestURI())}
+	p.Link = errorpage.Link{Label: "Open with https", URL: "https://" + v.host + ownPath(v.r.URL.RequestURI())}
 	v.show(p)
 }
 
 func (v *visit) identify() bool {
-	if token := v.r.Header.Get(site.HeaderToken); token != "" {
+	if token := v.r.Header.Get(httpproto.HeaderToken); token != "" {
 		p, err := v.verify(ticket.Token, token)
 		if err != nil {
 			v.show(needsToken(v.route, fmt.Sprintf("The token was refused: %s.", err)))
@@ -70,7 +70,7 @@ func (v *visit) identify() bool {
 		return v.admit(p, "/")
 	}
 	switch p := v.session(); {
-	case p == nil && page.Navigation(v.r):
+	case p == nil && errorpage.Navigation(v.r):
 		v.toLogin(v.r.URL.RequestURI(), false)
 	case p == nil:
 		v.show(needsToken(v.route, ""))
@@ -127,16 +127,16 @@ func (v *visit) toLogin(path string, again bool) {
 		browser = c.Value // Another tab may be in the middle of signing in.
 	}
 	v.cookies().Set(v.w, browserCookie, browser, browserLife)
-	query := url.Values{site.ParamReturn: {v.origin(v.host) + ownPath(path)}, site.ParamBrowser: {ticket.Digest(browser)}}
+	query := url.Values{httpproto.ParamReturn: {v.origin(v.host) + ownPath(path)}, httpproto.ParamBrowser: {ticket.Digest(browser)}}
 	if again {
-		query.Set(site.ParamAgain, "true")
+		query.Set(httpproto.ParamAgain, "true")
 	}
-	page.Redirect(v.w, v.route.Login+site.StartPath+"?"+query.Encode())
+	errorpage.Redirect(v.w, v.route.Login+httpproto.StartPath+"?"+query.Encode())
 }
 
 // redeem exchanges a ticket for a session.
 func (v *visit) redeem(ctx context.Context) {
-	p, err := ticket.Verify(v.r.URL.Query().Get(site.ParamTicket), v.route.PublicKey)
+	p, err := ticket.Verify(v.r.URL.Query().Get(httpproto.ParamTicket), v.route.PublicKey)
 	if err != nil {
 		v.show(v.badTicket(err))
 		return

@@ -8,21 +8,21 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
 func TestStrangersReachAndWakeNothing(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	w.set(func(r *route.Route) { r.State, r.Message = route.Asleep, "private" })
-	for _, path := range []string{"/", site.WaitPath, site.Reserved + "x"} {
+	for _, path := range []string{"/", httpproto.WaitPath, httpproto.Reserved + "x"} {
 		w.get(web, path).want(http.StatusUnauthorized, "kubectl steading token acme/dev")
 	}
-	w.get(web, "/", []string{site.HeaderUser, "jane"}).want(http.StatusUnauthorized, "")
+	w.get(web, "/", []string{httpproto.HeaderUser, "jane"}).want(http.StatusUnauthorized, "")
 	a := w.get(web, "/a//b?c=d", browser)
 	to, _ := url.Parse(a.header.Get("Location"))
-	if to.Host != "login.example.com" || to.Query().Get(site.ParamReturn) != "https://"+web+"/a//b?c=d" {
+	if to.Host != "login.example.com" || to.Query().Get(httpproto.ParamReturn) != "https://"+web+"/a//b?c=d" {
 		t.Errorf("a browser is sent to %s", to)
 	}
 	joe := func(p *ticket.Pass) { p.User, p.Groups = "joe", []string{"others"} }
@@ -30,7 +30,7 @@ func TestStrangersReachAndWakeNothing(t *testing.T) {
 	if a.want(http.StatusForbidden, "no access to this environment of the tenant acme"); a.header.Get("Set-Cookie") != "" {
 		t.Error("a stranger got a cookie")
 	}
-	w.get(web, "/", []string{site.HeaderToken, w.sign(ticket.Token, joe)}).want(http.StatusForbidden, "has no access")
+	w.get(web, "/", []string{httpproto.HeaderToken, w.sign(ticket.Token, joe)}).want(http.StatusForbidden, "has no access")
 	w.get("nobody.example.com", "/").want(http.StatusNotFound, "Nothing is at this address")
 	w.set(func(r *route.Route) { r.State, r.Login = route.Asleep, "" })
 	w.get(web, "/", browser).want(http.StatusUnauthorized, "kubectl steading open acme/dev")
@@ -53,7 +53,7 @@ func TestWhoIsLetIn(t *testing.T) {
 	} {
 		w.set(func(r *route.Route) { r.Access = tc.access })
 		token := w.sign(ticket.Token, func(p *ticket.Pass) { p.Visitor = tc.who })
-		if a := w.get(api, "/", []string{site.HeaderToken, token}); a.status != tc.want {
+		if a := w.get(api, "/", []string{httpproto.HeaderToken, token}); a.status != tc.want {
 			t.Errorf("%+v: the status is %d", tc, a.status)
 		}
 	}
@@ -62,8 +62,8 @@ func TestWhoIsLetIn(t *testing.T) {
 func TestTheAppLearnsTheUserAndNoSecret(t *testing.T) {
 	w := newWorld(t, nil, 0)
 	forged := []string{
-		site.HeaderUser, "forged", "x_forwarded_user", "forged", "X-Forwarded.Email", "forged", "X-Forwarded-Groups", "forged",
-		"Connection", "Upgrade, " + site.HeaderUser, "Upgrade", "h2c, forged",
+		httpproto.HeaderUser, "forged", "x_forwarded_user", "forged", "X-Forwarded.Email", "forged", "X-Forwarded-Groups", "forged",
+		"Connection", "Upgrade, " + httpproto.HeaderUser, "Upgrade", "h2c, forged",
 		"Authorization", "Bearer app's", "X-Forwarded-For", "192.0.2.7", "Cookie", `a=1; b="x y"`,
 	}
 	for _, login := range [][]string{w.cookie(), w.token()} {
@@ -96,7 +96,7 @@ func TestCookiesBelongToOneHostAndNoAppSetsThem(t *testing.T) {
 		t.Errorf("the app has set %q", set)
 	}
 	w.get(web, "/", w.cookie(), []string{"X-Forwarded-Proto", "http"}).want(http.StatusServiceUnavailable, "needs https")
-	if set := w.get(web, site.SignOutPath, w.cookie()).header.Get("Set-Cookie"); !strings.Contains(set, "session=; Path=/; Max-Age=0") {
+	if set := w.get(web, httpproto.SignOutPath, w.cookie()).header.Get("Set-Cookie"); !strings.Contains(set, "session=; Path=/; Max-Age=0") {
 		t.Errorf("signing out sets %q", set)
 	}
 }
@@ -118,7 +118,7 @@ func TestPassesOpenNothingElse(t *testing.T) {
 	}
 	w.get(other, "/", w.token()).want(http.StatusUnauthorized, "another address")
 	for _, token := range []string{session, selfMade, "x", w.sign(ticket.Ticket, nil), w.sign(ticket.Token, expired), w.sign(ticket.Token, nil) + "A"} {
-		w.get(web, "/", []string{site.HeaderToken, token}).want(http.StatusUnauthorized, "The token was refused")
+		w.get(web, "/", []string{httpproto.HeaderToken, token}).want(http.StatusUnauthorized, "The token was refused")
 	}
 	for _, text := range []string{session, w.sign(ticket.Token, nil), w.sign(ticket.Ticket, expired), ""} {
 		w.get(web, enter(text)).want(http.StatusForbidden, "The link was refused")
@@ -144,7 +144,7 @@ func TestATicketWorksOnceAndInItsOwnBrowser(t *testing.T) {
 	w.get(web, link).want(http.StatusSeeOther, "")
 	w.get(web, link).want(http.StatusForbidden, "used before")
 
-	own := []string{"Cookie", site.Cookies{}.Name(browserCookie) + "=mine"}
+	own := []string{"Cookie", httpproto.Cookies{}.Name(browserCookie) + "=mine"}
 	link = enter(w.sign(ticket.Ticket, func(p *ticket.Pass) { p.Browser = ticket.Digest("mine") }))
 	w.get(web, link).want(http.StatusForbidden, "another browser")
 	w.get(web, link, []string{"Cookie", own[1] + "x"}).want(http.StatusForbidden, "another browser")
@@ -204,7 +204,7 @@ func FuzzNoCookieOfTheGateReachesTheApp(f *testing.F) {
 	f.Fuzz(func(t *testing.T, line string) {
 		r := &http.Request{Header: http.Header{"Cookie": {appCookies([]string{line})}}}
 		for _, plain := range []bool{false, true} {
-			if c, err := r.Cookie(site.Cookies{Plain: plain}.Name(sessionCookie)); err == nil {
+			if c, err := r.Cookie(httpproto.Cookies{Plain: plain}.Name(sessionCookie)); err == nil {
 				t.Errorf("%q leaves %s", line, c)
 			}
 		}

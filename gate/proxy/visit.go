@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -36,8 +36,8 @@ type visit struct {
 // pathOf returns a request's path as the app will receive it. For the waiting page's long-poll request, it returns the path that the page
 // is waiting for.
 func pathOf(r *http.Request) string {
-	if r.URL.Path == site.WaitPath {
-		return r.URL.Query().Get(site.ParamPrefix)
+	if r.URL.Path == httpproto.WaitPath {
+		return r.URL.Query().Get(httpproto.ParamPrefix)
 	}
 	return r.URL.EscapedPath()
 }
@@ -74,7 +74,7 @@ func (v *visit) serveApp(ctx context.Context) {
 			return
 		}
 		v.gate.requestStart(v.env)
-		if page.Navigation(v.r) || v.route.State == route.Stopped {
+		if errorpage.Navigation(v.r) || v.route.State == route.Stopped {
 			v.show(v.waiting())
 			return
 		}
@@ -167,7 +167,7 @@ func (r *routeSnapshot) progress() string {
 	return ticket.Digest(string(r.State) + r.Message + r.Restore)
 }
 
-func (v *visit) show(p page.Page) {
+func (v *visit) show(p errorpage.Page) {
 	if v.visitor != nil {
 		p.User = v.visitor.User
 	}
@@ -179,8 +179,8 @@ func (v *visit) show(p page.Page) {
 
 // cookies returns the cookie settings of the host. It assumes TLS on all hosts except local ones, so a client cannot get an insecure cookie
 // there, regardless of its headers.
-func (v *visit) cookies() site.Cookies {
-	return site.Cookies{Plain: site.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") != "https"}
+func (v *visit) cookies() httpproto.Cookies {
+	return httpproto.Cookies{Plain: httpproto.Local(v.host) && v.r.Header.Get("X-Forwarded-Proto") != "https"}
 }
 
 // origin returns the origin of a host of this environment, with the scheme and the port that the browser used.
@@ -196,11 +196,11 @@ func (v *visit) origin(host string) string {
 }
 
 // redirect redirects to a path on this host, and never to another host.
-func (v *visit) redirect(path string) { page.Redirect(v.w, v.origin(v.host)+ownPath(path)) }
+func (v *visit) redirect(path string) { errorpage.Redirect(v.w, v.origin(v.host)+ownPath(path)) }
 
 // ownPath returns path if it can safely be appended to an origin, and otherwise "/".
 func ownPath(path string) string {
-	if !strings.HasPrefix(path, "/") || strings.HasPrefix(path, site.Reserved) || len(path) > site.MaxReturn {
+	if !strings.HasPrefix(path, "/") || strings.HasPrefix(path, httpproto.Reserved) || len(path) > httpproto.MaxReturn {
 		return "/"
 	}
 	return path

@@ -13,8 +13,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/local"
 )
 
@@ -112,7 +112,7 @@ func TestTheWaitingPageLearnsOfProgress(t *testing.T) {
 	w.set(func(r *route.Route) { r.State = route.Asleep })
 	_, watch, _ := strings.Cut(w.get(web, "/", w.token(), browser).body, `data-watch="`)
 	watch, _, _ = strings.Cut(watch, `"`)
-	if !strings.HasPrefix(watch, site.WaitPath) {
+	if !strings.HasPrefix(watch, httpproto.WaitPath) {
 		t.Fatalf("the page watches %q", watch)
 	}
 	w.eventually("a start is asked for, though the first write fails", func() bool { return w.writes(route.AnnotationWake) > 0 })

@@ -17,8 +17,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 )
 
@@ -153,9 +153,9 @@ func (w *world) sign(kind ticket.Kind, change func(*ticket.Pass)) string {
 	return text
 }
 
-func (w *world) token() []string { return []string{site.HeaderToken, w.sign(ticket.Token, nil)} }
+func (w *world) token() []string { return []string{httpproto.HeaderToken, w.sign(ticket.Token, nil)} }
 
-func enter(ticket string) string { return site.EnterPath + "?ticket=" + ticket }
+func enter(ticket string) string { return httpproto.EnterPath + "?ticket=" + ticket }
 
 // cookie signs jane in at the host web, and returns the header with her session.
 func (w *world) cookie() []string {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 )
 
 // keepUnused is how long a builder's cache is retained after the builder's last start.
@@ -48,8 +48,8 @@ type Cluster struct {
 	// mu guards the fields below, which concurrent builds share.
 	mu    sync.Mutex
 	claim *steading.Environment
-	stack *enter.Stack
-	pod   *enter.BuilderPod
+	stack *containercmd.Stack
+	pod   *containercmd.BuilderPod
 }
 
 // Repository returns the repository to which the platform pushes an image, given the tenant's registry prefix.

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -35,7 +35,7 @@ type remoteJob struct {
 	Recipe
 
 	cluster   *Cluster
-	pod       enter.BuilderPod
+	pod       containercmd.BuilderPod
 	platforms []string
 	afresh    bool
 	log       io.Writer

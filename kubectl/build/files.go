@@ -15,7 +15,7 @@ import (
 	"github.com/moby/patternmatcher"
 	"github.com/moby/patternmatcher/ignorefile"
 
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
 // A file is a regular file, a directory or a symbolic link.
@@ -100,8 +100,8 @@ func mayReinclude(p *patternmatcher.Pattern, folder string) bool {
 }
 
 // selection returns the files to copy. It excludes .env files that are not in git, because they must not be pushed to a registry.
-func (c Copy) selection() folder.Selection {
-	return folder.Selection{Local: c.From, Without: c.Without, WithoutEnv: true}
+func (c Copy) selection() syncdir.Selection {
+	return syncdir.Selection{Local: c.From, Without: c.Without, WithoutEnv: true}
 }
 
 // files lists what goes into the image.
@@ -126,7 +126,7 @@ func (r Recipe) logExcludedKeys(ctx context.Context, log io.Writer) {
 	for _, c := range r.Copies {
 		_, keys, _ := c.selection().List(ctx) // The build reports a failure.
 		if len(keys) > 0 {
-			_, _ = fmt.Fprintf(log, "left out of %s: %s, %s\n", c.To, strings.Join(keys, ", "), folder.Key)
+			_, _ = fmt.Fprintf(log, "left out of %s: %s, %s\n", c.To, strings.Join(keys, ", "), syncdir.Key)
 		}
 	}
 }

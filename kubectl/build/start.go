@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/agent/builder"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
@@ -33,9 +33,9 @@ var transientReasons = []xpv2.ConditionReason{
 }
 
 // runningPod starts the builder if it has to, and waits until BuildKit's container runs.
-func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
+func (c *Cluster) runningPod(ctx context.Context) (containercmd.BuilderPod, error) {
 	if _, err := c.ownClaim(ctx); err != nil {
-		return enter.BuilderPod{}, err
+		return containercmd.BuilderPod{}, err
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -43,7 +43,7 @@ func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
 		return *c.pod, nil
 	}
 	if err := c.allowRegistry(ctx); err != nil {
-		return enter.BuilderPod{}, err
+		return containercmd.BuilderPod{}, err
 	}
 	s := &start{Cluster: c}
 	err := client.Poll(ctx, c.Timeout, func() (bool, error) { return s.step(ctx) })
@@ -51,7 +51,7 @@ func (c *Cluster) runningPod(ctx context.Context) (enter.BuilderPod, error) {
 		err = fmt.Errorf("it is not up after %s", c.Timeout)
 	}
 	if err != nil {
-		return enter.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s%s",
+		return containercmd.BuilderPod{}, fmt.Errorf("cannot start builder %s: %w. Run kubectl steading why %s%s",
 			c.claim.Name, err, client.NameOf(c.claim), c.orDocker())
 	}
 	return *c.pod, nil
@@ -86,7 +86,7 @@ func (s *start) step(ctx context.Context) (bool, error) {
 	}
 	pod, err := s.findPod(ctx)
 	switch {
-	case err != nil && !enter.IsMissing(err):
+	case err != nil && !containercmd.IsMissing(err):
 		return false, err
 	case err == nil && pod.Container.State.Running != nil && pod.DeletionTimestamp == nil:
 		s.pod = &pod
@@ -151,18 +151,18 @@ func refusal(e *steading.Environment) error {
 	return nil
 }
 
-func (c *Cluster) findPod(ctx context.Context) (_ enter.BuilderPod, err error) {
+func (c *Cluster) findPod(ctx context.Context) (_ containercmd.BuilderPod, err error) {
 	if c.stack == nil {
-		c.stack, err = enter.OpenStack(ctx, c.Caller, c.claim, c.Log)
+		c.stack, err = containercmd.OpenStack(ctx, c.Caller, c.claim, c.Log)
 		if err != nil {
-			return enter.BuilderPod{}, err
+			return containercmd.BuilderPod{}, err
 		}
 	}
 	return c.stack.BuilderPod(ctx)
 }
 
 // lastTermination returns the last termination state of BuildKit's container, or the zero value.
-func lastTermination(pod enter.BuilderPod) corev1.ContainerStateTerminated {
+func lastTermination(pod containercmd.BuilderPod) corev1.ContainerStateTerminated {
 	return *cmp.Or(pod.Container.State.Terminated, pod.Container.LastTerminationState.Terminated, &corev1.ContainerStateTerminated{})
 }
 
@@ -172,7 +172,7 @@ func lastLine(text string) string {
 }
 
 // connectionLostError returns an error that explains why the connection closed during a build.
-func (c *Cluster) connectionLostError(ctx context.Context, was enter.BuilderPod, cause error) error {
+func (c *Cluster) connectionLostError(ctx context.Context, was containercmd.BuilderPod, cause error) error {
 	var end corev1.ContainerStateTerminated
 	_ = client.Poll(ctx, terminationTimeout, func() (bool, error) { // If polling fails, report cause.
 		now, err := c.stack.BuilderPod(ctx)

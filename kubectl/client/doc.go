@@ -1,7 +1,7 @@
 // Package client implements the operations on claims that the commands, the web UI and the MCP server share. A [Client] sends each
 // request with its user's own credential and permissions.
 //
-//   - Claims: [Client.Find], [Client.Claims], and the generic [Get] and [List]. Package chain computes a claim's status from these.
+//   - Claims: [Client.Find], [Client.Claims], and the generic [Get] and [List]. Package trace computes a claim's status from these.
 //   - Power and deletion: [Client.SetPower] and [Client.DeleteEnvironment]. Package power has the rules.
 //   - Backups: [Client.ListBackups], [Client.StartBackup], [Client.Restore] and [Client.Clone].
 //   - Logs and pods: [Client.Logs] and [Target].

@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
 // maxBytesOfBinds is the total size of the bind-mounted files that the Secret may contain. The rest of the Secret is for variables and
@@ -193,8 +193,8 @@ func (b *bind) selectFiles(ctx context.Context) (size int64, small bool) {
 		b.files = []localFile{file}
 		return size, size <= maxBytesOfBinds
 	}
-	selected, keys, err := folder.Selection{Local: b.Source, WithIgnored: true, Max: maxEntriesOfBind}.List(ctx)
-	if errors.Is(err, folder.ErrTooMany) {
+	selected, keys, err := syncdir.Selection{Local: b.Source, WithIgnored: true, Max: maxEntriesOfBind}.List(ctx)
+	if errors.Is(err, syncdir.ErrTooMany) {
 		return 0, false
 	}
 	b.keys = keys
@@ -253,7 +253,7 @@ func isEmpty(folder string) bool {
 
 // isIgnored reports whether git ignores a whole mounted directory. It records any error in b.failure.
 func (b *bind) isIgnored(ctx context.Context) (ignored bool) {
-	ignored, b.failure = folder.IgnoresAll(ctx, b.Source)
+	ignored, b.failure = syncdir.IgnoresAll(ctx, b.Source)
 	return ignored
 }
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
 // A Reaction is the action that a develop.watch rule takes in addition to syncing files.
@@ -40,7 +40,7 @@ type Trigger struct {
 	Command []string
 	// Source describes the watched files. If Sent is false, they are watched but not synced, and the source's path on the volume is only a
 	// label.
-	Source folder.Source
+	Source syncdir.Source
 	Sent   bool
 }
 
@@ -102,9 +102,9 @@ func (s *service) targetOf(rule types.Trigger) string {
 	return path.Join(s.in.WorkingDir, rule.Target)
 }
 
-func (s *service) watched(rule types.Trigger) folder.Source {
+func (s *service) watched(rule types.Trigger) syncdir.Source {
 	local := resolved(rule.Path)
-	return folder.Source{
+	return syncdir.Source{
 		Local: local, Named: true, OverImage: true,
 		Ignore: s.matcher(s.in.Name, "develop", append(s.dockerIgnores(local), rule.Ignore...)), Include: s.matcher(s.in.Name, "develop", rule.Include),
 	}
@@ -137,7 +137,7 @@ func (s *service) dockerIgnores(local string) (patterns []string) {
 }
 
 // sendWatched assigns a source its path on the volume, and reports whether its files reach the target.
-func (s *service) sendWatched(source *folder.Source, target string) bool {
+func (s *service) sendWatched(source *syncdir.Source, target string) bool {
 	if !mountPath.MatchString(target) {
 		s.changed("develop", "nothing is sent to %q: write the absolute path of a folder or file as the target", target)
 		return false

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
 // Folders of the synced volume. A mount of the whole project must not show the others.
@@ -36,7 +36,7 @@ type Binding struct {
 
 // A Sync describes the files to send to the synced volume, and the actions that an edit triggers.
 type Sync struct {
-	folder.Plan
+	syncdir.Plan
 	// Size of the volume, if the compose file states one.
 	Size     steading.Bytes
 	Triggers []Trigger
@@ -80,7 +80,7 @@ func resolved(name string) string {
 
 func (t *translation) sync() *Sync {
 	if t.Sync == nil {
-		t.Sync = &Sync{Plan: folder.Plan{Root: resolved(t.project.root), Dir: resolved(t.project.WorkingDir)}}
+		t.Sync = &Sync{Plan: syncdir.Plan{Root: resolved(t.project.root), Dir: resolved(t.project.WorkingDir)}}
 	}
 	return t.Sync
 }
@@ -178,7 +178,7 @@ func (s *service) planMount(m steading.Mount) {
 		cover(f.Path, true)
 	}
 	if local := s.localOf(m); local != "" {
-		plan.Add(folder.Source{Local: local, To: m.SubPath, ReadOnly: m.ReadOnly, Named: m.ReadOnly || isFile(local), Hidden: hidden})
+		plan.Add(syncdir.Source{Local: local, To: m.SubPath, ReadOnly: m.ReadOnly, Named: m.ReadOnly || isFile(local), Hidden: hidden})
 	}
 }
 
@@ -199,7 +199,7 @@ func (s *service) localOf(m steading.Mount) string {
 
 func (s *service) isFileMount(m steading.Mount) bool {
 	return isFile(s.localOf(m)) || m.Volume == names.ProjectVolume &&
-		slices.ContainsFunc(s.Sync.Sources, func(source folder.Source) bool { return source.To == m.SubPath && isFile(source.Local) })
+		slices.ContainsFunc(s.Sync.Sources, func(source syncdir.Source) bool { return source.To == m.SubPath && isFile(source.Local) })
 }
 
 // planOwnFiles records in the sync plan the files that have a special role in the compose project.

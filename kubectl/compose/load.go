@@ -17,7 +17,7 @@ import (
 	"github.com/sirupsen/logrus"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
 // maxComposeFile is the size in bytes of the largest compose file that is read.
@@ -79,7 +79,7 @@ func Load(ctx context.Context, s Source) (*Project, error) {
 		return nil, fmt.Errorf("cannot read the compose file: %w", err)
 	}
 	p.Warnings = append(p.Warnings, p.unusedProfiles()...)
-	p.root = folder.RootOf(p.WorkingDir)
+	p.root = syncdir.RootOf(p.WorkingDir)
 	p.ClassifyBinds(ctx)
 	return p, nil
 }

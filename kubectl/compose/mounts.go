@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 )
 
 func (s *service) mounts() {
@@ -169,7 +169,7 @@ func (s *service) bind(b bind) {
 			s.refuse("volumes", "%s is not sent: %v", source, b.failure)
 		}
 		if len(b.keys) > 0 {
-			s.changed("volumes", "left out of %s: %s, %s", source, strings.Join(b.keys, ", "), folder.Key)
+			s.changed("volumes", "left out of %s: %s, %s", source, strings.Join(b.keys, ", "), syncdir.Key)
 		}
 		if b.folder { // It hides the image's files, as under docker.
 			s.mount("volumes", steading.Mount{Path: b.Target, Temporary: true})
@@ -210,7 +210,7 @@ func (s *service) sendFile(key string, file localFile, target string) {
 		err = (*failure).Err
 	}
 	// Windows has no executable bit.
-	file.executable = file.executable || s.project.system == "windows" && folder.HasExecutableHeader(file.path)
+	file.executable = file.executable || s.project.system == "windows" && syncdir.HasExecutableHeader(file.path)
 	if err != nil {
 		s.refuse(key, "cannot read %s: %v", source, err)
 	} else if s.free(key, target) {

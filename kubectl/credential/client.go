@@ -12,8 +12,8 @@ import (
 	"net/url"
 	"time"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 )
 
 const maxAnswer = 1 << 20
@@ -31,14 +31,14 @@ var client = &http.Client{
 // Transport reaches the hosts of a platform as a browser does.
 var Transport = &http.Transport{
 	Proxy: func(r *http.Request) (*url.URL, error) {
-		if site.Local(r.URL.Hostname()) {
+		if httpproto.Local(r.URL.Hostname()) {
 			return nil, nil //nolint:nilnil // That means no proxy.
 		}
 		return http.ProxyFromEnvironment(r)
 	},
 	// As in a browser, subdomains of localhost resolve to the loopback address, regardless of DNS.
 	DialContext: func(ctx context.Context, network, address string) (net.Conn, error) {
-		if host, port, _ := net.SplitHostPort(address); site.Local(host) {
+		if host, port, _ := net.SplitHostPort(address); httpproto.Local(host) {
 			address = net.JoinHostPort("127.0.0.1", port)
 		}
 		return (&net.Dialer{Timeout: 10 * time.Second}).DialContext(ctx, network, address)

@@ -18,9 +18,9 @@ import (
 	"github.com/steading-dev/steading/apis/report"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // reportState is what kubectl steading report shows.
@@ -126,10 +126,10 @@ func showDailyReport(out io.Writer, r *reportState) error {
 func outcomeOf(a *runtimev1.ReportAttempt) string {
 	switch a.Outcome {
 	case runtimev1.ReportAccepted:
-		return chain.Good.Mark() + " accepted with status " + strconv.Itoa(a.HTTPStatus)
+		return trace.Good.Mark() + " accepted with status " + strconv.Itoa(a.HTTPStatus)
 	case runtimev1.ReportSending:
-		return chain.Waiting.Mark() + " sending"
+		return trace.Waiting.Mark() + " sending"
 	default:
-		return chain.Broken.Mark() + " " + string(a.Outcome) + ": " + a.Error
+		return trace.Broken.Mark() + " " + string(a.Outcome) + ": " + a.Error
 	}
 }

@@ -13,29 +13,29 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
 // A finding is the result of one check.
 type finding struct {
-	state chain.State
+	state trace.State
 	text  string
 }
 
 func good(format string, args ...any) finding {
-	return finding{chain.Good, fmt.Sprintf(format, args...)}
+	return finding{trace.Good, fmt.Sprintf(format, args...)}
 }
 
 // broken returns a finding that prevents Steading, or a configured feature, from working.
 func broken(format string, args ...any) finding {
-	return finding{chain.Broken, fmt.Sprintf(format, args...)}
+	return finding{trace.Broken, fmt.Sprintf(format, args...)}
 }
 
 // warning returns a warning that the operator has to assess.
 func warning(format string, args ...any) finding {
-	return finding{chain.Waiting, fmt.Sprintf(format, args...)}
+	return finding{trace.Waiting, fmt.Sprintf(format, args...)}
 }
 
 // warningOr returns a warning that lists all doubts, or otherwise if there are none.
@@ -48,7 +48,7 @@ func warningOr(doubts []string, otherwise finding) finding {
 
 // absent returns a finding for something that is optional or not installed yet.
 func absent(format string, args ...any) finding {
-	return finding{chain.Off, fmt.Sprintf(format, args...)}
+	return finding{trace.Off, fmt.Sprintf(format, args...)}
 }
 
 // readFailed returns a warning for a check that could not read its input. Unlike [absent], this must not look harmless.

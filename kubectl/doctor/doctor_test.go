@@ -11,8 +11,8 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/yaml"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const (
@@ -85,63 +85,63 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 	for _, tc := range []struct {
 		with  answers
 		check string
-		state chain.State
+		state trace.State
 		says  string
 	}{
-		{nil, "Packages", chain.Off, "not installed yet"},
+		{nil, "Packages", trace.Off, "not installed yet"},
 		{answers{packages + "configurations": "items: [{metadata: {name: c}, spec: {package: example.com/configuration-steading:v0.5.0}}]",
-			packages + "functions": "items: []", packages + "providers": "items: []"}, "Packages", chain.Broken, "lack Steading's chart"},
-		{nil, "Bucket", chain.Off, "no backups"},
-		{nil, "Relay", chain.Off, "shows once provider-runtime runs"},
-		{answers{"/version": "gitVersion: v1.31.9"}, "Kubernetes", chain.Broken, "upgrade it to 1.32"},
-		{answers{deployments: "items: []"}, "Crossplane", chain.Broken, "install Crossplane 2.4"},
-		{answers{deployments: crossplane("2.4.0", "0")}, "Crossplane", chain.Broken, "no pod of crossplane-rbac-manager"},
-		{answers{deployments: crossplane("2.10.0", "1")}, "Crossplane", chain.Waiting, "deprecated claims"},
-		{answers{deployments: crossplane("1.20.1", "1")}, "Crossplane", chain.Broken, "too old"},
-		{answers{classes: "items: [{metadata: {name: gp2}}]"}, "Storage", chain.Broken, "Choose among gp2"},
-		{onEKS("", "items: []", "items: []"), "Storage", chain.Broken, "install the EKS add-on aws-ebs-csi-driver"},
-		{onEKS(defaultClass, "items: [{metadata: {name: ebs.csi.eks.amazonaws.com}}]", "items: []"), "Storage", chain.Broken, "without the CSI driver ebs.csi.aws.com"},
-		{onEKS("", "items: [{metadata: {name: ebs.csi.aws.com}}]", "items: []"), "Storage", chain.Broken, "Choose among gp2"},
-		{onEKS(defaultClass, "items: [{metadata: {name: ebs.csi.aws.com}}]", "items: []"), "Storage", chain.Good, "gp2"},
-		{onEKS(defaultClass, "items: []", "items: [{spec: {drivers: [{name: ebs.csi.aws.com}]}}]"), "Storage", chain.Good, "gp2"},
-		{onEKS(defaultClass, "forbidden", "forbidden"), "Storage", chain.Good, "gp2"},
-		{answers{classes: "forbidden"}, "Storage", chain.Waiting, "as a cluster administrator"},
-		{answers{daemonSets: daemons("kube-flannel-ds")}, "Network policies", chain.Broken, "Flannel ignores"},
-		{answers{daemonSets: daemons("aws-node")}, "Network policies", chain.Broken, "enableNetworkPolicy"},
-		{answers{daemonSets: daemons("aws-node", "calico-node")}, "Network policies", chain.Good, "calico-node"},
-		{answers{daemonSets: daemons("kindnet")}, "Network policies", chain.Waiting, "make sure"},
-		{answers{daemonSets: "items: []", "/version": "gitVersion: v1.33.1+k3s1"}, "Network policies", chain.Good, "k3s"},
-		{answers{about: "data: {}"}, "Settings", chain.Broken, "packages.install=true"},
-		{answers{trust: "data: {}"}, "Relay", chain.Broken, "no aggregation layer"},
-		{answers{pods: readyPod, relay: "{}"}, "Relay", chain.Good, "reaches port 9443"},
-		{answers{pods: readyPod, relay: "unreachable"}, "Relay", chain.Broken, "relay.enabled=false"},
-		{answers{nodeList: twoZones}, "Storage", chain.Waiting, "WaitForFirstConsumer"},
-		{answers{classes: strings.Replace(fit[classes], "}}}]", "}}, parameters: {type: hyperdisk-balanced}}]", 1)}, "Storage", chain.Waiting, "minVolumeSize: 4Gi"},
+			packages + "functions": "items: []", packages + "providers": "items: []"}, "Packages", trace.Broken, "lack Steading's chart"},
+		{nil, "Bucket", trace.Off, "no backups"},
+		{nil, "Relay", trace.Off, "shows once provider-runtime runs"},
+		{answers{"/version": "gitVersion: v1.31.9"}, "Kubernetes", trace.Broken, "upgrade it to 1.32"},
+		{answers{deployments: "items: []"}, "Crossplane", trace.Broken, "install Crossplane 2.4"},
+		{answers{deployments: crossplane("2.4.0", "0")}, "Crossplane", trace.Broken, "no pod of crossplane-rbac-manager"},
+		{answers{deployments: crossplane("2.10.0", "1")}, "Crossplane", trace.Waiting, "deprecated claims"},
+		{answers{deployments: crossplane("1.20.1", "1")}, "Crossplane", trace.Broken, "too old"},
+		{answers{classes: "items: [{metadata: {name: gp2}}]"}, "Storage", trace.Broken, "Choose among gp2"},
+		{onEKS("", "items: []", "items: []"), "Storage", trace.Broken, "install the EKS add-on aws-ebs-csi-driver"},
+		{onEKS(defaultClass, "items: [{metadata: {name: ebs.csi.eks.amazonaws.com}}]", "items: []"), "Storage", trace.Broken, "without the CSI driver ebs.csi.aws.com"},
+		{onEKS("", "items: [{metadata: {name: ebs.csi.aws.com}}]", "items: []"), "Storage", trace.Broken, "Choose among gp2"},
+		{onEKS(defaultClass, "items: [{metadata: {name: ebs.csi.aws.com}}]", "items: []"), "Storage", trace.Good, "gp2"},
+		{onEKS(defaultClass, "items: []", "items: [{spec: {drivers: [{name: ebs.csi.aws.com}]}}]"), "Storage", trace.Good, "gp2"},
+		{onEKS(defaultClass, "forbidden", "forbidden"), "Storage", trace.Good, "gp2"},
+		{answers{classes: "forbidden"}, "Storage", trace.Waiting, "as a cluster administrator"},
+		{answers{daemonSets: daemons("kube-flannel-ds")}, "Network policies", trace.Broken, "Flannel ignores"},
+		{answers{daemonSets: daemons("aws-node")}, "Network policies", trace.Broken, "enableNetworkPolicy"},
+		{answers{daemonSets: daemons("aws-node", "calico-node")}, "Network policies", trace.Good, "calico-node"},
+		{answers{daemonSets: daemons("kindnet")}, "Network policies", trace.Waiting, "make sure"},
+		{answers{daemonSets: "items: []", "/version": "gitVersion: v1.33.1+k3s1"}, "Network policies", trace.Good, "k3s"},
+		{answers{about: "data: {}"}, "Settings", trace.Broken, "packages.install=true"},
+		{answers{trust: "data: {}"}, "Relay", trace.Broken, "no aggregation layer"},
+		{answers{pods: readyPod, relay: "{}"}, "Relay", trace.Good, "reaches port 9443"},
+		{answers{pods: readyPod, relay: "unreachable"}, "Relay", trace.Broken, "relay.enabled=false"},
+		{answers{nodeList: twoZones}, "Storage", trace.Waiting, "WaitForFirstConsumer"},
+		{answers{classes: strings.Replace(fit[classes], "}}}]", "}}, parameters: {type: hyperdisk-balanced}}]", 1)}, "Storage", trace.Waiting, "minVolumeSize: 4Gi"},
 		{answers{classes: strings.Replace(fit[classes], "}}}]", "}}, parameters: {type: hyperdisk-balanced}}]", 1), settings: "spec: {classes: [{minVolumeSize: 4Gi}]}"},
-			"Storage", chain.Good, "the default class"},
-		{answers{settings: "spec: {}", nodeList: twoZones}, "Nodes", chain.Waiting, "requests.memoryPercent"},
-		{answers{settings: "spec: {requests: {memoryPercent: 50}}", nodeList: twoZones}, "Nodes", chain.Good, "suit"},
-		{answers{settings: "spec: {}", nodeList: "items: [{metadata: {labels: {karpenter.sh/nodepool: a}}}]"}, "Nodes", chain.Waiting, "podAnnotations"},
-		{answers{settings: issued(""), nginx: "{}"}, "Certificates", chain.Waiting, "50 a week"},
-		{answers{settings: issued("wildcardRecord: true"), nginx: "{}"}, "Certificates", chain.Waiting, "do not resolve"},
-		{answers{settings: issued("wildcardRecord: true, wildcardCertificate: true"), nginx: "{}"}, "Certificates", chain.Good, "*.example.com"},
-		{answers{settings: exposed, nginx: "spec: {controller: k8s.io/ingress-nginx}"}, "Routes", chain.Waiting, "proxy-body-size"},
-		{answers{settings: exposed, nginx: "spec: {controller: ingress.k8s.aws/alb}"}, "Routes", chain.Waiting, "group.name"},
+			"Storage", trace.Good, "the default class"},
+		{answers{settings: "spec: {}", nodeList: twoZones}, "Nodes", trace.Waiting, "requests.memoryPercent"},
+		{answers{settings: "spec: {requests: {memoryPercent: 50}}", nodeList: twoZones}, "Nodes", trace.Good, "suit"},
+		{answers{settings: "spec: {}", nodeList: "items: [{metadata: {labels: {karpenter.sh/nodepool: a}}}]"}, "Nodes", trace.Waiting, "podAnnotations"},
+		{answers{settings: issued(""), nginx: "{}"}, "Certificates", trace.Waiting, "50 a week"},
+		{answers{settings: issued("wildcardRecord: true"), nginx: "{}"}, "Certificates", trace.Waiting, "do not resolve"},
+		{answers{settings: issued("wildcardRecord: true, wildcardCertificate: true"), nginx: "{}"}, "Certificates", trace.Good, "*.example.com"},
+		{answers{settings: exposed, nginx: "spec: {controller: k8s.io/ingress-nginx}"}, "Routes", trace.Waiting, "proxy-body-size"},
+		{answers{settings: exposed, nginx: "spec: {controller: ingress.k8s.aws/alb}"}, "Routes", trace.Waiting, "group.name"},
 		{answers{
 			settings: issued("gatewayRef: {namespace: a, name: b}"), gateway + "namespaces/a/gateways/b": "spec: {gatewayClassName: eg}",
 			gateway + "gatewayclasses/eg": "spec: {controllerName: gateway.envoyproxy.io/gatewayclass-controller}",
-		}, "Routes", chain.Waiting, "requestTimeout"},
+		}, "Routes", trace.Waiting, "requestTimeout"},
 		{answers{settings: "spec: {}", nodeList: twoZones, "/api/v1/namespaces/steading-gate/pods": "items: [{spec: {nodeName: a}, status: {phase: Running}}]"},
-			"Gate", chain.Waiting, "one node only"},
-		{answers{settings: "spec: {}", login: running("{args: ['--issuer=https://accounts.google.com', --scope=groups]}")}, "Login", chain.Waiting, "login.scopes"},
-		{answers{settings: "spec: {runtimeChart: {repository: 1.dkr.ecr.eu-west-1.amazonaws.com/runtime}}"}, "Registries", chain.Waiting, "pullSecretRef"},
-		{answers{settings: "spec: {outbound: {caBundle: '-----BEGIN CERTIFICATE-----'}}"}, "Proxy and CA", chain.Waiting, "no certificate"},
+			"Gate", trace.Waiting, "one node only"},
+		{answers{settings: "spec: {}", login: running("{args: ['--issuer=https://accounts.google.com', --scope=groups]}")}, "Login", trace.Waiting, "login.scopes"},
+		{answers{settings: "spec: {runtimeChart: {repository: 1.dkr.ecr.eu-west-1.amazonaws.com/runtime}}"}, "Registries", trace.Waiting, "pullSecretRef"},
+		{answers{settings: "spec: {outbound: {caBundle: '-----BEGIN CERTIFICATE-----'}}"}, "Proxy and CA", trace.Waiting, "no certificate"},
 		{answers{settings: "spec: {}", deployments: strings.Replace(fit[deployments], "status:", running("{env: [{name: https_proxy}]}")+", status:", 1)},
-			"Proxy and CA", chain.Waiting, "outbound.proxy"},
-		{answers{settings: exposed}, "Ingress", chain.Broken, "IngressClass nginx, which does not exist"},
-		{answers{"/apis/networking.k8s.io/v1/ingressclasses": "items: [{metadata: {name: traefik}}]"}, "Ingress", chain.Off, "with IngressClass traefik"},
+			"Proxy and CA", trace.Waiting, "outbound.proxy"},
+		{answers{settings: exposed}, "Ingress", trace.Broken, "IngressClass nginx, which does not exist"},
+		{answers{"/apis/networking.k8s.io/v1/ingressclasses": "items: [{metadata: {name: traefik}}]"}, "Ingress", trace.Off, "with IngressClass traefik"},
 		{answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": "{apiVersion: v1, kind: C, spec: {keysSecretRef: {name: lost}}}"},
-			"Bucket", chain.Broken, "its Secrets"},
+			"Bucket", trace.Broken, "its Secrets"},
 	} {
 		all := maps.Clone(fit)
 		maps.Copy(all, tc.with)
@@ -154,7 +154,7 @@ func TestEachLackIsNamedWithItsRemedy(t *testing.T) {
 		found := false
 		for _, c := range checks {
 			found = found || c.Name == tc.check && c.State == tc.state && strings.Contains(c.Message, tc.says)
-			if c.Name != tc.check && c.State == chain.Broken {
+			if c.Name != tc.check && c.State == trace.Broken {
 				t.Errorf("with %q another check is broken: %+v", tc.with, c)
 			}
 		}

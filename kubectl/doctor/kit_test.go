@@ -8,8 +8,8 @@ import (
 
 	"k8s.io/client-go/rest"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
@@ -21,13 +21,13 @@ func TestTheAgeOfTheRecoveryKitIsJudged(t *testing.T) {
 	}
 	kit := "newest: kit.age, lastSuccess: " + in(-9)
 	for config, want := range map[string]finding{
-		"":                                   {chain.Off, "needs a bucket"},
-		"spec: {}":                           {chain.Waiting, "set spec.recoveryKit"},
-		scheduled(""):                        {chain.Waiting, "none yet"},
-		scheduled(kit + ", next: " + in(3)):  {chain.Good, "kit.age, written 9h ago"},
-		scheduled(kit + ", next: " + in(-3)): {chain.Broken, "check that provider-backup runs"},
-		scheduled(kit + ", next: " + in(0) + ", failure: full"): {chain.Broken, "has failed: full"},
-		scheduled("next: " + in(-3) + ", failure: full"):        {chain.Broken, "none yet, and the next is overdue: full"},
+		"":                                   {trace.Off, "needs a bucket"},
+		"spec: {}":                           {trace.Waiting, "set spec.recoveryKit"},
+		scheduled(""):                        {trace.Waiting, "none yet"},
+		scheduled(kit + ", next: " + in(3)):  {trace.Good, "kit.age, written 9h ago"},
+		scheduled(kit + ", next: " + in(-3)): {trace.Broken, "check that provider-backup runs"},
+		scheduled(kit + ", next: " + in(0) + ", failure: full"): {trace.Broken, "has failed: full"},
+		scheduled("next: " + in(-3) + ", failure: full"):        {trace.Broken, "none yet, and the next is overdue: full"},
 	} {
 		server := httptest.NewServer(answers{"/apis/backup.steading.dev/v1alpha1/clusterproviderconfigs/default": config})
 		got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkKit(t.Context())

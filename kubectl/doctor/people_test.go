@@ -8,17 +8,17 @@ import (
 	"k8s.io/client-go/rest"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 func TestANameThatIsNotOnePersonIsFound(t *testing.T) {
 	const role = "arn:aws:sts::111122223333:assumed-role/developers/"
-	for user, want := range map[string]chain.State{
-		role + "EKSGetTokenAuth": chain.Waiting, role + "botocore-session-1767000000": chain.Waiting, role + "1767000000123456789": chain.Waiting,
-		"arn:aws-cn:sts::111122223333:assumed-role/a/{{SessionName}}": chain.Waiting, "developer:EKSGetTokenAuth": chain.Waiting,
-		role + "ada@example.com": chain.Good, role + "10042": chain.Good, "arn:aws:iam::111122223333:user/ada": chain.Good,
-		"https://accounts.example.com#108234567890123456789": chain.Good,
+	for user, want := range map[string]trace.State{
+		role + "EKSGetTokenAuth": trace.Waiting, role + "botocore-session-1767000000": trace.Waiting, role + "1767000000123456789": trace.Waiting,
+		"arn:aws-cn:sts::111122223333:assumed-role/a/{{SessionName}}": trace.Waiting, "developer:EKSGetTokenAuth": trace.Waiting,
+		role + "ada@example.com": trace.Good, role + "10042": trace.Good, "arn:aws:iam::111122223333:user/ada": trace.Good,
+		"https://accounts.example.com#108234567890123456789": trace.Good,
 	} {
 		for place, api := range map[string]answers{
 			"tenant acme": {"/apis/steading.dev/v1alpha1/namespaces/steading-system/tenants": "items: [{metadata: {name: acme}, spec: {members: [{kind: User, name: '" + user + "'}]}}]"},
@@ -27,7 +27,7 @@ func TestANameThatIsNotOnePersonIsFound(t *testing.T) {
 			server := httptest.NewServer(api)
 			got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
 			server.Close()
-			if got.state != want || want != chain.Good && !strings.Contains(got.text, place) {
+			if got.state != want || want != trace.Good && !strings.Contains(got.text, place) {
 				t.Errorf("%s in %s: got %+v, want %s", user, place, got, want)
 			}
 		}
@@ -41,7 +41,7 @@ func TestANameWithARoleAndNoAccountIsFound(t *testing.T) {
 	})
 	defer server.Close()
 	got := cluster{Caller: client.For(&rest.Config{Host: server.URL}, "")}.checkPeople(t.Context())
-	if got.state != chain.Waiting || !strings.Contains(got.text, "role: login:ada. ") {
+	if got.state != trace.Waiting || !strings.Contains(got.text, "role: login:ada. ") {
 		t.Errorf("got %+v", got)
 	}
 }

@@ -9,8 +9,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
@@ -35,9 +35,9 @@ func (c cluster) checkPackages(ctx context.Context) finding {
 		return broken("the packages lack Steading's chart, which has their roles and policies: run kubectl steading install, or install charts/steading from their registry")
 	case unhealthy >= 0:
 		return broken("%s is not healthy: %s", packages[unhealthy].Name, packages[unhealthy].Message)
-	case check.State == chain.Off:
+	case check.State == trace.Off:
 		return warning("%s", check.Message)
-	case check.State == chain.Good:
+	case check.State == trace.Good:
 		return good("all are healthy, at %s", packages[0].Version)
 	}
 	return finding{check.State, check.Message}

@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // enforcers lists the DaemonSet names of the network plugins that enforce NetworkPolicies by default.
@@ -33,14 +33,14 @@ func (c cluster) checkPolicies(ctx context.Context) finding {
 			return good("%s runs, which enforces them unless you turned that off", w.Name)
 		case enforces:
 			answer = broken("no pod of DaemonSet %s/%s is ready. %s", w.Namespace, w.Name, risk)
-		case answer.state == chain.Broken:
+		case answer.state == trace.Broken:
 		case w.Name == "aws-node":
 			answer = broken("the AWS VPC CNI ignores them: set its enableNetworkPolicy to true. %s", risk)
 		case strings.HasPrefix(w.Name, "kube-flannel"):
 			answer = broken("Flannel ignores them: add a plugin such as Calico or kube-network-policies. %s", risk)
 		}
 	}
-	if answer.state != chain.Broken && strings.Contains(c.kubernetes, "+k3s") {
+	if answer.state != trace.Broken && strings.Contains(c.kubernetes, "+k3s") {
 		return good("k3s enforces them unless it runs with --disable-network-policy")
 	}
 	return answer

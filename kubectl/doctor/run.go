@@ -5,9 +5,9 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/version"
 )
 
@@ -37,7 +37,7 @@ func (o *Options) Run(ctx context.Context) error {
 		s.Block(terminal.Wrap, table)
 		err = s.Flush()
 	}
-	if err == nil && slices.ContainsFunc(checks, func(c version.Check) bool { return c.State == chain.Broken }) {
+	if err == nil && slices.ContainsFunc(checks, func(c version.Check) bool { return c.State == trace.Broken }) {
 		err = errors.New("the cluster lacks something that Steading needs")
 	}
 	return err

@@ -14,7 +14,7 @@ import (
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -82,7 +82,7 @@ func (a Addresses) choose(s *runtimeSettings, at *cluster) error {
 	case len(x.Ingress.Addresses) == 0, before != "" && before != controllerName(x.Ingress):
 		x.Ingress.Addresses = at.addressesOf(x.Ingress)
 	}
-	if len(x.Ingress.Addresses) == 0 && site.Local(x.Zone) {
+	if len(x.Ingress.Addresses) == 0 && httpproto.Local(x.Zone) {
 		x.Ingress.Addresses = []string{"127.0.0.1"}
 	}
 	if len(x.Ingress.Addresses) == 0 {
@@ -188,7 +188,7 @@ func describeAddresses(x *runtimev1.Exposure, needsPublic bool) string {
 	switch {
 	case x == nil:
 		return "off: --zone dev.example.com turns them on"
-	case site.Local(x.Zone) || !x.Ingress.WildcardRecord:
+	case httpproto.Local(x.Zone) || !x.Ingress.WildcardRecord:
 		return "below " + x.Zone + ", through " + controllerName(x.Ingress)
 	case needsPublic && onlyPrivate(x):
 		return fmt.Sprintf("the DNS record *.%s has to lead to a public IP address that forwards to %s, which is at the private address %s",

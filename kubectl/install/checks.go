@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/doctor"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // Values of --skip-check.
@@ -73,7 +73,7 @@ func (o *Install) check(ctx context.Context, p *plan) error {
 				terminal.Sayf(o.Err, "Warning: %s", found.message)
 				continue
 			}
-			failures = append(failures, chain.Broken.Mark()+" "+name+": "+found.message)
+			failures = append(failures, trace.Broken.Mark()+" "+name+": "+found.message)
 			failed = append(failed, name)
 		}
 	}
@@ -87,8 +87,8 @@ func (o *Install) check(ctx context.Context, p *plan) error {
 func (o *Install) storageProblems(ctx context.Context) (problems []problem) {
 	results, _ := doctor.Examine(ctx, o.Caller, "Storage") // The next request reports a cluster that does not respond.
 	for _, r := range results {
-		if r.State != chain.Good {
-			problems = append(problems, problem{message: r.Message, uncertain: r.State != chain.Broken})
+		if r.State != trace.Good {
+			problems = append(problems, problem{message: r.Message, uncertain: r.State != trace.Broken})
 		}
 	}
 	return problems

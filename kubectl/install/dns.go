@@ -14,7 +14,7 @@ import (
 	"time"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 )
 
 const lookupTimeout = 10 * time.Second
@@ -33,7 +33,7 @@ func isPublic(a netip.Addr) bool {
 // dnsProblems checks that the zone's hostnames resolve to an IP address for which the chosen issuer can issue certificates.
 func (c Checks) dnsProblems(ctx context.Context, v *values, at *cluster) []problem {
 	x := v.Settings.Runtime.PlatformCluster.Exposure
-	if x == nil || site.Local(x.Zone) {
+	if x == nil || httpproto.Local(x.Zone) {
 		return nil
 	}
 	if m := dottedZone.FindStringSubmatch(x.Zone); m != nil {

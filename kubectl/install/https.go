@@ -8,7 +8,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -95,7 +95,7 @@ func (h HTTPS) choose(v *values, at *cluster, newZone bool) error {
 // defaultHTTPS returns the default HTTPS settings: the cluster's wildcard listener or only issuer if there is one, and otherwise Let's
 // Encrypt.
 func (at *cluster) defaultHTTPS(x *runtimev1.Exposure) HTTPS {
-	if site.Local(x.Zone) {
+	if httpproto.Local(x.Zone) {
 		return HTTPS{}
 	}
 	wildcard := func(l listener) bool { return l.Protocol == "HTTPS" && l.Hostname == "*."+x.Zone }
@@ -139,7 +139,7 @@ func (s *runtimeSettings) secure() bool {
 
 // supportsLogin reports whether browsers accept the login service's cookies on the zone's hostnames.
 func (s *runtimeSettings) supportsLogin() bool {
-	return s.secure() || s.PlatformCluster.Exposure != nil && site.Local(s.PlatformCluster.Exposure.Zone)
+	return s.secure() || s.PlatformCluster.Exposure != nil && httpproto.Local(s.PlatformCluster.Exposure.Zone)
 }
 
 func describeHTTPS(v *values) string {

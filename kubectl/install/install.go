@@ -10,11 +10,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/doctor"
 	"github.com/steading-dev/steading/kubectl/install/helm"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // Values of --print.
@@ -181,9 +181,9 @@ func (o *Install) examine(ctx context.Context, at *cluster) (doubts terminal.Row
 	var lacks []string
 	for _, c := range checks {
 		switch {
-		case c.State == chain.Broken && c.Name != policies: // That check only matches names; the smoke test sends a packet.
+		case c.State == trace.Broken && c.Name != policies: // That check only matches names; the smoke test sends a packet.
 			lacks = append(lacks, c.State.Mark()+" "+c.Name+": "+c.Message)
-		case c.State != chain.Good:
+		case c.State != trace.Good:
 			doubts.Add(c.State.Mark()+" "+c.Name, c.Message)
 		}
 	}

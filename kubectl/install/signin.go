@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -146,10 +146,10 @@ func (at *cluster) apiServer(x *runtimev1.Exposure, a apiServer) apiServer {
 		a.CA = cmp.Or(a.CA, "system")
 	}
 	u, err := url.Parse(a.URL)
-	if err != nil || x == nil || site.Local(x.Zone) || len(at.apiPorts) == 0 {
+	if err != nil || x == nil || httpproto.Local(x.Zone) || len(at.apiPorts) == 0 {
 		return a
 	}
-	if ip, _ := netip.ParseAddr(u.Hostname()); ip.IsLoopback() || site.Local(u.Hostname()) {
+	if ip, _ := netip.ParseAddr(u.Hostname()); ip.IsLoopback() || httpproto.Local(u.Hostname()) {
 		a.URL = "https://" + net.JoinHostPort("kubernetes."+x.Zone, strconv.Itoa(int(at.apiPorts[0])))
 		a.ServerName = "kubernetes"
 	}

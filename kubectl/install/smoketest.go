@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/install/helm"
@@ -153,7 +153,7 @@ func (p smokeTest) checkURLs(ctx context.Context, e *steading.Environment, s *ru
 	}
 	// The login service responds with 400 to a request without a return URL, which distinguishes it from the ingress controller.
 	err = p.await(ctx, s.Gate.LoginURL, func(ctx context.Context) error {
-		return visit(ctx, s.Gate.LoginURL+site.StartPath, "", http.StatusBadRequest)
+		return visit(ctx, s.Gate.LoginURL+httpproto.StartPath, "", http.StatusBadRequest)
 	})
 	if err == nil {
 		p.sayf("    ✓ %s responds", s.Gate.LoginURL)

@@ -19,7 +19,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/login"
@@ -169,7 +169,7 @@ func (o *Invite) admit(ctx context.Context, tenant *steading.Tenant, user string
 	}
 	if o.Seed != "" {
 		seed := &share.Share{
-			Writer: change.Writer{Caller: o.Caller, Streams: terminal.Streams{Out: io.Discard, Err: io.Discard}},
+			Writer: applyenv.Writer{Caller: o.Caller, Streams: terminal.Streams{Out: io.Discard, Err: io.Discard}},
 			Name:   "environment/" + tenant.Name + "/" + o.Seed, Users: []string{user}, May: steading.MayCopy,
 		}
 		if err := seed.Run(ctx); err != nil {

@@ -12,17 +12,17 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/manifest"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // Clone holds the options of the clone command.
 type Clone struct {
-	change.Writer
+	applyenv.Writer
 	// Source names the environment to copy. Copies names one or more new environments.
 	Source string
 	Copies []string
@@ -126,7 +126,7 @@ func (o *Clone) create(ctx context.Context, template *steading.Environment, name
 // awaitData waits until a copy is running, and prints the message of its Restored condition, which may name a safety copy.
 func (o *Clone) awaitData(ctx context.Context, e *steading.Environment) error {
 	var result string
-	filled := func(c *chain.Chain) bool {
+	filled := func(c *trace.Chain) bool {
 		now, ok := c.Claim.(*steading.Environment)
 		if !ok {
 			return false
@@ -135,7 +135,7 @@ func (o *Clone) awaitData(ctx context.Context, e *steading.Environment) error {
 		result = restored.Message
 		return c.State.Urgency() == 0 && restored.Status == corev1.ConditionTrue
 	}
-	err := o.Await(ctx, e, filled, func(c *chain.Chain) bool { return c.Failed() || c.BundleRefused() })
+	err := o.Await(ctx, e, filled, func(c *trace.Chain) bool { return c.Failed() || c.BundleRefused() })
 	if err == nil && result != "" {
 		terminal.Say(o.Err, e.Name+": "+result)
 	}

@@ -3,8 +3,8 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/backups"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -13,7 +13,7 @@ import (
 
 // CloneCommand returns the clone command.
 func CloneCommand(c *client.Client) *cobra.Command {
-	o := &Clone{Writer: change.Writer{Caller: c}}
+	o := &Clone{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "clone [[TENANT/]NAME] NEW...",
 		Short: "Create copies of an environment, with its data",

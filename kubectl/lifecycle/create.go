@@ -4,18 +4,18 @@ import (
 	"context"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // Create holds the options of the create command.
 type Create struct {
-	change.Writer
+	applyenv.Writer
 	Name     string
-	Settings settings.Settings
+	Settings specflags.Settings
 }
 
 // Run creates the environment, and waits until it runs.
@@ -37,23 +37,23 @@ func (o *Create) Run(ctx context.Context) error {
 		return err
 	}
 	notKept, seen := "", e
-	err = o.Await(ctx, e, func(c *chain.Chain) bool {
+	err = o.Await(ctx, e, func(c *trace.Chain) bool {
 		notKept = c.NotKept()
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			seen = now
 		}
 		return c.State.Urgency() == 0
-	}, (*chain.Chain).Failed)
+	}, (*trace.Chain).Failed)
 	if err != nil {
 		return err
 	}
 	if notKept != "" {
 		terminal.Say(o.Err, "Note: "+notKept)
 	}
-	for _, a := range chain.Addresses(seen) {
-		terminal.Say(o.Err, "Address: "+a.URL+" ("+chain.Audience(seen.Spec.People, a)+")")
+	for _, a := range trace.Addresses(seen) {
+		terminal.Say(o.Err, "Address: "+a.URL+" ("+trace.Audience(seen.Spec.People, a)+")")
 	}
-	if len(chain.Addresses(seen)) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
+	if len(trace.Addresses(seen)) == 0 && seen.Status.GetCondition(steading.ConditionExposed).Reason == steading.ReasonExposing {
 		terminal.Say(o.Err, "It is getting an address, which is "+comingAudience(seen)+": kubectl steading status "+client.NameOf(e))
 	}
 	return nil

@@ -3,14 +3,14 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // CreateCommand returns the create command.
 func CreateCommand(c *client.Client) *cobra.Command {
-	o := &Create{Writer: change.Writer{Caller: c}}
+	o := &Create{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "create [TENANT/]NAME --image IMAGE [flags] [-- COMMAND...]",
 		Short: "Create an environment, and wait until it runs",

@@ -11,17 +11,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/argocd"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
 // Delete holds the options of the delete command.
 type Delete struct {
-	change.Writer
+	applyenv.Writer
 	Names []string
 	// Yes skips the confirmation prompt on a terminal.
 	Yes bool
@@ -81,7 +81,7 @@ func (o *Delete) delete(ctx context.Context, e *steading.Environment) error {
 
 // printRestoreCommand prints the command that restores the deleted environment, if it has a backup.
 func (o *Delete) printRestoreCommand(ctx context.Context, e *steading.Environment) {
-	clone := "kubectl steading clone " + chain.Summarize(e).Argument() + " " + e.Name
+	clone := "kubectl steading clone " + trace.Summarize(e).Argument() + " " + e.Name
 	switch {
 	case o.IsDryRun():
 	case !o.Wait && o.BacksUp(e):
@@ -120,7 +120,7 @@ func (o *Delete) confirm(ctx context.Context, all []*steading.Environment) error
 	}
 	var doomed []string
 	for _, e := range all {
-		doomed = append(doomed, chain.Summarize(e).Argument())
+		doomed = append(doomed, trace.Summarize(e).Argument())
 	}
 	question := "Delete " + strings.Join(doomed, ", ") + ", with the home and all other volumes?"
 	if !slices.ContainsFunc(all, func(e *steading.Environment) bool { return !o.BacksUp(e) }) {
@@ -139,7 +139,7 @@ func (o *Delete) awaitGone(ctx context.Context, e *steading.Environment) error {
 	if !o.Waits() {
 		return nil
 	}
-	_, err := show.Await(ctx, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool { return c.Claim.GetUID() != e.UID })
+	_, err := traceprint.Await(ctx, o.Caller, e, o.Timeout, o.Err, func(c *trace.Chain) bool { return c.Claim.GetUID() != e.UID })
 	if kerrors.IsNotFound(err) {
 		return nil
 	}

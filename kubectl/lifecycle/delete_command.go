@@ -3,14 +3,14 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // DeleteCommand returns the delete command.
 func DeleteCommand(c *client.Client) *cobra.Command {
-	o := &Delete{Writer: change.Writer{Caller: c}}
+	o := &Delete{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "delete [TENANT/]NAME...",
 		Short: "Delete environments with their data, and wait until they are gone",

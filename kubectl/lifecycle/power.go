@@ -9,9 +9,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -19,7 +19,7 @@ import (
 
 // Power holds the options of the stop, start and restart commands.
 type Power struct {
-	change.Writer
+	applyenv.Writer
 	Files project.Files
 	// Args are [ENVIRONMENT] [SERVICE...].
 	Args []string
@@ -60,7 +60,7 @@ func (o *Power) Run(ctx context.Context) error {
 	}
 	hookFailures := func() error { return nil }
 	if replaces && o.Wait && !o.IsDryRun() {
-		hookFailures = enter.WatchPreStop(ctx, o.Caller, e, o.Err)
+		hookFailures = containercmd.WatchPreStop(ctx, o.Caller, e, o.Err)
 	}
 	changed, err := o.change(ctx, e, services)
 	switch failed := hookFailures(); {
@@ -94,7 +94,7 @@ func (o *Power) change(ctx context.Context, e *steading.Environment, services []
 	case len(services) == 0:
 		return o.Switch(ctx, e, o.To, power.StartingAll(e))
 	case o.To.Restart:
-		return true, enter.Restart(ctx, o.Caller, e, enter.RestartOptions{
+		return true, containercmd.Restart(ctx, o.Caller, e, containercmd.RestartOptions{
 			Services: services, Wait: o.Wait, Timeout: o.Timeout, DryRun: o.IsDryRun(), Progress: o.Err,
 		})
 	case !stops:

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -12,7 +12,7 @@ import (
 
 // StopCommand returns the stop command.
 func StopCommand(c *client.Client) *cobra.Command {
-	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
+	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "stop [[TENANT/]NAME] [SERVICE...]",
 		Short: "Stop an environment, or some of its services; it keeps its persistent volumes",
@@ -29,7 +29,7 @@ func StopCommand(c *client.Client) *cobra.Command {
 
 // StartCommand returns the start command.
 func StartCommand(c *client.Client) *cobra.Command {
-	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning}}
+	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateRunning}}
 	cmd := powerCommand(o, &cobra.Command{
 		Use:   "start [[TENANT/]NAME] [SERVICE...]",
 		Short: "Start an environment that is stopped, idle or outside its hours, or some of its services",
@@ -49,7 +49,7 @@ func StartCommand(c *client.Client) *cobra.Command {
 
 // RestartCommand returns the restart command.
 func RestartCommand(c *client.Client) *cobra.Command {
-	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateRunning, Restart: true}}
+	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateRunning, Restart: true}}
 	return powerCommand(o, &cobra.Command{
 		Use:   "restart [[TENANT/]NAME] [SERVICE...]",
 		Short: "Restart an environment, or some of its services; it keeps its persistent volumes",

@@ -5,7 +5,7 @@ import (
 	"github.com/spf13/pflag"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -15,7 +15,7 @@ import (
 // RemoveCommand returns the rm command, for scripts that were written for docker compose. Stopping a service already removes its container.
 // global is the set of kubectl's global flags.
 func RemoveCommand(c *client.Client, global *pflag.FlagSet) *cobra.Command {
-	o := &Power{Writer: change.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}, Down: true}
+	o := &Power{Writer: applyenv.Writer{Caller: c}, To: power.Change{State: steading.StateStopped}, Down: true}
 	var stop bool
 	cmd := &cobra.Command{
 		Use:   "rm [[TENANT/]NAME] [SERVICE...]",

@@ -11,16 +11,16 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
 // Update holds the options of the update command.
 type Update struct {
-	change.Writer
+	applyenv.Writer
 	Name string
 }
 
@@ -46,18 +46,18 @@ func (o *Update) Run(ctx context.Context) error {
 		return o.Report(e, "annotated")
 	}
 	told := ""
-	_, err = show.Await(ctx, o.Caller, e, o.Timeout, o.Err, func(c *chain.Chain) bool {
+	_, err = traceprint.Await(ctx, o.Caller, e, o.Timeout, o.Err, func(c *trace.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
 		// While the environment stops and restarts for a rollback, its own progress does not show the reason.
-		if step := updateStep(e.Status.Updates); step != "" && step != told && c.State != chain.Good {
+		if step := updateStep(e.Status.Updates); step != "" && step != told && c.State != trace.Good {
 			told = step
-			if !strings.Contains(show.Progress(c), step) {
+			if !strings.Contains(traceprint.Progress(c), step) {
 				terminal.Say(o.Err, "       "+step)
 			}
 		}
-		return updatesAreOver(e, request) && c.State != chain.Waiting
+		return updatesAreOver(e, request) && c.State != trace.Waiting
 	})
 	if err != nil {
 		return err

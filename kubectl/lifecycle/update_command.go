@@ -3,7 +3,7 @@ package lifecycle
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -11,7 +11,7 @@ import (
 
 // UpdateCommand returns the update command.
 func UpdateCommand(c *client.Client) *cobra.Command {
-	o := &Update{Writer: change.Writer{Caller: c}}
+	o := &Update{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "update [[TENANT/]NAME]",
 		Short: "Update an environment to the newest images and charts that its policies allow",

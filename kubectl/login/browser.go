@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"github.com/steading-dev/steading/gate/page"
+	"github.com/steading-dev/steading/gate/errorpage"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -100,9 +100,9 @@ func receiver(challenge string, redeem func(string) outcome, outcomes chan<- out
 	mux := http.NewServeMux()
 	mux.HandleFunc("GET /"+challenge, func(w http.ResponseWriter, r *http.Request) {
 		result := redeem(r.URL.Query().Get(signin.ParamCode))
-		p := page.Page{Status: http.StatusOK, Tone: page.Done, Title: "Your terminal is signed in", Text: "You can close this tab.", User: result.answer.Grant.User}
+		p := errorpage.Page{Status: http.StatusOK, Tone: errorpage.Done, Title: "Your terminal is signed in", Text: "You can close this tab.", User: result.answer.Grant.User}
 		if result.err != nil {
-			p = page.Page{Status: http.StatusForbidden, Tone: page.Locked, Title: "You are not signed in", Text: "The login failed: " + result.err.Error() + "."}
+			p = errorpage.Page{Status: http.StatusForbidden, Tone: errorpage.Locked, Title: "You are not signed in", Text: "The login failed: " + result.err.Error() + "."}
 		}
 		p.Write(w, r)
 		select {

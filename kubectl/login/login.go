@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -125,7 +125,7 @@ func parseAddress(text string) (destination, error) {
 		return destination{}, terminal.UsageError("give the platform's address, such as dev.example.com, or the whole link of your invitation")
 	}
 	host := strings.ToLower(u.Host)
-	switch local := site.Local(strings.ToLower(u.Hostname())); {
+	switch local := httpproto.Local(strings.ToLower(u.Hostname())); {
 	case local && bare:
 		u.Scheme = "http"
 	case !local && u.Scheme == "http":

@@ -24,8 +24,8 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/client-go/tools/clientcmd/api"
 
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -310,7 +310,7 @@ func FuzzOnlyLocalhostLacksTLS(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		to, _ := parseAddress(text)
 		for _, login := range to.logins {
-			if u, err := url.Parse(login); err == nil && u.Scheme != "https" && !site.Local(u.Hostname()) {
+			if u, err := url.Parse(login); err == nil && u.Scheme != "https" && !httpproto.Local(u.Hostname()) {
 				t.Errorf("%q leads to %s", text, login)
 			}
 		}

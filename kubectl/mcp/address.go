@@ -12,8 +12,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const maxForwards = 64
@@ -72,7 +72,7 @@ func outsideURL(e *steading.Environment, service string) string {
 	if service == "" {
 		return e.Status.URL
 	}
-	return chain.AddressOf(e, service)
+	return trace.AddressOf(e, service)
 }
 
 // forward forwards a local connection to the port. Like any other use, it starts a sleeping environment, and it works only while the agent

@@ -10,14 +10,14 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the mcp command.
 func Command(c *client.Client) *cobra.Command {
 	var o Options
-	s := settings.Settings{CPU: "1", Memory: "1Gi", Storage: "5Gi", StopAfterIdle: "30m", ExpireAfter: "7d", Isolated: true}
+	s := specflags.Settings{CPU: "1", Memory: "1Gi", Storage: "5Gi", StopAfterIdle: "30m", ExpireAfter: "7d", Isolated: true}
 	cmd := &cobra.Command{
 		Use:   "mcp [[TENANT/]NAME...] [flags] [-- COMMAND...]",
 		Short: "Give a coding agent environments, as an MCP server on standard input and output",

@@ -13,9 +13,9 @@ import (
 
 	"github.com/steading-dev/steading/agent/session"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // A containerInput is the tool input that selects a container. Every tool that works in a container takes one.
@@ -138,12 +138,12 @@ func (s *server) ensureRunning(ctx context.Context, e *steading.Environment) (*s
 }
 
 func hasContainer(e *steading.Environment) bool {
-	phase := steading.EnvironmentPhase(chain.Summarize(e).Phase)
+	phase := steading.EnvironmentPhase(trace.Summarize(e).Phase)
 	return phase == steading.EnvironmentRunning || phase == steading.EnvironmentFailed && !e.Status.Schedule.Stops()
 }
 
 func state(e *steading.Environment) string {
-	s := chain.Summarize(e)
+	s := trace.Summarize(e)
 	return strings.TrimSuffix(s.Phase+" ("+s.Message+")", " ()")
 }
 
@@ -158,7 +158,7 @@ func (s *server) connect(ctx context.Context, e *steading.Environment, to contai
 	ctx, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	defer context.AfterFunc(ctx, end)()
-	conn, err := enter.SSH(lasting, s.caller, client.ArgumentFor(e), enter.SSHOptions{Service: to.service, Progress: io.Discard})
+	conn, err := containercmd.SSH(lasting, s.caller, client.ArgumentFor(e), containercmd.SSHOptions{Service: to.service, Progress: io.Discard})
 	if err != nil {
 		return nil, err
 	}

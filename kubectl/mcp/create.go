@@ -15,8 +15,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // A createInput holds all the settings that the agent may choose. Size, network, exposure and Secrets are chosen by the agent's user.
@@ -148,7 +148,7 @@ func (s *server) launch(ctx context.Context, e *steading.Environment) (environme
 	if err := s.submit(ctx, e); err != nil {
 		return environment{}, err
 	}
-	e, err := s.await(ctx, e, func(c *chain.Chain) bool { return c.State.Urgency() == 0 }, (*chain.Chain).Failed)
+	e, err := s.await(ctx, e, func(c *trace.Chain) bool { return c.State.Urgency() == 0 }, (*trace.Chain).Failed)
 	if failure, ok := errors.AsType[failureError](err); ok && failure.Refused() && e.Status.Context == nil {
 		_, undone := s.remove(ctx, e)
 		err = errors.Join(err, undone)

@@ -9,9 +9,9 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // callTimeout is how long a call waits for the platform. Many clients give up after a minute.
@@ -39,7 +39,7 @@ type environment struct {
 }
 
 func (s *server) describe(e *steading.Environment) environment {
-	summary, status := chain.Summarize(e), e.Status
+	summary, status := trace.Summarize(e), e.Status
 	d := environment{
 		Name: client.NameOf(e), Phase: summary.Phase, Message: summary.Message, Yours: s.reach.isOwn(e), URL: status.URL,
 		Commands: s.commands.runningIn(e.UID),
@@ -117,11 +117,11 @@ func (s *server) change(ctx context.Context, e *steading.Environment, state stea
 	if err != nil {
 		return nil, err
 	}
-	return s.await(ctx, e, func(c *chain.Chain) bool { return c.Reached(to) }, chain.StartFailed(to, e, patch))
+	return s.await(ctx, e, func(c *trace.Chain) bool { return c.Reached(to) }, trace.StartFailed(to, e, patch))
 }
 
 // A failureError reports the reason, from the claim's status, why the claim was rejected or has failed.
-type failureError struct{ *chain.Chain }
+type failureError struct{ *trace.Chain }
 
 func (f failureError) Error() string {
 	why := f.Message
@@ -136,11 +136,11 @@ func (f failureError) Error() string {
 
 // await watches an environment until it has succeeded or failed. A timeout is not an error, because the agent sees the state in the
 // returned phase.
-func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*chain.Chain) bool) (*steading.Environment, error) {
+func (s *server) await(ctx context.Context, e *steading.Environment, succeeded, failed func(*trace.Chain) bool) (*steading.Environment, error) {
 	waiting, cancel := context.WithTimeout(ctx, callTimeout)
 	defer cancel()
 	var outcome error
-	err := chain.Follow(waiting, s.caller, client.RefOf(e), func(c *chain.Chain) bool {
+	err := trace.Follow(waiting, s.caller, client.RefOf(e), func(c *trace.Chain) bool {
 		now, ok := c.Claim.(*steading.Environment)
 		if !ok || now.UID != e.UID {
 			outcome = kerrors.NewNotFound(client.Environments.GroupResource(), e.Name)
@@ -178,7 +178,7 @@ func (s *server) remove(ctx context.Context, e *steading.Environment) (environme
 		return environment{}, err
 	}
 	s.forwards.close(e.UID)
-	never := func(*chain.Chain) bool { return false }
+	never := func(*trace.Chain) bool { return false }
 	e, err := s.await(ctx, e, never, never)
 	if kerrors.IsNotFound(err) {
 		return environment{Name: client.NameOf(e), Phase: "Deleted", Yours: true}, nil

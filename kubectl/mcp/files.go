@@ -15,7 +15,7 @@ import (
 
 	"github.com/pkg/sftp"
 
-	copying "github.com/steading-dev/steading/kubectl/files"
+	copying "github.com/steading-dev/steading/kubectl/filecopy"
 )
 
 // maxRead is the maximum number of bytes of a file or directory listing in one result.

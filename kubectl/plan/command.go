@@ -3,7 +3,7 @@ package plan
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -11,7 +11,7 @@ import (
 
 // Command returns the plan command.
 func Command(c *client.Client) *cobra.Command {
-	o := &Options{Writer: change.Writer{Caller: c}}
+	o := &Options{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "plan [[TENANT/]NAME | -f FILE] [flags] [-- COMMAND...]",
 		Short: "Dry-run a new or changed environment against the tenant's quota and policies",

@@ -11,9 +11,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const (
@@ -37,7 +37,7 @@ func draftOf(e *steading.Environment) *steading.Environment {
 func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, timeout time.Duration) (answer Result, err error) {
 	sweep(ctx, c, e.Namespace)
 	draft, lasting := draftOf(e), context.WithoutCancel(ctx)
-	if err := (&change.Writer{Caller: c}).Submit(lasting, draft); err != nil {
+	if err := (&applyenv.Writer{Caller: c}).Submit(lasting, draft); err != nil {
 		return answer, err
 	}
 	defer func() {
@@ -48,10 +48,10 @@ func Evaluate(ctx context.Context, c *client.Client, e *steading.Environment, ti
 	ctx, cancel := client.WithTimeout(ctx, timeout)
 	defer cancel()
 	ignored := false
-	err = chain.Until(ctx, c, client.RefOf(draft), func(now *chain.Chain) bool {
+	err = trace.Until(ctx, c, client.RefOf(draft), func(now *trace.Chain) bool {
 		if planned, ok := now.Claim.(*steading.Environment); ok && len(planned.Status.Plan) > 0 {
-			answer = Result{Steps: planned.Status.Plan, Verdict: *chain.PlanResultOf(planned.Status)}
-			ignored = chain.IgnoresPlanFor(planned)
+			answer = Result{Steps: planned.Status.Plan, Verdict: *trace.PlanResultOf(planned.Status)}
+			ignored = trace.IgnoresPlanFor(planned)
 		}
 		return len(answer.Steps) > 0
 	})

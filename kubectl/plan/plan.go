@@ -13,17 +13,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/manifest"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Options holds the options of the plan command.
 type Options struct {
-	change.Writer
-	Settings settings.Settings
+	applyenv.Writer
+	Settings specflags.Settings
 	// Either Names contains the name of one environment, or File is the path of its manifest.
 	Names []string
 	File  string

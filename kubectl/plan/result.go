@@ -9,9 +9,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // An Result is the result of a plan: the steps that the platform would take, and admission's decision.
@@ -56,6 +56,6 @@ var (
 // readable replaces the placement reasons and large Mi amounts in a step with human-readable forms.
 func readable(step string) string {
 	return mebibytes.ReplaceAllStringFunc(placements.Replace(step), func(amount string) string {
-		return " " + chain.Short(new(resource.MustParse(amount[1:])))
+		return " " + trace.Short(new(resource.MustParse(amount[1:])))
 	})
 }

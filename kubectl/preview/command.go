@@ -12,13 +12,13 @@ import (
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/login"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Command returns the preview command.
 func Command(c *client.Client) *cobra.Command {
-	o := &Options{Caller: c, Settings: settings.Settings{
+	o := &Options{Caller: c, Settings: specflags.Settings{
 		Access: string(steading.AccessTeam), Isolated: true, Wake: new(true), StopAfterIdle: "2h", ExpireAfter: "14d",
 	}}
 	cmd := &cobra.Command{

@@ -14,14 +14,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/share"
-	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 	"github.com/steading-dev/steading/kubectl/up"
 )
 
@@ -35,7 +35,7 @@ func (o *Options) earlierLinks(ctx context.Context) []steading.Address {
 	if err != nil {
 		return nil
 	}
-	return chain.Addresses(e)
+	return trace.Addresses(e)
 }
 
 // deploy builds and runs the turn's commit, and returns the preview's URLs.
@@ -75,15 +75,15 @@ func (o *Options) deploy(ctx context.Context, t *attempt, log *tail) ([]steading
 
 func (o *Options) upFor(c *client.Client, t *attempt, p *project.Project, log io.Writer) *up.Options {
 	operation := &up.Options{
-		Writer:  change.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
+		Writer:  applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: log, Err: log}, Wait: true, Timeout: o.Timeout},
 		Project: p, Name: o.nameOf(o.Job.Number), Settings: o.Settings, Images: o.Images, Expose: o.exposed(p), DataFrom: o.DataFrom, NoSync: true, InCI: true,
 		Build: up.Build{Builder: up.InCluster, Scope: names.BuilderScope(o.name()), Untrusted: !o.BuildSecrets, OwnImages: true},
 		Guard: t.write,
 		Amend: func(e *steading.Environment) {
-			metav1.SetMetaDataAnnotation(&e.ObjectMeta, chain.AnnotationPullRequest, o.Job.URL())
-			metav1.SetMetaDataAnnotation(&e.ObjectMeta, chain.AnnotationCommit, t.state.Head)
-			metav1.SetMetaDataAnnotation(&e.ObjectMeta, chain.AnnotationBranch, t.state.Branch)
-			metav1.SetMetaDataAnnotation(&e.ObjectMeta, chain.AnnotationFork, strconv.FormatBool(t.state.Fork))
+			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationPullRequest, o.Job.URL())
+			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationCommit, t.state.Head)
+			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationBranch, t.state.Branch)
+			metav1.SetMetaDataAnnotation(&e.ObjectMeta, trace.AnnotationFork, strconv.FormatBool(t.state.Fork))
 			if !o.PrivateLogs {
 				share.LogsWithMembers(&e.Spec.People)
 			}
@@ -115,17 +115,17 @@ func (o *Options) exposed(p *project.Project) (all []string) {
 
 // awaitLinks waits for routes and certificates, which up does not wait for, because a reviewer may open the link immediately.
 func (o *Options) awaitLinks(ctx context.Context, c *client.Client, e *steading.Environment, log io.Writer) ([]steading.Address, error) {
-	settled := []chain.State{chain.Good, chain.Off}
-	_, err := show.Await(ctx, c, e, o.Timeout, log, func(now *chain.Chain) bool {
+	settled := []trace.State{trace.Good, trace.Off}
+	_, err := traceprint.Await(ctx, c, e, o.Timeout, log, func(now *trace.Chain) bool {
 		if claim, ok := now.Claim.(*steading.Environment); ok {
 			e = claim
 		}
 		exposed := e.Status.GetCondition(steading.ConditionExposed)
-		return slices.Contains(settled, chain.StateOf(exposed)) && !chain.AwaitsCertificate(e) || chain.Fails(exposed)
+		return slices.Contains(settled, trace.StateOf(exposed)) && !trace.AwaitsCertificate(e) || trace.Fails(exposed)
 	})
 	exposed := e.Status.GetCondition(steading.ConditionExposed)
-	late := ctx.Err() == nil && chain.AwaitsCertificate(e) // Report the links even if the certificate is late.
-	if links := chain.Addresses(e); (err == nil || late) && len(links) > 0 && chain.StateOf(exposed) == chain.Good {
+	late := ctx.Err() == nil && trace.AwaitsCertificate(e) // Report the links even if the certificate is late.
+	if links := trace.Addresses(e); (err == nil || late) && len(links) > 0 && trace.StateOf(exposed) == trace.Good {
 		return links, nil
 	}
 	return nil, errors.Join(err, fmt.Errorf("%s is running, but has no URL: %s", client.NameOf(e), exposed.Message))

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/forge"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -45,7 +45,7 @@ type Options struct {
 	// DataFrom is the environment whose newest backup a new preview starts with.
 	DataFrom string
 	// Settings describe the environment. Their ExpireAfter is how long a preview is kept after its last job.
-	Settings settings.Settings
+	Settings specflags.Settings
 	// Forks enables previews for pull requests from forks. BuildSecrets passes the compose file's secrets and ssh settings to builds.
 	Forks, BuildSecrets bool
 	// PrivateLogs disables sharing the logs with the tenant's members.

@@ -11,12 +11,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/kubectl/up"
 )
 
@@ -59,7 +59,7 @@ func (o *Options) lookUp(ctx context.Context, c *client.Client) (*steading.Envir
 		return empty, nil
 	case err != nil:
 		return nil, err
-	case e.Annotations[chain.AnnotationPullRequest] != o.Job.URL():
+	case e.Annotations[trace.AnnotationPullRequest] != o.Job.URL():
 		return nil, fmt.Errorf("%s exists, and is not this pull request's: delete it, or choose another --name", client.NameOf(e))
 	default:
 		return e, nil
@@ -89,7 +89,7 @@ func (o *Options) removeExpired(ctx context.Context, c *client.Client) (*steadin
 func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string) error {
 	all, err := client.List[*steading.Environment](ctx, c, client.Ref{Resource: client.Environments, Namespace: namespace})
 	for _, e := range all {
-		address := e.Annotations[chain.AnnotationPullRequest]
+		address := e.Annotations[trace.AnnotationPullRequest]
 		number, _ := strconv.Atoi(path.Base(address))
 		isSibling := number != o.Job.Number && address == o.Job.URLOf(number) && c.Colleague(ctx, e) == ""
 		if isSibling && e.Status.Phase == steading.EnvironmentExpired && e.DeletionTimestamp == nil {
@@ -102,7 +102,7 @@ func (o *Options) sweep(ctx context.Context, c *client.Client, namespace string)
 // remove deletes a preview with its Secrets and its builder, which may exist even if the claim does not.
 func (o *Options) remove(ctx context.Context, c *client.Client, e *steading.Environment) error {
 	down := up.Down{
-		Writer:    change.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout},
+		Writer:    applyenv.Writer{Caller: c, Streams: terminal.Streams{Out: o.Err, Err: o.Err}, Wait: true, Timeout: o.Timeout},
 		Arguments: []string{client.ArgumentFor(e)}, Volumes: true, Yes: true, SkipBackup: true,
 	}
 	return errors.Join(build.RemoveBuilders(ctx, c, e.Namespace, names.BuilderScope(e.Name)), down.Run(ctx))

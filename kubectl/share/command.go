@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -12,7 +12,7 @@ import (
 
 // Command returns the share command.
 func Command(c *client.Client) *cobra.Command {
-	o := &Share{Writer: change.Writer{Caller: c}, May: steading.MayOpen}
+	o := &Share{Writer: applyenv.Writer{Caller: c}, May: steading.MayOpen}
 	var work, copies, logs, end bool
 	cmd := &cobra.Command{
 		Use:   "share [[TENANT/]NAME]",
@@ -60,7 +60,7 @@ func Command(c *client.Client) *cobra.Command {
 
 // HandOverCommand returns the hand-over command.
 func HandOverCommand(c *client.Client) *cobra.Command {
-	o := &HandOver{Writer: change.Writer{Caller: c}}
+	o := &HandOver{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "hand-over [[TENANT/]NAME] --to USER",
 		Short: "Give an environment to another person, with its Secrets",

@@ -7,15 +7,15 @@ import (
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/argocd"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // HandOver holds the options of the hand-over command.
 type HandOver struct {
-	change.Writer
+	applyenv.Writer
 	Name, To string
 	// Yes skips the confirmation prompt on a terminal.
 	Yes bool

@@ -11,14 +11,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Share holds the options of the share command.
 type Share struct {
-	change.Writer
+	applyenv.Writer
 	Name          string
 	Users, Groups []string
 	// May is the permission to give the users and groups. Empty stops sharing with them.
@@ -91,7 +91,7 @@ func (o *Share) colleagues(kind string, named []string) (all []steading.Colleagu
 
 // write edits an environment's person and sharedWith fields. After a conflict it reads the environment again, so that it does not restore a
 // user who was removed concurrently.
-func write(ctx context.Context, w *change.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
+func write(ctx context.Context, w *applyenv.Writer, e *steading.Environment, edit func(*steading.People) error) (*steading.Environment, error) {
 	ref, before := client.RefOf(e), e.Spec.Invited()
 	err := retry.RetryOnConflict(retry.DefaultBackoff, func() (err error) {
 		e, err = client.Get[steading.Environment](ctx, w.Caller, ref)

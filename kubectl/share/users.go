@@ -9,14 +9,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // identify resolves the typed names to the user names to store. It warns about users who cannot use the permission, for example because of
 // a typo. That is not an error, since they may join the tenant later.
-func identify(ctx context.Context, w *change.Writer, e *steading.Environment, may steading.Permission, typed ...string) []string {
+func identify(ctx context.Context, w *applyenv.Writer, e *steading.Environment, may steading.Permission, typed ...string) []string {
 	tenant, err := client.Get[steading.Tenant](ctx, w.Caller, client.Ref{Resource: client.Tenants, Namespace: names.SystemNamespace, Name: client.TenantOf(e)})
 	if err != nil {
 		return typed

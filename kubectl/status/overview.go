@@ -14,10 +14,10 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // maxRows is the maximum number of rows per kind, which keeps the overview to about one screen.
@@ -43,7 +43,7 @@ var sections = []struct {
 
 // An entry is a claim in the overview.
 type entry struct {
-	chain.Summary
+	trace.Summary
 	claim client.Claim
 	// colleagues is true if the claim belongs to a user other than the caller.
 	colleagues bool
@@ -65,7 +65,7 @@ func readOverview(ctx context.Context, c *client.Client, scope client.Scope) ([]
 	entries, user := []entry{}, sync.OnceValue(func() string { return c.UserName(ctx) })
 	for _, claim := range slices.Concat(claims...) {
 		if !plan.IsDraft(claim) {
-			s := chain.Summarize(claim)
+			s := trace.Summarize(claim)
 			entries = append(entries, entry{Summary: s, claim: claim, colleagues: s.Person != "" && s.Person != user()})
 		}
 	}
@@ -104,7 +104,7 @@ func row(s *terminal.Screen, e entry, columns []string) []string {
 	if e.Kind == steading.TenantKind {
 		name = e.Name
 	}
-	if e.State == chain.Good {
+	if e.State == trace.Good {
 		e.Message = terminal.Cut(e.Message, maxRemark)[0]
 	}
 	cells := make([]string, len(columns))
@@ -120,8 +120,8 @@ func details(claim client.Claim) []string {
 	var cells []string
 	switch c := claim.(type) {
 	case *steading.Tenant:
-		for _, use := range chain.TenantQuota(c) {
-			cells = append(cells, chain.Short(&use.Used)+"/"+chain.Short(&use.Limit))
+		for _, use := range trace.TenantQuota(c) {
+			cells = append(cells, trace.Short(&use.Used)+"/"+trace.Short(&use.Limit))
 		}
 	case *steading.Context:
 		if use := c.Status.Environments; use != nil {
@@ -132,7 +132,7 @@ func details(claim client.Claim) []string {
 	case *steading.Environment:
 		if c.Status.Context != nil {
 			cells = []string{c.Status.Context.Name, c.Status.DeployedVersion}
-			if p := chain.PreviewOf(c); p != nil {
+			if p := trace.PreviewOf(c); p != nil {
 				cells[1] = p.String()
 			}
 		}

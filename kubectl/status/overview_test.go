@@ -6,13 +6,13 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 func TestTheOverviewCountsWhatItLeavesOut(t *testing.T) {
 	e := &steading.Environment{}
-	entries := slices.Repeat([]entry{{Summary: chain.Summarize(e), claim: e}}, maxRows+5)
+	entries := slices.Repeat([]entry{{Summary: trace.Summarize(e), claim: e}}, maxRows+5)
 	out := &strings.Builder{}
 	s := terminal.NewScreen(out)
 	addOverview(s, entries, false)

@@ -10,10 +10,10 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // PS holds the options of the ps command.
@@ -48,7 +48,7 @@ func (o *PS) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	all := processesOf(subject.Environment, chain.ServicesOf(ctx, o.Caller, subject.Environment))
+	all := processesOf(subject.Environment, trace.ServicesOf(ctx, o.Caller, subject.Environment))
 	chosen := all
 	if len(subject.Rest) > 0 {
 		chosen = nil
@@ -83,7 +83,7 @@ func (o *PS) Run(ctx context.Context) error {
 func processesOf(e *steading.Environment, services []steading.ServiceStatus) []process {
 	var all []process
 	for _, s := range e.Spec.Services {
-		p := process{Name: s.Name, State: string(steading.ServicePending), Image: s.Image, Ports: s.Ports, URL: chain.AddressOf(e, s.Name), aliases: s.Aliases}
+		p := process{Name: s.Name, State: string(steading.ServicePending), Image: s.Image, Ports: s.Ports, URL: trace.AddressOf(e, s.Name), aliases: s.Aliases}
 		if i := slices.IndexFunc(services, func(seen steading.ServiceStatus) bool { return seen.Name == s.Name }); i >= 0 {
 			p.State = string(services[i].State)
 			p.Message = services[i].Message
@@ -94,7 +94,7 @@ func processesOf(e *steading.Environment, services []steading.ServiceStatus) []p
 		return all
 	}
 	// The runtime has no state of its own, so it gets the environment's.
-	summary, r := chain.Summarize(e), cmp.Or(e.Spec.Runtime, &steading.Runtime{})
+	summary, r := trace.Summarize(e), cmp.Or(e.Spec.Runtime, &steading.Runtime{})
 	p := process{Name: names.RuntimeContainer, State: summary.Phase, Image: r.Image, Message: summary.Message, aliases: r.Aliases}
 	if e.Status.Image != nil {
 		p.Image = e.Status.Image.Ref

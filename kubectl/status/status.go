@@ -11,10 +11,10 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
 // Options holds the options of the status command.
@@ -42,7 +42,7 @@ func (o *Options) Run(ctx context.Context) error {
 	}
 	if o.Watch {
 		name, deleting := c.Title(), c.Claim.GetDeletionTimestamp() != nil
-		c, err = show.Await(ctx, o.Caller, c.Claim, o.Timeout, o.Err, isSettled)
+		c, err = traceprint.Await(ctx, o.Caller, c.Claim, o.Timeout, o.Err, isSettled)
 		if kerrors.IsNotFound(err) {
 			terminal.Say(o.Err, name+" is deleted")
 			if !deleting {
@@ -61,7 +61,7 @@ func (o *Options) Run(ctx context.Context) error {
 }
 
 // isSettled reports whether a watch can end. A paused environment is not settled: it stays Ready, but its processes do not respond.
-func isSettled(c *chain.Chain) bool {
+func isSettled(c *trace.Chain) bool {
 	if e, ok := c.Claim.(*steading.Environment); ok && e.Status.GetCondition(steading.ConditionPaused).Status == corev1.ConditionTrue {
 		return false
 	}
@@ -70,12 +70,12 @@ func isSettled(c *chain.Chain) bool {
 
 // hasFailed reports whether a claim has a failure that persists until its next change. A rejection by admission does not count, since it
 // may be temporary.
-func hasFailed(c *chain.Chain) bool { return wasRolledBack(c) || c.RestoreFailed() }
+func hasFailed(c *trace.Chain) bool { return wasRolledBack(c) || c.RestoreFailed() }
 
 // wasRolledBack reports whether an environment's last change was undone.
-func wasRolledBack(c *chain.Chain) bool {
+func wasRolledBack(c *trace.Chain) bool {
 	e, ok := c.Claim.(*steading.Environment)
-	return ok && c.State == chain.Broken && e.Status.Phase == steading.EnvironmentRunning &&
+	return ok && c.State == trace.Broken && e.Status.Phase == steading.EnvironmentRunning &&
 		e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack
 }
 
@@ -87,20 +87,20 @@ func findClaim(ctx context.Context, c *client.Client, text string) (client.Claim
 	return c.Find(ctx, name)
 }
 
-func readChain(ctx context.Context, c *client.Client, text string) (*chain.Chain, error) {
+func readChain(ctx context.Context, c *client.Client, text string) (*trace.Chain, error) {
 	claim, err := findClaim(ctx, c, text)
 	if err != nil {
 		return nil, err
 	}
-	return chain.Read(ctx, c, claim)
+	return trace.Read(ctx, c, claim)
 }
 
-func (o *Options) showOne(ctx context.Context, c *chain.Chain) error {
+func (o *Options) showOne(ctx context.Context, c *trace.Chain) error {
 	if o.Format != "" {
 		return terminal.Encode(o.Out, o.Format, c)
 	}
 	s := terminal.NewScreen(o.Out)
-	show.Status(s, c)
+	traceprint.Status(s, c)
 	if c.Kind == steading.TenantKind || c.Kind == steading.ContextKind {
 		entries, err := readOverview(ctx, o.Caller, client.Scope{Namespaces: []string{names.TenantNamespace(c.Tenant)}})
 		if err != nil && !kerrors.IsForbidden(err) { // A tenant that is not ready has no namespace for its owners.
@@ -112,7 +112,7 @@ func (o *Options) showOne(ctx context.Context, c *chain.Chain) error {
 }
 
 // holds reports whether a claim of the same tenant is listed below a Tenant or a Context.
-func holds(c *chain.Chain, e entry) bool {
+func holds(c *trace.Chain, e entry) bool {
 	if c.Kind == steading.TenantKind {
 		return e.Kind != c.Kind
 	}
@@ -145,7 +145,7 @@ func nextStep(entries []entry) terminal.Rows {
 	switch {
 	case len(entries) == 0:
 		return terminal.Rows{{"No tenant found. An operator applies a Tenant in namespace " + names.SystemNamespace + "."}}
-	case entries[0].State == chain.Broken:
+	case entries[0].State == trace.Broken:
 		return terminal.Rows{{"Find the cause: kubectl steading why " + entries[0].Argument()}}
 	case !slices.ContainsFunc(entries, func(e entry) bool { return e.Kind == steading.EnvironmentKind }):
 		return terminal.Rows{{"No environments yet: kubectl steading create --help"}}

@@ -6,10 +6,10 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
 // Why holds the options of the why command.
@@ -38,12 +38,12 @@ func (o *Why) Run(ctx context.Context) error {
 	}
 	if o.Format != "" {
 		return terminal.Encode(o.Out, o.Format, struct {
-			chain.Summary
-			Cause *chain.Cause `json:"cause,omitempty"`
+			trace.Summary
+			Cause *trace.Cause `json:"cause,omitempty"`
 		}{found.Summary, found.Cause})
 	}
 	s := terminal.NewScreen(o.Out)
-	show.Why(s, found)
+	traceprint.Why(s, found)
 	return s.Flush()
 }
 
@@ -51,11 +51,11 @@ func (o *Why) Run(ctx context.Context) error {
 const answerTimeout = 5 * time.Second
 
 // readAnswered reads a claim's chain. Right after a change, it waits up to timeout for the platform to admit or reject that change.
-func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration) (*chain.Chain, error) {
+func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, timeout time.Duration) (*trace.Chain, error) {
 	waiting, giveUp := context.WithCancel(ctx)
 	defer giveUp()
-	var last *chain.Chain
-	err := chain.Follow(waiting, c, client.RefOf(claim), func(now *chain.Chain) bool {
+	var last *trace.Chain
+	err := trace.Follow(waiting, c, client.RefOf(claim), func(now *trace.Chain) bool {
 		if last == nil {
 			time.AfterFunc(timeout, giveUp) // The first read has no time limit.
 		}
@@ -69,6 +69,6 @@ func readAnswered(ctx context.Context, c *client.Client, claim client.Claim, tim
 }
 
 // isUndecided reports whether admission may still reject a change. While admission is deciding, the claim is unready without a reason.
-func isUndecided(cause *chain.Cause) bool {
-	return cause != nil && cause.State == chain.Waiting && (cause.Reason == "" || cause.Reason == string(steading.ReasonPendingDecision))
+func isUndecided(cause *trace.Cause) bool {
+	return cause != nil && cause.State == trace.Waiting && (cause.Reason == "" || cause.Reason == string(steading.ReasonPendingDecision))
 }

@@ -12,9 +12,9 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const (
@@ -87,7 +87,7 @@ func actionsFor(e *steading.Environment) []*action {
 }
 
 // mayChange uses a dry run to check whether the caller may change an environment. It returns an error only if the change is forbidden.
-func (s *server) mayChange(ctx context.Context, c *chain.Chain) error {
+func (s *server) mayChange(ctx context.Context, c *trace.Chain) error {
 	if !s.frame.Changes || c == nil || c.Kind != steading.EnvironmentKind {
 		return nil
 	}

@@ -13,8 +13,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // A kind describes a kind of claim, which has its own section in the web UI.
@@ -52,13 +52,13 @@ func (k *kind) Path() string { return "/" + k.resource.Resource }
 
 // A claim holds the fields of a claim that lists show. It is immutable.
 type claim struct {
-	chain.Summary
+	trace.Summary
 	// Path is the URL path of the claim's page.
 	Path string
 	// About is an environment's context, a pool's server and labels, a context's endpoint, or a tenant's display name.
 	About   string
 	Version string
-	Quota   []chain.Use
+	Quota   []trace.Use
 	Queue   *steading.RunnerPoolObservation
 	// Workspace is set only for environments.
 	Workspace *workspace
@@ -78,9 +78,9 @@ func (k *kind) decode(raw []byte) *claim {
 		object.SetNamespace(known.Namespace)
 		object.SetName(known.Name)
 	}
-	c := &claim{Summary: chain.Summarize(object)}
+	c := &claim{Summary: trace.Summarize(object)}
 	if err != nil {
-		c.Phase, c.State, c.Message = "Unreadable", chain.Broken, "this version of kubectl steading cannot read it: "+err.Error()
+		c.Phase, c.State, c.Message = "Unreadable", trace.Broken, "this version of kubectl steading cannot read it: "+err.Error()
 	}
 	c.Path = path.Join(k.Path(), c.Tenant, c.Name)
 	switch o := object.(type) {
@@ -98,12 +98,12 @@ func (k *kind) decode(raw []byte) *claim {
 		c.About = o.Spec.Forge().URL + " · " + strings.Join(o.Spec.Labels, ", ")
 		c.Queue, c.Quota = o.Status.RunnerPoolObservation.DeepCopy(), countQuota("runners", o.Status.Live, o.Spec.MaxRunners)
 	case *steading.Context:
-		c.About, c.Version = chain.Target(o), o.Status.Version
+		c.About, c.Version = trace.Target(o), o.Status.Version
 		if use := o.Status.Environments; use != nil {
 			c.Quota = countQuota("environments", use.Used, use.Used+use.Free)
 		}
 	case *steading.Tenant:
-		c.Path, c.About, c.Quota = path.Join(k.Path(), c.Name), o.Spec.DisplayName, chain.TenantQuota(o)
+		c.Path, c.About, c.Quota = path.Join(k.Path(), c.Name), o.Spec.DisplayName, trace.TenantQuota(o)
 		for _, s := range slices.Concat(o.Spec.Owners, o.Spec.Team()) {
 			c.subjects = append(c.subjects, s.Name)
 		}
@@ -138,8 +138,8 @@ func shortImage(ref string) string {
 	return name
 }
 
-func countQuota(name string, used, limit int32) []chain.Use {
-	return []chain.Use{{Name: name, Used: *resource.NewScaledQuantity(int64(used), 0), Limit: *resource.NewScaledQuantity(int64(limit), 0)}}
+func countQuota(name string, used, limit int32) []trace.Use {
+	return []trace.Use{{Name: name, Used: *resource.NewScaledQuantity(int64(used), 0), Limit: *resource.NewScaledQuantity(int64(limit), 0)}}
 }
 
 // mentions reports whether the claim's text contains all the words, which must be in lower case.

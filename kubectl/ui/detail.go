@@ -10,8 +10,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // maxBackups is how many backups an environment's page lists.
@@ -31,7 +31,7 @@ type detail struct {
 	// Failed expands the conditions and the events.
 	Failed bool
 	Root   node
-	Facts  []chain.Fact
+	Facts  []trace.Fact
 	// Tenant is set only for tenants.
 	Tenant *card
 
@@ -49,14 +49,14 @@ func newDetail(read claimResult, now snapshot) *detail {
 	if c == nil {
 		return d
 	}
-	var path []chain.Part
+	var path []trace.Part
 	if c.Cause != nil {
 		path = c.Cause.Path
 	}
 	d.Noun = c.Kind
 	d.Root = newNode(c.Root, path)
 	d.Viewer = now.audience.isViewerIn(c.Tenant)
-	d.Failed = c.State == chain.Broken || c.Cause != nil && c.Cause.State == chain.Broken
+	d.Failed = c.State == trace.Broken || c.Cause != nil && c.Cause.State == trace.Broken
 	d.Facts = c.Facts
 	switch object := c.Claim.(type) {
 	case *steading.Environment:
@@ -84,7 +84,7 @@ func (d *detail) addEnvironment(e *steading.Environment, now snapshot) {
 			d.Workspace.Services[i].Log = ""
 		}
 	}
-	d.Facts = slices.DeleteFunc(slices.Clone(d.Facts), func(f chain.Fact) bool { return slices.Contains(shownAbove, f.Name) })
+	d.Facts = slices.DeleteFunc(slices.Clone(d.Facts), func(f trace.Fact) bool { return slices.Contains(shownAbove, f.Name) })
 	if all := d.Chain.Backups; len(all) > 0 && !d.Viewer || all != nil && d.MayWork && e.Spec.Builder == nil {
 		d.Backups = newBackupList(all)
 	}
@@ -97,7 +97,7 @@ type backupList struct {
 
 type backupRow struct {
 	Name, Result, Size, Notes string
-	State                     chain.State
+	State                     trace.State
 	AsOf                      time.Time
 }
 
@@ -108,13 +108,13 @@ func newBackupList(all []client.Backup) *backupList {
 		row := backupRow{Name: b.Export, Result: cmp.Or(s.Result, "Pending"), Size: s.Size, Notes: strings.Join(s.Notes, "; "), AsOf: b.AsOf}
 		switch {
 		case s.Good:
-			row.State = chain.Good
+			row.State = trace.Good
 		case s.Running:
-			row.State = chain.Waiting
+			row.State = trace.Waiting
 		case s.Skipped:
-			row.State = chain.Off
+			row.State = trace.Off
 		default:
-			row.State = chain.Broken
+			row.State = trace.Broken
 		}
 		l.Newest = append(l.Newest, row)
 	}
@@ -123,7 +123,7 @@ func newBackupList(all []client.Backup) *backupList {
 
 // A node is a box in the diagram of a chain.
 type node struct {
-	chain.Part
+	trace.Part
 	// Path is the URL path of the part's own page. Only a Context has one.
 	Path string
 	// OnPath marks the nodes on the path from the claim to the cause, and Culprit marks the last of them.
@@ -132,12 +132,12 @@ type node struct {
 }
 
 // newNode returns the node for a part. path is the remaining path to the cause, starting at the part's depth.
-func newNode(p chain.Part, path []chain.Part) node {
+func newNode(p trace.Part, path []trace.Part) node {
 	n := node{Part: p, OnPath: len(path) > 0 && path[0].Kind == p.Kind && path[0].Name == p.Name}
 	if tenant, ok := names.TenantOf(p.Namespace); ok && p.Kind == steading.ContextKind {
 		n.Path = contexts.Path() + "/" + tenant + "/" + p.Name
 	}
-	var rest []chain.Part
+	var rest []trace.Part
 	if n.OnPath {
 		rest, n.Culprit = path[1:], len(path) == 1
 	}

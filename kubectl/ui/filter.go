@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // pageSize is how many claims a list shows at once.
@@ -16,13 +16,13 @@ const pageSize = 100
 type filter struct {
 	Text   string
 	Tenant string
-	State  chain.State
+	State  trace.State
 	Page   int
 }
 
 func parseFilter(query url.Values) filter {
 	page, _ := strconv.Atoi(query.Get("page")) // An invalid value selects the first page.
-	return filter{Text: query.Get("q"), Tenant: query.Get("tenant"), State: chain.State(query.Get("state")), Page: page}
+	return filter{Text: query.Get("q"), Tenant: query.Get("tenant"), State: trace.State(query.Get("state")), Page: page}
 }
 
 // query returns the relative URL of the list with this filter.
@@ -40,7 +40,7 @@ func (f filter) query() string {
 }
 
 // WithState returns the URL of the first page, filtered by another state.
-func (f filter) WithState(state chain.State) string {
+func (f filter) WithState(state trace.State) string {
 	return filter{Text: f.Text, Tenant: f.Tenant, State: state}.query()
 }
 
@@ -85,17 +85,17 @@ func (f filter) apply(all []*claim) *list {
 
 // A count is the number of claims in a state.
 type count struct {
-	State chain.State
+	State trace.State
 	N     int
 }
 
 func countStates(claims []*claim) []count {
-	n := map[chain.State]int{}
+	n := map[trace.State]int{}
 	for _, c := range claims {
 		n[c.State]++
 	}
 	var counts []count
-	for _, state := range []chain.State{chain.Good, chain.Waiting, chain.Broken, chain.Off} {
+	for _, state := range []trace.State{trace.Good, trace.Waiting, trace.Broken, trace.Off} {
 		counts = append(counts, count{state, n[state]})
 	}
 	return counts

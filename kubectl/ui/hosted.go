@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 
-	gate "github.com/steading-dev/steading/gate/site"
+	gate "github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/client"
 )
 

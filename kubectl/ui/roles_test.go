@@ -12,8 +12,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // environmentJSON is a format string that takes a name, annotations, a spec and additional conditions.
@@ -56,24 +56,24 @@ func teamSnapshot(user string, role audience) snapshot {
 }
 
 // teamChain returns the chain of an environment with a good and a failed backup.
-func teamChain(t *testing.T, name string) *chain.Chain {
+func teamChain(t *testing.T, name string) *trace.Chain {
 	t.Helper()
 	e := &steading.Environment{}
 	if err := json.Unmarshal(teamEnvironments()[name], e); err != nil {
 		t.Fatal(err)
 	}
-	s := chain.Summarize(e)
-	c := &chain.Chain{
-		Summary: s, Claim: e, Facts: []chain.Fact{{Name: "Person", Value: s.Person}, {Name: "Context", Value: "platform"}},
-		Root:   chain.Part{Kind: s.Kind, Name: name, State: s.State, Parts: []chain.Part{{Kind: chain.KindCondition, Name: "Deployed", State: s.State}}},
-		Events: []chain.Event{{Time: time.Now(), Object: "Environment/" + name, Reason: "Deployed", Message: "The services are deployed."}},
+	s := trace.Summarize(e)
+	c := &trace.Chain{
+		Summary: s, Claim: e, Facts: []trace.Fact{{Name: "Person", Value: s.Person}, {Name: "Context", Value: "platform"}},
+		Root:   trace.Part{Kind: s.Kind, Name: name, State: s.State, Parts: []trace.Part{{Kind: trace.KindCondition, Name: "Deployed", State: s.State}}},
+		Events: []trace.Event{{Time: time.Now(), Object: "Environment/" + name, Reason: "Deployed", Message: "The services are deployed."}},
 		Backups: []client.Backup{
 			{Export: "before-upgrade", Phase: "Failed", Message: "the bucket is full", AsOf: time.Now()},
 			{Export: "nightly", Phase: "Complete", Size: 3 << 20, AsOf: time.Now().Add(-9 * time.Hour)},
 		},
 	}
-	if s.State == chain.Broken {
-		c.Cause = &chain.Cause{State: chain.Broken, Reason: "RolledBack", Message: "service web exited with code 1", Advice: "Read the log: kubectl steading logs --rolled-back"}
+	if s.State == trace.Broken {
+		c.Cause = &trace.Cause{State: trace.Broken, Reason: "RolledBack", Message: "service web exited with code 1", Advice: "Read the log: kubectl steading logs --rolled-back"}
 	}
 	return c
 }

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 //go:embed static
@@ -89,7 +89,7 @@ func (s *server) serve(w http.ResponseWriter, r *http.Request, req request) {
 	defer cancel()
 	var read claimResult
 	if req.claim != nil {
-		err := chain.Follow(ctx, s.caller, *req.claim, func(c *chain.Chain) bool { read.Chain = c; return true })
+		err := trace.Follow(ctx, s.caller, *req.claim, func(c *trace.Chain) bool { read.Chain = c; return true })
 		if ctx.Err() == nil {
 			read.Err = err
 		}

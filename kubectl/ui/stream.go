@@ -13,8 +13,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/wait"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const (
@@ -30,7 +30,7 @@ const (
 
 // A claimResult is a claim's chain, or the error from reading it. The zero value means that the chain is still loading.
 type claimResult struct {
-	Chain *chain.Chain
+	Chain *trace.Chain
 	Err   error
 	// Refusal is the reason why the caller may not change an environment, or nil.
 	Refusal error
@@ -121,7 +121,7 @@ func (s *server) follow(ctx context.Context, ref client.Ref) <-chan claimResult 
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		var refusal error
 		asked := int64(-1) // The generation last checked. Sharing and handing over change it.
-		err := chain.Follow(ctx, s.caller, ref, func(c *chain.Chain) bool {
+		err := trace.Follow(ctx, s.caller, ref, func(c *trace.Chain) bool {
 			if generation := c.Claim.GetGeneration(); generation != asked {
 				refusal, asked = s.mayChange(ctx, c), generation
 			}

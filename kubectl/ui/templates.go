@@ -10,20 +10,20 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
-	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 //go:embed templates
 var templates embed.FS
 
-var stateLabels = map[chain.State]string{chain.Good: "Healthy", chain.Waiting: "Waiting", chain.Broken: "Broken", chain.Off: "Inactive"}
+var stateLabels = map[trace.State]string{trace.Good: "Healthy", trace.Waiting: "Waiting", trace.Broken: "Broken", trace.Off: "Inactive"}
 
 // parseTemplates returns templates whose links begin with root.
 func parseTemplates(root string) *template.Template {
 	return template.Must(template.New("").Funcs(template.FuncMap{
 		"root":    func() string { return root },
-		"class":   func(s chain.State) string { return strings.ToLower(string(s)) },
-		"label":   func(s chain.State) string { return stateLabels[s] },
+		"class":   func(s trace.State) string { return strings.ToLower(string(s)) },
+		"label":   func(s trace.State) string { return stateLabels[s] },
 		"lower":   strings.ToLower,
 		"age":     func(t time.Time) string { return duration.ShortHumanDuration(max(0, time.Since(t))) },
 		"seconds": func(n int64) string { return duration.HumanDuration(time.Duration(n) * time.Second) },
@@ -59,7 +59,7 @@ func newHint(text string) hint {
 }
 
 // share returns a stage's percentage of the total time of all stages.
-func share(stage chain.Stage, all []chain.Stage) int64 {
+func share(stage trace.Stage, all []trace.Stage) int64 {
 	var total int64
 	for _, s := range all {
 		total += s.Seconds

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/usage"
-	"github.com/steading-dev/steading/kubectl/statement"
+	"github.com/steading-dev/steading/kubectl/usagereport"
 )
 
 const (
@@ -77,9 +77,9 @@ func (s *server) readUsage(ctx context.Context, req request) *usageView {
 	err := s.usages.take(ctx, func() error {
 		ctx, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
-		days, err := statement.Copies(ctx, s.caller, names.TenantNamespace(tenant), statement.Period{From: dayOf(now, 0), To: now})
+		days, err := usagereport.Copies(ctx, s.caller, names.TenantNamespace(tenant), usagereport.Period{From: dayOf(now, 0), To: now})
 		if environment != "" {
-			statement.Only(days, environment)
+			usagereport.Only(days, environment)
 		}
 		v = newUsageView(days, now)
 		return err
@@ -90,7 +90,7 @@ func (s *server) readUsage(ctx context.Context, req request) *usageView {
 
 // dayOf returns the start of the chart's nth day.
 func dayOf(now time.Time, n int) time.Time {
-	return statement.Midnight(time.Date(now.Year(), now.Month(), now.Day()+n+1-chartDays, 0, 0, 0, 0, time.UTC), now.Location())
+	return usagereport.Midnight(time.Date(now.Year(), now.Month(), now.Day()+n+1-chartDays, 0, 0, 0, 0, time.UTC), now.Location())
 }
 
 func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
@@ -99,7 +99,7 @@ func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
 	for _, t := range usage.Sum(days, v.From, now) {
 		all = append(all, t.Environments...)
 		for _, p := range t.Pools {
-			v.Pools = append(v.Pools, poolHours{p.Name, statement.Number(p.Hours)})
+			v.Pools = append(v.Pools, poolHours{p.Name, usagereport.Number(p.Hours)})
 		}
 	}
 	cpu, memory, storage, runners := daily(days, now)
@@ -117,8 +117,8 @@ func newUsageView(days []v1alpha1.UsageDay, now time.Time) *usageView {
 	slices.SortStableFunc(all, func(a, b *usage.Environment) int { return cmp.Compare(b.CPU, a.CPU) })
 	v.More = max(0, len(all)-maxTopEnvironments)
 	for _, e := range all[:len(all)-v.More] {
-		u := environmentUsage{Name: e.Name, Person: e.Person, Hours: statement.Number(e.CPU), Gap: statement.Gap(e), Deleted: !e.Deleted.IsZero()}
-		u.CPU, u.Memory = statement.FormatUsed(e)
+		u := environmentUsage{Name: e.Name, Person: e.Person, Hours: usagereport.Number(e.CPU), Gap: usagereport.Gap(e), Deleted: !e.Deleted.IsZero()}
+		u.CPU, u.Memory = usagereport.FormatUsed(e)
 		v.Users = append(v.Users, u)
 	}
 	return v
@@ -145,14 +145,14 @@ func daily(days []v1alpha1.UsageDay, now time.Time) (cpu, memory, storage, runne
 
 func newChart(title string, values []float64, now time.Time) chart {
 	most, total := slices.Max(values), 0.0
-	c := chart{Title: title, Most: statement.Number(most)}
+	c := chart{Title: title, Most: usagereport.Number(most)}
 	for n, value := range values {
-		b := bar{Day: dayOf(now, n), Value: statement.Number(value)}
+		b := bar{Day: dayOf(now, n), Value: usagereport.Number(value)}
 		if value > 0 {
 			b.Height = max(1, 100*value/most)
 		}
 		c.Bars, total = append(c.Bars, b), total+value
 	}
-	c.Total = statement.Number(total)
+	c.Total = usagereport.Number(total)
 	return c
 }

@@ -3,7 +3,7 @@ package ui
 import (
 	"slices"
 
-	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // The overview shows at most these numbers of items, and links to the rest.
@@ -99,7 +99,7 @@ func newOverview(now snapshot) *overview {
 
 	o.Environments = countStates(claims[environments])
 	var troubled []*claim
-	for _, state := range []chain.State{chain.Broken, chain.Waiting} {
+	for _, state := range []trace.State{trace.Broken, trace.Waiting} {
 		troubled = append(troubled, where(all, func(c *claim) bool { return c.State == state })...)
 	}
 	o.Troubled, o.MoreTroubled = head(troubled, maxTroubled)

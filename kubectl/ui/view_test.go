@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // storeOf returns a loaded store that has the same claims for every kind.
@@ -62,7 +62,7 @@ func TestFilter(t *testing.T) {
 
 func TestAnUnreadableClaimIsListedAsBroken(t *testing.T) {
 	c := environments.decode([]byte(`{"spec":{"size":{"cpu":"plenty"}},"metadata":{"namespace":"tenant-acme","name":"dev"}}`))
-	if c.Path != "/environments/acme/dev" || c.State != chain.Broken {
+	if c.Path != "/environments/acme/dev" || c.State != trace.Broken {
 		t.Errorf("have %+v", c)
 	}
 }
@@ -89,24 +89,24 @@ func TestTheOverviewBeginsWithTheUsersOwnEnvironments(t *testing.T) {
 // everyPage renders every page, with text in all fields that come from untrusted input.
 func everyPage(t *testing.T, s *server, text string) []byte {
 	t.Helper()
-	summary := chain.Summary{Kind: text, Tenant: text, Name: text, Person: text, Phase: text, State: chain.Broken, Message: text}
-	part, quota := chain.Part{Kind: text, Name: text, Reason: text, Message: text}, countQuota(text, 1, 2)
+	summary := trace.Summary{Kind: text, Tenant: text, Name: text, Person: text, Phase: text, State: trace.Broken, Message: text}
+	part, quota := trace.Part{Kind: text, Name: text, Reason: text, Message: text}, countQuota(text, 1, 2)
 	queue := &steading.RunnerPoolObservation{Recent: []steading.EndedRunner{{Name: text, Reason: text, Message: text}}}
 	work := &workspace{Addresses: []address{{text, text}}, Services: []service{{Name: text, Phase: text, Log: text}}, Commands: []string{text}, Actions: actions}
-	work.Preview = &chain.Preview{PullRequest: chain.Fact{Name: text, Value: text, URL: text}}
+	work.Preview = &trace.Preview{PullRequest: trace.Fact{Name: text, Value: text, URL: text}}
 	now := storeOf(&claim{Summary: summary, Path: text, About: text, Version: text, Quota: quota, Queue: queue, Workspace: work}).snapshot()
 	now.user = text
 	now.problem = errors.New(text)
-	whole := &chain.Chain{
+	whole := &trace.Chain{
 		Summary: summary, Root: part, Quota: quota, Notes: []string{text},
-		Cause: &chain.Cause{Reason: text, Message: text, Advice: text, Path: []chain.Part{part}},
-		Facts: []chain.Fact{{Name: text, Value: text}}, Stages: []chain.Stage{{Name: text}},
-		Events: []chain.Event{{Object: text, Reason: text, Message: text, Count: 2}},
+		Cause: &trace.Cause{Reason: text, Message: text, Advice: text, Path: []trace.Part{part}},
+		Facts: []trace.Fact{{Name: text, Value: text}}, Stages: []trace.Stage{{Name: text}},
+		Events: []trace.Event{{Object: text, Reason: text, Message: text, Count: 2}},
 	}
 	used := &usageView{Name: text, Charts: []chart{{Bars: []bar{{Value: text}}}}, Users: []environmentUsage{{Name: text, Person: text, Deleted: true}}, Pools: []poolHours{{Name: text}}}
 	requests := []request{{}, {kind: environments, claim: &client.Ref{Name: text}}}
 	for _, k := range kinds {
-		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: chain.State(text)}})
+		requests = append(requests, request{kind: k}, request{kind: k, filter: filter{Text: text, Tenant: text, State: trace.State(text)}})
 	}
 	var all []byte
 	for _, req := range requests {

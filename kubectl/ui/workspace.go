@@ -9,14 +9,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // A workspace holds the details of an environment that a developer needs: its URLs, its services, and the commands to connect to it.
 type workspace struct {
 	// Preview is nil unless the environment belongs to a pull request.
-	Preview   *chain.Preview
+	Preview   *trace.Preview
 	Addresses []address
 	Services  []service
 	// RolledBackLog is the path of the page with the log of the rolled-back version. It is set only if the last change was rolled back.
@@ -49,16 +49,16 @@ func (a address) Host() string { return a.URL[strings.LastIndex(a.URL, "/")+1:] 
 // A service is one of spec.services, or the runtime.
 type service struct {
 	Name, Phase string
-	State       chain.State
+	State       trace.State
 	// Log is the path of the page with the service's log. It is empty if the user may not read the log.
 	Log string
 }
 
-func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
-	w := &workspace{Preview: chain.PreviewOf(e), Actions: actionsFor(e)}
+func newWorkspace(e *steading.Environment, s trace.Summary) *workspace {
+	w := &workspace{Preview: trace.PreviewOf(e), Actions: actionsFor(e)}
 	w.AwakeUntil, _ = time.Parse(time.RFC3339, e.Annotations[names.AnnotationAwakeUntil]) // The Scheduled condition reports an invalid value.
-	for _, a := range chain.Addresses(e) {
-		w.Addresses = append(w.Addresses, address{a.URL, chain.Audience(e.Spec.People, a)})
+	for _, a := range trace.Addresses(e) {
+		w.Addresses = append(w.Addresses, address{a.URL, trace.Audience(e.Spec.People, a)})
 	}
 	if e.Status.Context == nil || e.Status.Phase == steading.EnvironmentExpired || e.DeletionTimestamp != nil {
 		return w
@@ -70,7 +70,7 @@ func newWorkspace(e *steading.Environment, s chain.Summary) *workspace {
 		w.Services = []service{{Name: "runtime", Phase: s.Phase, State: s.State, Log: logOf(names.RuntimeContainer)}}
 	}
 	for _, seen := range e.Status.Services {
-		w.Services = append(w.Services, service{Name: seen.Name, Phase: string(seen.State), State: chain.StateOfService(seen.State), Log: logOf(seen.Name)})
+		w.Services = append(w.Services, service{Name: seen.Name, Phase: string(seen.State), State: trace.StateOfService(seen.State), Log: logOf(seen.Name)})
 	}
 	if e.Status.GetCondition(steading.ConditionDeployed).Reason == steading.ReasonRolledBack {
 		w.RolledBackLog = logOf(names.RuntimeContainer) + "&" + paramRolledBack + "=true"

@@ -14,7 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -48,7 +48,7 @@ func (o *Options) checkAbort(p *project.Project) error {
 }
 
 // earlierExits returns the exits that have happened before this up, and that must not abort it.
-func (o *Options) earlierExits(ctx context.Context, stored *steading.Environment, stack *compose.Stack) ([]enter.Exit, error) {
+func (o *Options) earlierExits(ctx context.Context, stored *steading.Environment, stack *compose.Stack) ([]containercmd.Exit, error) {
 	if from := o.Abort.ExitCodeFrom; from != "" && (stack.Names[from] == "" || !o.selection.has(stack.Names[from])) {
 		return nil, terminal.UsageError(fmt.Sprintf("--exit-code-from %s is not among the services that this up starts: name it as an argument too", from))
 	}
@@ -87,14 +87,14 @@ type attachment struct {
 	env          *steading.Environment
 	stack        *compose.Stack
 	began        time.Time
-	earlierExits []enter.Exit
+	earlierExits []containercmd.Exit
 	// await waits until the services are running, or reports why they are not.
 	await func(context.Context) (*steading.Environment, error)
 
 	// monitor is nil until the environment has a namespace.
-	monitor *enter.Monitor
+	monitor *containercmd.Monitor
 	// exits lists the exits since the claim was written, oldest first.
-	exits []enter.Exit
+	exits []containercmd.Exit
 }
 
 // runUntilExit follows the services until one exits, stops them, and returns the exit code.
@@ -115,10 +115,10 @@ func (o *Options) runUntilExit(ctx context.Context, a attachment) error {
 	if err != nil {
 		return err
 	}
-	code := cmp.Or(cause, &enter.Exit{}).Code
+	code := cmp.Or(cause, &containercmd.Exit{}).Code
 	if from := a.stack.Names[o.Abort.ExitCodeFrom]; from != "" {
-		code = enter.StoppedCode
-		if i := slices.IndexFunc(a.exits, func(e enter.Exit) bool { return e.Service == from }); i >= 0 {
+		code = containercmd.StoppedCode
+		if i := slices.IndexFunc(a.exits, func(e containercmd.Exit) bool { return e.Service == from }); i >= 0 {
 			code = a.exits[i].Code
 		}
 	}
@@ -136,7 +136,7 @@ func (o *Options) runUntilExit(ctx context.Context, a attachment) error {
 }
 
 // awaitAbort returns the exit that aborts the up, or nil if all services have finished without such an exit.
-func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *enter.Exit, _ error) {
+func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *containercmd.Exit, _ error) {
 	starting, cancel := context.WithCancel(ctx)
 	var background sync.WaitGroup
 	defer background.Wait()
@@ -170,16 +170,16 @@ func (o *Options) awaitAbort(ctx context.Context, a *attachment) (cause *enter.E
 	return cause, err
 }
 
-func (o *Options) observe(ctx context.Context, a *attachment) (enter.Observation, error) {
+func (o *Options) observe(ctx context.Context, a *attachment) (containercmd.Observation, error) {
 	if a.monitor == nil {
 		c := &connection{Writer: o.Writer, env: a.env}
 		if err := c.reload(ctx); err != nil || !slices.ContainsFunc(c.env.Status.Services, isDeployed) {
-			return enter.Observation{}, err
+			return containercmd.Observation{}, err
 		}
-		if err := c.logIn(ctx); enter.IsMissing(err) {
-			return enter.Observation{}, nil
+		if err := c.logIn(ctx); containercmd.IsMissing(err) {
+			return containercmd.Observation{}, nil
 		} else if err != nil {
-			return enter.Observation{}, err
+			return containercmd.Observation{}, err
 		}
 		a.monitor = c.stack.Monitor(o.selectedServices(a.env), a.earlierExits, o.Out, a.began)
 	}

@@ -7,12 +7,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // showAddresses prints how to reach each service, as the last output of up.
@@ -24,18 +24,18 @@ func (o *Options) showAddresses(p *project.Project, e *steading.Environment) err
 	s, table := terminal.NewScreen(out), terminal.Rows{}
 	for _, service := range e.Spec.Services {
 		if len(service.Ports) > 0 && !service.Once && !power.IsStopped(e, service.Name) {
-			table.Add(service.Name, cmp.Or(chain.AddressOf(e, service.Name), "kubectl steading open "+client.NameOf(e)+" "+service.Name))
+			table.Add(service.Name, cmp.Or(trace.AddressOf(e, service.Name), "kubectl steading open "+client.NameOf(e)+" "+service.Name))
 		}
 	}
 	s.Gap()
 	s.Block(terminal.Wrap, table)
-	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(o.Expose) > 0 && chain.StateOf(exposed) != chain.Good {
+	if exposed := e.Status.GetCondition(steading.ConditionExposed); len(o.Expose) > 0 && trace.StateOf(exposed) != trace.Good {
 		s.Paragraph("No address answers yet: " + cmp.Or(exposed.Message, "the platform is working on it"))
 	}
-	if public := cmp.Or(chain.PublicNote(e), pendingPublicWarning(e)); public != "" {
+	if public := cmp.Or(trace.PublicNote(e), pendingPublicWarning(e)); public != "" {
 		s.Paragraph(public)
 	}
-	if chain.AwaitsCertificate(e) {
+	if trace.AwaitsCertificate(e) {
 		s.Paragraph("The certificate has not been issued yet, so these links may not work. In a moment, get the https links with: kubectl steading status " + client.NameOf(e))
 	}
 	if p.DevContainer != nil {
@@ -68,7 +68,7 @@ func checkAddresses(spec *steading.EnvironmentSpec, stack *compose.Stack) error 
 // pendingPublicWarning returns a warning about public URLs that are not in the status yet, or "". Until the platform starts to expose them, the
 // status does not show the tenant's default access either.
 func pendingPublicWarning(e *steading.Environment) string {
-	if len(chain.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
+	if len(trace.Addresses(e)) > 0 || !exposes(e.Spec) || cmp.Or(e.Status.Access, e.Spec.Expose.Access).NeedsLogin() {
 		return ""
 	}
 	return "Its URLs will be public, unless the tenant requires sign-in. Pass --access Owners to require it."

@@ -12,15 +12,15 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/power"
-	"github.com/steading-dev/steading/kubectl/show"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
-var serviceMarks = map[steading.ServiceState]chain.State{
-	steading.ServiceRunning: chain.Good, steading.ServiceCompleted: chain.Good, steading.ServiceFailed: chain.Broken,
-	steading.ServiceWaiting: chain.Waiting, steading.ServiceStarting: chain.Waiting,
+var serviceMarks = map[steading.ServiceState]trace.State{
+	steading.ServiceRunning: trace.Good, steading.ServiceCompleted: trace.Good, steading.ServiceFailed: trace.Broken,
+	steading.ServiceWaiting: trace.Waiting, steading.ServiceStarting: trace.Waiting,
 }
 
 // awaitServices prints each service's progress until all are running, and returns the latest claim.
@@ -30,10 +30,10 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	// A platform before v0.5.0 cannot stop individual services, so wait only for those that start.
 	switches = maps.Clone(switches)
 	maps.DeleteFunc(switches, func(_ string, runs bool) bool { return !runs })
-	runs := func(c *chain.Chain) bool {
-		return (c.State == chain.Good && c.Reached(start) || o.othersFailed(stored, e) && o.selectedRun(e)) && switches.Reached(e)
+	runs := func(c *trace.Chain) bool {
+		return (c.State == trace.Good && c.Reached(start) || o.othersFailed(stored, e) && o.selectedRun(e)) && switches.Reached(e)
 	}
-	last, err := show.AwaitSince(ctx, began, o.Caller, e, o.ChangeTimeout(), o.Err, func(c *chain.Chain) bool {
+	last, err := traceprint.AwaitSince(ctx, began, o.Caller, e, o.ChangeTimeout(), o.Err, func(c *trace.Chain) bool {
 		if now, ok := c.Claim.(*steading.Environment); ok {
 			e = now
 		}
@@ -66,7 +66,7 @@ func (o *Options) awaitServices(ctx context.Context, stored, e *steading.Environ
 	}
 	s := terminal.NewScreen(o.Err)
 	s.Gap()
-	show.Why(s, last)
+	traceprint.Why(s, last)
 	s.Block(terminal.Cut, o.lastLines(ctx, e, last.Cause))
 	again := "run up again."
 	if o.InCI {
@@ -95,7 +95,7 @@ func isOutdated(now steading.ServiceStatus, stored, e *steading.Environment) boo
 
 // explainFields translates the claim fields that a cause mentions to the terms of the compose file or devcontainer.json, since those are
 // the files that the user wrote.
-func explainFields(e *steading.Environment, cause *chain.Cause) string {
+func explainFields(e *steading.Environment, cause *trace.Cause) string {
 	if cause == nil {
 		return ""
 	}
@@ -116,5 +116,5 @@ func explainFields(e *steading.Environment, cause *chain.Cause) string {
 
 // refusesChange reports whether admission has rejected the last change, even if the environment keeps running as before.
 func refusesChange(e *steading.Environment) bool {
-	return chain.Fails(e.Status.GetCondition(steading.ConditionAdmitted))
+	return trace.Fails(e.Status.GetCondition(steading.ConditionAdmitted))
 }

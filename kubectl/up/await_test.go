@@ -7,8 +7,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/compose"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 func TestNoHoldOfARunOutlivesAStop(t *testing.T) {
@@ -28,15 +28,15 @@ func TestAFailureIsExplainedInTheWordsOfTheFiles(t *testing.T) {
 		Spec:   steading.EnvironmentSpec{Runtime: &steading.Runtime{Setup: make([]steading.SetupStep, 1)}},
 		Status: steading.EnvironmentStatus{Rollback: &steading.Rollback{Reason: "CheckFailing"}},
 	}
-	inService := []chain.Part{{Kind: chain.KindService, Name: "db"}}
+	inService := []trace.Part{{Kind: trace.KindService, Name: "db"}}
 	for name, tc := range map[string]struct {
-		cause chain.Cause
+		cause trace.Cause
 		want  string
 	}{
-		"Check":             {chain.Cause{Reason: "CheckFailing", Path: inService}, "start_period"},
-		"RolledBackByCheck": {chain.Cause{Reason: "RolledBack"}, "start_period"},
-		"SetUp":             {chain.Cause{Reason: "ContainerCrashing"}, "--skip-setup"},
-		"CrashOfAService":   {chain.Cause{Reason: "ContainerCrashing", Path: inService}, ""},
+		"Check":             {trace.Cause{Reason: "CheckFailing", Path: inService}, "start_period"},
+		"RolledBackByCheck": {trace.Cause{Reason: "RolledBack"}, "start_period"},
+		"SetUp":             {trace.Cause{Reason: "ContainerCrashing"}, "--skip-setup"},
+		"CrashOfAService":   {trace.Cause{Reason: "ContainerCrashing", Path: inService}, ""},
 	} {
 		if got := explainFields(e, &tc.cause); !strings.Contains(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("%s: got %q, want %q in it", name, got, tc.want)
@@ -60,7 +60,7 @@ func TestOnlyAFailedChangeIsSaidToBeRolledBack(t *testing.T) {
 		"NoChange":   {of("new", "1"), "ContainerCrashing", ""},
 		"Refused":    {of("old", "1"), "ImageDenied", ""},
 	} {
-		if got := rollbackNote(tc.stored, of("new", ""), &chain.Cause{Reason: tc.reason}); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
+		if got := rollbackNote(tc.stored, of("new", ""), &trace.Cause{Reason: tc.reason}); !strings.HasPrefix(got, tc.want) || (got == "") != (tc.want == "") {
 			t.Errorf("%s: got %q, want %q at its beginning", name, got, tc.want)
 		}
 	}

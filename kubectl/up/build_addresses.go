@@ -11,10 +11,10 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/plan"
 	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // resolveAddresses puts the environment's URLs and hostnames into the project's build arguments, if one of the builds needs them. The
@@ -56,11 +56,11 @@ func addressesInArguments(builds []compose.Build) (variables []string) {
 // issued, since the scheme is about to change.
 func currentAddresses(e *steading.Environment) map[string]string {
 	values := map[string]string{}
-	if chain.AwaitsCertificate(e) {
+	if trace.AwaitsCertificate(e) {
 		return values
 	}
 	for i, service := range e.Spec.Expose.Hosts() {
-		link, err := url.Parse(chain.AddressOf(e, service))
+		link, err := url.Parse(trace.AddressOf(e, service))
 		if err != nil {
 			continue
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 	"github.com/steading-dev/steading/kubectl/terminal"
@@ -14,7 +14,7 @@ import (
 
 // Command returns the up command.
 func Command(c *client.Client) *cobra.Command {
-	o := &Options{Writer: change.Writer{Caller: c}}
+	o := &Options{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "up [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Run this folder's compose file or dev container as an environment",
@@ -110,7 +110,7 @@ Bind mounts show a copy of this folder. With --watch, each edit arrives there at
 
 // DownCommand returns the down command.
 func DownCommand(c *client.Client) *cobra.Command {
-	o := &Down{Writer: change.Writer{Caller: c}}
+	o := &Down{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "down [[TENANT/]NAME] [SERVICE...] [flags]",
 		Short: "Stop the environment of this folder's compose file; it keeps its volumes",

@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
@@ -32,7 +32,7 @@ type comparison struct {
 
 // check fails if the command's container, or a service that it depends on, differs in a setting that cannot be applied to a one-off
 // command.
-func (c *comparison) check(ctx context.Context, need enter.Need) error {
+func (c *comparison) check(ctx context.Context, need containercmd.Need) error {
 	needed := power.Needed(c.stack.Spec, []string{need.Service})
 	for _, now := range c.stack.Spec.Services {
 		if now.Name != need.Service && (need.NoDeps || isDerived(c.stack, now.Name) || !slices.Contains(needed, now.Name)) {
@@ -54,7 +54,7 @@ func (c *comparison) check(ctx context.Context, need enter.Need) error {
 	return nil
 }
 
-func (c *comparison) refusal(need enter.Need, service, cause string) error {
+func (c *comparison) refusal(need containercmd.Need, service, cause string) error {
 	if service != need.Service {
 		cause += fmt.Sprintf(", and %s depends on it", need.Service)
 	}
@@ -152,8 +152,8 @@ func (c *comparison) value(plain string, from *steading.KeyReference) []byte {
 
 // definition returns the definition of a service for a one-off command. It includes all variables, changed or not, since a member cannot
 // read the stored ones.
-func (c *comparison) definition(service string) (*enter.Definition, error) {
-	d := &enter.Definition{Container: containerIn(c.stack, service), CommandIsEntrypoint: slices.Contains(c.stack.Entrypoints, service)}
+func (c *comparison) definition(service string) (*containercmd.Definition, error) {
+	d := &containercmd.Definition{Container: containerIn(c.stack, service), CommandIsEntrypoint: slices.Contains(c.stack.Entrypoints, service)}
 	for _, v := range containerOf(c.stored, service).Env {
 		if !slices.ContainsFunc(d.Env, func(now steading.ServiceVariable) bool { return now.Name == v.Name }) {
 			d.Variables = append(d.Variables, v.Name)

@@ -11,12 +11,12 @@ import (
 
 	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
-	"github.com/steading-dev/steading/kubectl/show"
+	"github.com/steading-dev/steading/kubectl/trace"
+	"github.com/steading-dev/steading/kubectl/traceprint"
 )
 
 const (
@@ -32,10 +32,10 @@ var errNoReceiver = errors.New("the environment cannot receive files")
 
 // A connection gives a command access to an environment's services and its synced volume.
 type connection struct {
-	change.Writer
+	applyenv.Writer
 	env *steading.Environment
 	// stack is nil until the environment has been deployed. client is nil while there is no connection.
-	stack  *enter.Stack
+	stack  *containercmd.Stack
 	client *filesync.Client
 	// hangUp closes the client's stream.
 	hangUp context.CancelFunc
@@ -53,11 +53,11 @@ func (c *connection) close() {
 
 func (c *connection) syncCommand() string { return "kubectl steading sync " + client.NameOf(c.env) }
 
-// logIn opens access to the environment's services. While the environment has no namespace, it returns an error for which [enter.IsMissing] is
+// logIn opens access to the environment's services. While the environment has no namespace, it returns an error for which [containercmd.IsMissing] is
 // true.
 func (c *connection) logIn(ctx context.Context) (err error) {
 	if c.stack == nil {
-		c.stack, err = enter.OpenStack(ctx, c.Caller, c.env, c.Err)
+		c.stack, err = containercmd.OpenStack(ctx, c.Caller, c.env, c.Err)
 	}
 	return err
 }
@@ -74,7 +74,7 @@ func (c *connection) dial(ctx context.Context) error {
 	if err == nil {
 		err = c.open(ctx)
 	}
-	if enter.IsMissing(err) {
+	if containercmd.IsMissing(err) {
 		return errNoReceiver
 	}
 	return err
@@ -112,7 +112,7 @@ func (c *connection) await(ctx context.Context) error {
 		return err
 	}
 	var (
-		latest  atomic.Pointer[chain.Chain]
+		latest  atomic.Pointer[trace.Chain]
 		showing sync.WaitGroup
 	)
 	following, stop := context.WithCancelCause(ctx)
@@ -120,7 +120,7 @@ func (c *connection) await(ctx context.Context) error {
 	defer stop(nil)
 	claim, soundAt := c.env, time.Now()
 	showing.Go(func() {
-		_, err := show.Await(following, c.Caller, claim, c.Timeout, c.Err, func(now *chain.Chain) bool { latest.Store(now); return false })
+		_, err := traceprint.Await(following, c.Caller, claim, c.Timeout, c.Err, func(now *trace.Chain) bool { latest.Store(now); return false })
 		stop(err)
 	})
 	return client.PollEvery(ctx, dialEvery, 0, func() (bool, error) {
@@ -140,7 +140,7 @@ func (c *connection) await(ctx context.Context) error {
 }
 
 // neverReceives reports whether the sync pod will not start, so that waiting for it is pointless.
-func (c *connection) neverReceives(now *chain.Chain) bool {
+func (c *connection) neverReceives(now *trace.Chain) bool {
 	return refusesChange(c.env) || now.BundleRefused() || c.env.Spec.State != steading.StateRunning || c.env.Status.Rollback != nil && now.Failed()
 }
 

@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // changedContainers returns the names of the containers that differ from the stored claim, or are missing from it.
@@ -69,7 +69,7 @@ func servicesBeyond(e, other *steading.Environment) (all []string) {
 }
 
 // rollbackNote returns a note about the rollback that follows a failed change, or "". e is the claim with the status of that failure.
-func rollbackNote(stored, e *steading.Environment, cause *chain.Cause) string {
+func rollbackNote(stored, e *steading.Environment, cause *trace.Cause) string {
 	failures := []string{string(steading.ReasonContainerCrashing), string(steading.ReasonCheckFailing), string(steading.ReasonImagePull)}
 	const limits = "A rollback runs no task, and leaves data and files as they are. "
 	switch {

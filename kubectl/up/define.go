@@ -9,17 +9,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/build"
-	"github.com/steading-dev/steading/kubectl/change"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
-// Define translates the project's files for the run command, and compares the result with the environment. It is an [enter.Define].
-func Define(ctx context.Context, w change.Writer, need enter.Need, s project.Subject) (*enter.Definition, error) {
+// Define translates the project's files for the run command, and compares the result with the environment. It is an [containercmd.Define].
+func Define(ctx context.Context, w applyenv.Writer, need containercmd.Need, s project.Subject) (*containercmd.Definition, error) {
 	p, e := s.Project, s.Environment
 	if p == nil {
 		var err error
@@ -63,7 +63,7 @@ func writtenName(p *project.Project, e *steading.Environment, service string) st
 
 // useStoredSettings rejects flags that would have no effect. If the user could expect the directory's files to apply, it prints a note that
 // the stored settings are used instead.
-func useStoredSettings(w change.Writer, need enter.Need, p *project.Project, e *steading.Environment) error {
+func useStoredSettings(w applyenv.Writer, need containercmd.Need, p *project.Project, e *steading.Environment) error {
 	selectsSettings := len(need.Files.Compose.Files)+len(need.Files.Compose.EnvFiles) > 0
 	if selectsSettings {
 		return fmt.Errorf("the command has not run, since -f and --env-file apply only to a service of the compose files, and %s is none: "+

@@ -10,10 +10,10 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/project"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/kubectl/up"
@@ -41,11 +41,11 @@ func newDatabaseCluster(t *testing.T) *cluster {
 func (c *cluster) variables(source compose.Source) []string {
 	c.t.Helper()
 	flags := pflag.NewFlagSet("", pflag.ContinueOnError)
-	w := change.Writer{Caller: client.New(flags), Streams: terminal.Streams{Err: io.Discard}}
+	w := applyenv.Writer{Caller: client.New(flags), Streams: terminal.Streams{Err: io.Discard}}
 	if err := flags.Parse([]string{"--server", c.server.URL}); err != nil {
 		c.t.Fatal(err)
 	}
-	d, err := up.Define(c.t.Context(), w, enter.Need{Files: project.Files{Compose: source}, Service: "app"}, project.Subject{Environment: c.shop(), InFolder: true})
+	d, err := up.Define(c.t.Context(), w, containercmd.Need{Files: project.Files{Compose: source}, Service: "app"}, project.Subject{Environment: c.shop(), InFolder: true})
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/manifest"
@@ -131,7 +131,7 @@ func (o *Options) guarded(ctx context.Context, write func() error) error {
 // write creates or patches the claim, and returns kubectl's verb for the result: created, configured or unchanged.
 func (o *Options) write(ctx context.Context, stored, e *steading.Environment, dryRun bool) (verb string, _ error) {
 	if stored.UID == "" {
-		creation := change.Writer{Caller: o.Caller, DryRun: client.DryRunServer}
+		creation := applyenv.Writer{Caller: o.Caller, DryRun: client.DryRunServer}
 		if !dryRun {
 			creation.DryRun = client.DryRunNone
 		}

@@ -5,19 +5,19 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // scanBothSides scans the local directory, and concurrently lists the files that were created or changed in the environment.
-func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]folder.Change, error) {
+func (f *projectFolder) scanBothSides(ctx context.Context, c *connection) ([]syncdir.Change, error) {
 	scanned := make(chan error)
 	go func() { scanned <- f.scan(ctx) }()
 	changes, err := f.remoteChanges(ctx, c)
 	return changes, cmp.Or(<-scanned, err)
 }
 
-func (f *projectFolder) remoteChanges(ctx context.Context, c *connection) (changes []folder.Change, _ error) {
+func (f *projectFolder) remoteChanges(ctx context.Context, c *connection) (changes []syncdir.Change, _ error) {
 	err := c.attempt(ctx, func() (err error) {
 		if changes, err = f.RemoteChanges(ctx, c.client, nil); err != nil {
 			return fmt.Errorf("cannot tell what has changed in the environment: %w", err)
@@ -28,7 +28,7 @@ func (f *projectFolder) remoteChanges(ctx context.Context, c *connection) (chang
 }
 
 // printRemoteChanges prints the files that were created, changed or removed in the environment.
-func (f *projectFolder) printRemoteChanges(c *connection, changes []folder.Change) {
+func (f *projectFolder) printRemoteChanges(c *connection, changes []syncdir.Change) {
 	var made, changed, removed []string
 	for _, change := range changes {
 		switch shown := f.Shown(change.Path); {

@@ -7,7 +7,7 @@ import (
 	"fmt"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/lifecycle"
 	"github.com/steading-dev/steading/kubectl/power"
@@ -17,7 +17,7 @@ import (
 
 // Down holds the options of the down command.
 type Down struct {
-	change.Writer
+	applyenv.Writer
 	Files project.Files
 	// Arguments are [NAME] [SERVICE...]. Default: the project's environment.
 	Arguments []string

@@ -7,10 +7,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // stopRolledBack adds switches that stop the unselected services that are not running after a rollback. They are still in the claim, so
@@ -75,7 +75,7 @@ func (o *Options) othersFailed(stored, now *steading.Environment) bool {
 // selectedRun reports whether each selected service runs, has completed, or is meant to be stopped.
 func (o *Options) selectedRun(e *steading.Environment) bool {
 	return !slices.ContainsFunc(e.Spec.Services, func(s steading.Service) bool {
-		return o.selection.has(s.Name) && !power.IsStopped(e, s.Name) && chain.StateOfService(power.StateOf(e, s.Name)) != chain.Good
+		return o.selection.has(s.Name) && !power.IsStopped(e, s.Name) && trace.StateOfService(power.StateOf(e, s.Name)) != trace.Good
 	})
 }
 

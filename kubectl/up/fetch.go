@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -27,23 +27,23 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 	if err != nil {
 		return err
 	}
-	isNamed := func(change folder.Change) bool { return slices.ContainsFunc(named, change.Within) }
-	changes = slices.DeleteFunc(changes, func(change folder.Change) bool { return len(named) > 0 && !isNamed(change) })
+	isNamed := func(change syncdir.Change) bool { return slices.ContainsFunc(named, change.Within) }
+	changes = slices.DeleteFunc(changes, func(change syncdir.Change) bool { return len(named) > 0 && !isNamed(change) })
 	for i, name := range named {
-		if _, err := os.Lstat(name); err != nil && !slices.ContainsFunc(changes, func(change folder.Change) bool { return change.Within(name) }) {
+		if _, err := os.Lstat(name); err != nil && !slices.ContainsFunc(changes, func(change syncdir.Change) bool { return change.Within(name) }) {
 			return fmt.Errorf("%s is neither here nor among the files made in the environment. Paths are relative to the current folder", o.Paths[i])
 		}
 	}
 	options := f.askAtTerminal(ctx, o.Streams)
 	if o.Yes {
-		options.Offers = func(change folder.Change) bool { return change.Kind != 0 && isNamed(change) }
-		options.Agree = func(asked []*folder.Incoming) (bool, error) { return true, f.showChanges(o.Err, asked) }
+		options.Offers = func(change syncdir.Change) bool { return change.Kind != 0 && isNamed(change) }
+		options.Agree = func(asked []*syncdir.Incoming) (bool, error) { return true, f.showChanges(o.Err, asked) }
 	}
 	all, err := f.fetch(ctx, c, changes, options, o.Out)
 	if err == nil && len(all) == 0 {
 		terminal.Say(o.Err, "Nothing to fetch")
 	}
-	if slices.ContainsFunc(all, func(in *folder.Incoming) bool {
+	if slices.ContainsFunc(all, func(in *syncdir.Incoming) bool {
 		return in.Refused != nil && in.Kind != 0 && slices.Contains(named, in.Local)
 	}) {
 		return terminal.Exit(1)
@@ -51,7 +51,7 @@ func (o *Sync) fetch(ctx context.Context, c *connection, f *projectFolder) error
 	return err
 }
 
-// namedPaths returns the paths in the absolute form that a [folder.Plan] uses.
+// namedPaths returns the paths in the absolute form that a [syncdir.Plan] uses.
 func (o *Sync) namedPaths() (all []string, _ error) {
 	here, err := os.Getwd()
 	if err == nil {
@@ -67,7 +67,7 @@ func (o *Sync) namedPaths() (all []string, _ error) {
 }
 
 // fetch fetches changes, lists the applied ones on out, and prints a warning for each of the others.
-func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []folder.Change, o folder.FetchOptions, out io.Writer) ([]*folder.Incoming, error) {
+func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []syncdir.Change, o syncdir.FetchOptions, out io.Writer) ([]*syncdir.Incoming, error) {
 	if len(changes) == 0 {
 		return nil, nil
 	}
@@ -89,12 +89,12 @@ func (f *projectFolder) fetch(ctx context.Context, c *connection, changes []fold
 		}
 	}
 	refusedAs := func(why error) bool {
-		return slices.ContainsFunc(all, func(in *folder.Incoming) bool { return errors.Is(in.Refused, why) })
+		return slices.ContainsFunc(all, func(in *syncdir.Incoming) bool { return errors.Is(in.Refused, why) })
 	}
 	switch {
-	case refusedAs(folder.ErrSensitive):
+	case refusedAs(syncdir.ErrSensitive):
 		terminal.Sayf(c.Err, "At a terminal, %s --back shows the diffs and asks. Elsewhere add --yes -- PATH, for a file or folder.", c.syncCommand())
-	case refusedAs(folder.ErrDeletion):
+	case refusedAs(syncdir.ErrDeletion):
 		terminal.Sayf(c.Err, "At a terminal, %s --back asks whether to delete them.", c.syncCommand())
 	}
 	return all, nil

@@ -19,7 +19,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl"
 	"github.com/steading-dev/steading/kubectl/argocd"
-	"github.com/steading-dev/steading/kubectl/habits"
+	"github.com/steading-dev/steading/kubectl/composecompat"
 )
 
 // composeCommands contains the arguments that each command runs with, unless a trial overrides them.
@@ -161,15 +161,15 @@ func stableBehavior(t *testing.T, line string, before func(*cluster)) string {
 }
 
 func isListedWithoutEffect(command, flag string) bool {
-	return slices.ContainsFunc(habits.Table(), func(r habits.Row) bool {
-		return r.Command == command && r.Verdict == habits.NoEffect && slices.ContainsFunc(r.Flags, func(f habits.Flag) bool { return f.Long == flag })
+	return slices.ContainsFunc(composecompat.Table(), func(r composecompat.Row) bool {
+		return r.Command == command && r.Verdict == composecompat.NoEffect && slices.ContainsFunc(r.Flags, func(f composecompat.Flag) bool { return f.Long == flag })
 	})
 }
 
 func TestEachAcceptedCommandOfComposeHasItsFlagsTried(t *testing.T) {
-	seen := map[string]bool{habits.Any: true}
-	for _, row := range habits.Table() {
-		if _, tried := composeCommands[row.Command]; !seen[row.Command] && row.Verdict != habits.Refused && !tried {
+	seen := map[string]bool{composecompat.Any: true}
+	for _, row := range composecompat.Table() {
+		if _, tried := composeCommands[row.Command]; !seen[row.Command] && row.Verdict != composecompat.Refused && !tried {
 			t.Errorf("%s is missing from composeCommands", row.Command)
 		}
 		seen[row.Command] = true

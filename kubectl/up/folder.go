@@ -14,8 +14,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -24,13 +24,13 @@ const maxNamed = 8
 
 // A projectFolder is the project directory that is synced to an environment.
 type projectFolder struct {
-	*folder.Folder
+	*syncdir.Folder
 	sync *compose.Sync
-	tree *folder.Tree
+	tree *syncdir.Tree
 	// answer is the value of the annotation that stores whether ignored files are sent. It is empty until the user has chosen.
 	answer string
 	// delivered is the last scan that was sent, or nil.
-	delivered *folder.Tree
+	delivered *syncdir.Tree
 	// failed contains the files that the last round could not send, and toldTasks the one-off services whose files have changed. Each is
 	// reported only once.
 	failed    map[string]bool
@@ -98,7 +98,7 @@ func sayLeavingVolumes(s terminal.Streams, stored, e *steading.Environment) {
 
 // newFolder returns the projectFolder for a sync. ignored is the value of --send-ignored, or nil if the flag is not given.
 func newFolder(sync *compose.Sync, e *steading.Environment, ignored *bool) *projectFolder {
-	f := &projectFolder{Folder: folder.New(&sync.Plan), sync: sync, answer: e.Annotations[names.AnnotationSendIgnored]}
+	f := &projectFolder{Folder: syncdir.New(&sync.Plan), sync: sync, answer: e.Annotations[names.AnnotationSendIgnored]}
 	if ignored != nil {
 		f.answer = strconv.FormatBool(*ignored)
 	}
@@ -116,7 +116,7 @@ func (f *projectFolder) scan(ctx context.Context) error {
 
 // askAboutIgnored prompts whether to send the files that git ignores. It prompts once for each environment, and only on a terminal.
 func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams, e *steading.Environment) error {
-	ignored := f.tree.Left[folder.Ignored]
+	ignored := f.tree.Left[syncdir.Ignored]
 	if f.answer != "" || len(ignored) == 0 || !canAsk(s) {
 		return nil
 	}
@@ -132,8 +132,8 @@ func (f *projectFolder) askAboutIgnored(ctx context.Context, s terminal.Streams,
 // showLeftOut prints the paths that are not sent, although the services would see them under docker.
 func (f *projectFolder) showLeftOut(s terminal.Streams) error {
 	table := terminal.Rows{}
-	for _, why := range folder.Reasons() {
-		if left := f.tree.Left[why]; len(left) > 0 && why == folder.Ignored {
+	for _, why := range syncdir.Reasons() {
+		if left := f.tree.Left[why]; len(left) > 0 && why == syncdir.Ignored {
 			table.Add("left out", abbreviateList(left)+", "+string(why)+"; --send-ignored sends it")
 		} else if len(left) > 0 {
 			table.Add("left out", abbreviateList(left)+", "+string(why))

@@ -7,9 +7,9 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const (
@@ -20,7 +20,7 @@ const (
 
 // lastLines returns the end of the failed container's log. It is empty if the log cannot be read, since the cause already explains how to
 // try again.
-func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause *chain.Cause) terminal.Rows {
+func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause *trace.Cause) terminal.Rows {
 	if !hasLog(e, cause) {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (o *Options) lastLines(ctx context.Context, e *steading.Environment, cause 
 }
 
 // hasLog reports whether the cause is a service or the runtime that has run. After a rollback, the log would be the earlier version's.
-func hasLog(e *steading.Environment, cause *chain.Cause) bool {
+func hasLog(e *steading.Environment, cause *trace.Cause) bool {
 	if cause == nil || cause.Service() == "" && (e.Spec.ServicesAlone() || len(e.Spec.Components) > 0) {
 		return false
 	}

@@ -4,13 +4,13 @@ import (
 	"context"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/applyenv"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 )
 
 // Provide runs the up that the run command needs first, for a service that the environment does not have yet. The services that it adds are
 // left stopped.
-func Provide(ctx context.Context, w change.Writer, need enter.Need) (*steading.Environment, error) {
+func Provide(ctx context.Context, w applyenv.Writer, need containercmd.Need) (*steading.Environment, error) {
 	w.Out = w.Err // Standard output is reserved for the command.
 	o := &Options{Writer: w, Files: need.Files, Services: []string{need.Service}, Build: Build{Afresh: need.Build}, forRun: true}
 	if err := o.Run(ctx); err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/pmezard/go-difflib/difflib"
 
 	"github.com/steading-dev/steading/agent/filesync"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -22,10 +22,10 @@ func canAsk(s terminal.Streams) bool { return terminal.Is(s.In) && terminal.Is(s
 
 // askAtTerminal returns options that confirm, in a single prompt, all deletions and all files that the local machine could run or
 // interpret. Without a terminal, none of those changes is fetched.
-func (f *projectFolder) askAtTerminal(ctx context.Context, s terminal.Streams) folder.FetchOptions {
-	return folder.FetchOptions{
-		Offers: func(folder.Change) bool { return canAsk(s) },
-		Agree: func(asked []*folder.Incoming) (bool, error) {
+func (f *projectFolder) askAtTerminal(ctx context.Context, s terminal.Streams) syncdir.FetchOptions {
+	return syncdir.FetchOptions{
+		Offers: func(syncdir.Change) bool { return canAsk(s) },
+		Agree: func(asked []*syncdir.Incoming) (bool, error) {
 			if err := f.showChanges(s.Err, asked); err != nil {
 				return false, err
 			}
@@ -34,7 +34,7 @@ func (f *projectFolder) askAtTerminal(ctx context.Context, s terminal.Streams) f
 	}
 }
 
-func (f *projectFolder) question(asked []*folder.Incoming) string {
+func (f *projectFolder) question(asked []*syncdir.Incoming) string {
 	var written, deleted []string
 	for _, in := range asked {
 		if in.Kind == 0 {
@@ -54,7 +54,7 @@ func (f *projectFolder) question(asked []*folder.Incoming) string {
 }
 
 // showChanges prints a diff for each file. The deletions come last, directly before the prompt.
-func (f *projectFolder) showChanges(to io.Writer, asked []*folder.Incoming) error {
+func (f *projectFolder) showChanges(to io.Writer, asked []*syncdir.Incoming) error {
 	for _, in := range asked {
 		if in.Kind == 0 {
 			continue
@@ -71,7 +71,7 @@ func (f *projectFolder) showChanges(to io.Writer, asked []*folder.Incoming) erro
 	return nil
 }
 
-func showDiff(to io.Writer, shown string, in *folder.Incoming) error {
+func showDiff(to io.Writer, shown string, in *syncdir.Incoming) error {
 	here, inside := in.Here, in.Inside
 	switch {
 	case in.Kind == filesync.Link:

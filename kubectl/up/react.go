@@ -12,13 +12,13 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // react runs the follow-up actions of a sync round outside of up: it applies the rules of develop.watch, and restarts services that have
 // crashed. fired lists the rules whose files have changed but are not sent.
-func (f *projectFolder) react(ctx context.Context, c *connection, r folder.Result, fired []compose.Trigger) (err error) {
+func (f *projectFolder) react(ctx context.Context, c *connection, r syncdir.Result, fired []compose.Trigger) (err error) {
 	if len(r.Sent)+len(r.Removed)+len(fired) == 0 {
 		return nil
 	}
@@ -61,9 +61,9 @@ func hasCompleted(e *steading.Environment, service string) bool {
 }
 
 // mountsChangedFile reports whether a service mounts a file that a round has changed.
-func mountsChangedFile(s steading.Service, r folder.Result) bool {
+func mountsChangedFile(s steading.Service, r syncdir.Result) bool {
 	return slices.ContainsFunc(s.Mounts, func(m steading.Mount) bool {
-		return m.Volume == names.ProjectVolume && r.Touched(folder.Source{To: m.SubPath})
+		return m.Volume == names.ProjectVolume && r.Touched(syncdir.Source{To: m.SubPath})
 	})
 }
 

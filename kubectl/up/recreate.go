@@ -10,7 +10,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
 )
 
@@ -34,7 +34,7 @@ type restarts struct {
 
 // requestRestarts annotates the claim for the containers that the flags recreate, and for those that docker compose would start again
 // because they have exited.
-func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compose.Stack, earlierExits []enter.Exit) {
+func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compose.Stack, earlierExits []containercmd.Exit) {
 	o.restarts = restarts{asked: time.Now().UTC().Format(time.RFC3339Nano)}
 	if o.watching || o.forRun {
 		return
@@ -44,7 +44,7 @@ func (o *Options) requestRestarts(stored, e *steading.Environment, stack *compos
 		isDependency := len(named) > 0 && !slices.Contains(named, c.Name)
 		forced := o.Recreate.Services && !isDependency || o.Recreate.Dependencies && isDependency && !c.IsRuntime()
 		// The pod shows an exit sooner than the claim's status does.
-		exited := slices.ContainsFunc(earlierExits, func(exit enter.Exit) bool { return exit.Service == c.Name && !exit.Superseded })
+		exited := slices.ContainsFunc(earlierExits, func(exit containercmd.Exit) bool { return exit.Service == c.Name && !exit.Superseded })
 		if o.selection.has(c.Name) && (forced || exited || o.startsAgain(stored, c)) {
 			o.restarts.containers = append(o.restarts.containers, c.Name)
 			e.Annotations[names.AnnotationRestartOf(c.Name)] = o.restarts.asked
@@ -74,7 +74,7 @@ func (o *Options) awaitRestarts(ctx context.Context, stored, e *steading.Environ
 	if len(o.restarts.containers) == 0 || stored.Status.Power != steading.PowerRunning || len(changedContainers(stored, e)) > 0 {
 		return nil
 	}
-	err := enter.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, enter.RestartOptions{
+	err := containercmd.AwaitRestart(ctx, o.Caller, e, o.restarts.asked, containercmd.RestartOptions{
 		Services: o.restarts.containers, Timeout: o.ChangeTimeout(), Progress: o.Err,
 	})
 	if err != nil {

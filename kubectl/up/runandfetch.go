@@ -10,21 +10,21 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
-	"github.com/steading-dev/steading/kubectl/enter"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/applyenv"
+	"github.com/steading-dev/steading/kubectl/containercmd"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // RunAndFetch runs the command of run or exec, and then fetches the project files that the command has created, changed or deleted. Without a
 // terminal it only lists them, unless --back requested them. Outside of the project's directory and in a colleague's environment, it just
 // runs the command.
-func RunAndFetch(ctx context.Context, cmd enter.UserCommand, run func(terminal.Streams) error) error {
+func RunAndFetch(ctx context.Context, cmd containercmd.UserCommand, run func(terminal.Streams) error) error {
 	requested := cmd.Back != nil && *cmd.Back
 	if cmd.Back != nil && !requested {
 		return run(cmd.Streams)
 	}
-	c := &connection{Writer: change.Writer{Streams: cmd.Streams, Caller: cmd.Caller}, env: cmd.Environment}
+	c := &connection{Writer: applyenv.Writer{Streams: cmd.Streams, Caller: cmd.Caller}, env: cmd.Environment}
 	defer c.close()
 	f, before, err := snapshotBefore(ctx, c, cmd)
 	if err != nil && requested {
@@ -51,7 +51,7 @@ func RunAndFetch(ctx context.Context, cmd enter.UserCommand, run func(terminal.S
 }
 
 // snapshotBefore takes a snapshot of the changes in the environment before the command runs, so that they are not attributed to the command.
-func snapshotBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (*projectFolder, folder.Snapshot, error) {
+func snapshotBefore(ctx context.Context, c *connection, cmd containercmd.UserCommand) (*projectFolder, syncdir.Snapshot, error) {
 	if steading.SyncedVolume(c.env.Spec.Volumes) == nil {
 		return nil, nil, errors.New("the environment has no copy of the project's folder")
 	}
@@ -87,7 +87,7 @@ func snapshotBefore(ctx context.Context, c *connection, cmd enter.UserCommand) (
 
 // checkMounted returns an error for a service without a bind mount of the project. If the service uses develop.watch instead, it prints a
 // note, since the user may expect files to be fetched.
-func (f *projectFolder) checkMounted(c *connection, cmd enter.UserCommand) error {
+func (f *projectFolder) checkMounted(c *connection, cmd containercmd.UserCommand) error {
 	i := slices.IndexFunc(c.env.Spec.Services, func(s steading.Service) bool { return s.Name == cmd.Service })
 	if i < 0 {
 		return nil
@@ -95,7 +95,7 @@ func (f *projectFolder) checkMounted(c *connection, cmd enter.UserCommand) error
 	shows := func(overImage bool) bool {
 		return slices.ContainsFunc(c.env.Spec.Services[i].Mounts, func(m steading.Mount) bool {
 			return m.Volume == names.ProjectVolume &&
-				slices.ContainsFunc(f.Sources, func(s folder.Source) bool { return s.OverImage == overImage && filesync.Within(m.SubPath, s.To) })
+				slices.ContainsFunc(f.Sources, func(s syncdir.Source) bool { return s.OverImage == overImage && filesync.Within(m.SubPath, s.To) })
 		})
 	}
 	if shows(false) {
@@ -107,7 +107,7 @@ func (f *projectFolder) checkMounted(c *connection, cmd enter.UserCommand) error
 	return fmt.Errorf("%s has no bind mount of the project's folder", cmd.Service)
 }
 
-func (f *projectFolder) fetchAfter(ctx context.Context, c *connection, before folder.Snapshot, fetches bool) error {
+func (f *projectFolder) fetchAfter(ctx context.Context, c *connection, before syncdir.Snapshot, fetches bool) error {
 	if err := c.dial(ctx); err != nil {
 		return fmt.Errorf("cannot tell what the command has changed: %w", err)
 	}

@@ -14,22 +14,22 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/steading-dev/steading/kubectl/enter"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // generated returns a checkout whose application has changed two files before the command.
-func generated(t *testing.T) (*site, enter.UserCommand) {
+func generated(t *testing.T) (*site, containercmd.UserCommand) {
 	t.Helper()
 	s := newSite(t, map[string]string{"compose.yaml": mountingFile, "routes": "1", "old": "1", "version": "1"})
 	o, _ := s.up(t.Context())
 	o.connection.close()
 	s.write(s.there, map[string]string{"upload": "earlier", "version": "2"})
-	return s, enter.UserCommand{Streams: terminal.Streams{Out: io.Discard, Err: s}, Caller: s.by, Environment: s.env, Service: "web"}
+	return s, containercmd.UserCommand{Streams: terminal.Streams{Out: io.Discard, Err: s}, Caller: s.by, Environment: s.env, Service: "web"}
 }
 
 // generate simulates a code generator that writes its files and then fails.
-func (s *site) generate(cmd enter.UserCommand) {
+func (s *site) generate(cmd containercmd.UserCommand) {
 	s.t.Helper()
 	err := RunAndFetch(s.t.Context(), cmd, func(streams terminal.Streams) error {
 		if streams.In != nil {
@@ -105,7 +105,7 @@ func TestFilesComeBackFromAServiceBehindAProfile(t *testing.T) {
 	o, _ := s.up(t.Context())
 	o.connection.close()
 	t.Setenv("COMPOSE_PROFILES", "")
-	cmd := enter.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", Back: new(true)}
+	cmd := containercmd.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", Back: new(true)}
 	s.must(RunAndFetch(t.Context(), cmd, func(terminal.Streams) error {
 		s.write(s.there, map[string]string{"made": "1"})
 		return nil
@@ -130,7 +130,7 @@ func TestARequestForFilesThatCannotComeBackRunsNothing(t *testing.T) {
 	s := newSite(t, map[string]string{"compose.yaml": "services: {web: {image: x, develop: {watch: [{action: sync, path: src, target: /src}]}}}", "src/a": "1"})
 	o, _ := s.up(t.Context())
 	o.connection.close()
-	cmd, runs := enter.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", OneOff: true}, 0
+	cmd, runs := containercmd.UserCommand{Streams: o.Streams, Caller: s.by, Environment: s.env, Service: "web", OneOff: true}, 0
 	run := func(terminal.Streams) error {
 		runs++
 		return nil

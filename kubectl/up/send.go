@@ -14,14 +14,14 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
-	"github.com/steading-dev/steading/kubectl/enter"
-	"github.com/steading-dev/steading/kubectl/folder"
+	"github.com/steading-dev/steading/kubectl/containercmd"
 	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // send runs one sync round with the last scan, and prints the result.
-func (f *projectFolder) send(ctx context.Context, c *connection, o folder.SendOptions) (folder.Result, error) {
+func (f *projectFolder) send(ctx context.Context, c *connection, o syncdir.SendOptions) (syncdir.Result, error) {
 	began := time.Now()
 	o.Progress = c.Err
 	r, err := f.Send(ctx, c.client, f.tree, o)
@@ -80,9 +80,9 @@ func (f *projectFolder) count(paths []string) string {
 }
 
 // deliver waits for a connection, and sends.
-func (f *projectFolder) deliver(ctx context.Context, c *connection, again []string) (r folder.Result, err error) {
+func (f *projectFolder) deliver(ctx context.Context, c *connection, again []string) (r syncdir.Result, err error) {
 	err = c.attempt(ctx, func() (err error) {
-		r, err = f.send(ctx, c, folder.SendOptions{Again: again})
+		r, err = f.send(ctx, c, syncdir.SendOptions{Again: again})
 		return err
 	})
 	return r, err
@@ -165,7 +165,7 @@ func (o *Options) sendAfter(ctx context.Context, e *steading.Environment) error 
 
 // deliver scans and sends the files, and reports whether they were sent. An environment that does not start is not an error here, because
 // the wait for the services explains the cause.
-func (o *Options) deliver(ctx context.Context, c *connection) (r folder.Result, sent bool, _ error) {
+func (o *Options) deliver(ctx context.Context, c *connection) (r syncdir.Result, sent bool, _ error) {
 	if o.simulated {
 		return r, false, nil
 	}
@@ -173,7 +173,7 @@ func (o *Options) deliver(ctx context.Context, c *connection) (r folder.Result, 
 	if err == nil {
 		r, err = o.folder.deliver(ctx, c, nil)
 	}
-	if o.simulated = enter.Simulated(err); o.simulated {
+	if o.simulated = containercmd.Simulated(err); o.simulated {
 		terminal.Say(o.Err, "This cluster only simulates pods, so no files are sent")
 	}
 	if o.simulated || errors.Is(err, errNoReceiver) {

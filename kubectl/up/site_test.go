@@ -31,7 +31,7 @@ import (
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -104,7 +104,7 @@ func (s *site) write(dir string, files map[string]string) {
 // up creates the claim for the checkout, and sends its files.
 func (s *site) up(ctx context.Context) (*Options, *project.Project) {
 	s.t.Helper()
-	o := &Options{Writer: change.Writer{Streams: terminal.Streams{Out: s, Err: s}, Caller: s.by}}
+	o := &Options{Writer: applyenv.Writer{Streams: terminal.Streams{Out: s, Err: s}, Caller: s.by}}
 	p, err := o.Files.Read(ctx)
 	s.must(err)
 	p.Compose.Bind(compose.Binding{Synced: true})

@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
@@ -19,7 +19,7 @@ import (
 
 // Sync holds the options of the sync command.
 type Sync struct {
-	change.Writer
+	applyenv.Writer
 	Files project.Files
 	// Name of the environment. Default: that of the project.
 	Name string

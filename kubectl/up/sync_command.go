@@ -6,14 +6,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/cmdline"
 )
 
 // SyncCommand returns the sync command.
 func SyncCommand(c *client.Client) *cobra.Command {
-	o := &Sync{Writer: change.Writer{Caller: c}}
+	o := &Sync{Writer: applyenv.Writer{Caller: c}}
 	cmd := &cobra.Command{
 		Use:   "sync [[TENANT/]NAME] [--back [-- PATH...]] [flags]",
 		Short: "Sync this folder's files to its environment, or fetch the files generated there",

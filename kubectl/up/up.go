@@ -10,17 +10,17 @@ import (
 	"strings"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/change"
+	"github.com/steading-dev/steading/kubectl/applyenv"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
 	"github.com/steading-dev/steading/kubectl/project"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
 // Options holds the options of the up command.
 type Options struct {
-	change.Writer
+	applyenv.Writer
 	Files project.Files
 	// Project is used instead of Files, by a caller that has already read them. No environment name is stored for its directory.
 	Project *project.Project
@@ -36,7 +36,7 @@ type Options struct {
 	RemoveOrphans bool
 	Recreate      Recreate
 	Abort         Abort
-	Settings      settings.Settings
+	Settings      specflags.Settings
 	Build         Build
 	// Images are SERVICE=IMAGE, and Expose SERVICE[:PORT].
 	Images, Expose []string

@@ -13,9 +13,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/compose"
-	"github.com/steading-dev/steading/kubectl/folder"
 	"github.com/steading-dev/steading/kubectl/power"
 	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/syncdir"
 	"github.com/steading-dev/steading/kubectl/terminal"
 )
 
@@ -33,8 +33,8 @@ type watch struct {
 	definition definition
 
 	// observed tracks the files of the rules that trigger an action without sending files.
-	observed *folder.Folder
-	seen     *folder.Tree
+	observed *syncdir.Folder
+	seen     *syncdir.Tree
 	// edited lists the volume paths that have changed since the last round. If whole is true, any other path may have changed too.
 	edited []string
 	whole  bool
@@ -58,22 +58,22 @@ func newWatch(o *Options, p *project.Project) *watch {
 
 // begin sets up observed from the rules and the directory of the last deployment.
 func (w *watch) begin() {
-	plan := &folder.Plan{Root: w.folder.Root, Dir: w.folder.Dir, Ignore: w.folder.Ignore}
+	plan := &syncdir.Plan{Root: w.folder.Root, Dir: w.folder.Dir, Ignore: w.folder.Ignore}
 	for _, t := range w.folder.sync.Triggers {
 		if !t.Sent {
 			plan.Sources = append(plan.Sources, t.Source)
 		}
 	}
-	w.observed = folder.New(plan)
+	w.observed = syncdir.New(plan)
 }
 
 func (w *watch) loop(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer w.rebuilds.running.Wait()
 	defer cancel()
-	notifier := folder.NewNotifier(w.folder.Root)
+	notifier := syncdir.NewNotifier(w.folder.Root)
 	defer notifier.Close()
-	for notice := (folder.Notice{Scan: true}); ctx.Err() == nil; {
+	for notice := (syncdir.Notice{Scan: true}); ctx.Err() == nil; {
 		err := w.step(ctx, notifier, notice)
 		if kerrors.IsNotFound(err) && kerrors.IsNotFound(w.connection.reload(ctx)) {
 			return fmt.Errorf("environment %s was deleted", client.NameOf(w.connection.env))
@@ -86,15 +86,15 @@ func (w *watch) loop(ctx context.Context) error {
 		if !w.link.noteLoss(ctx, err) {
 			w.report(ctx, err)
 		}
-		notice = folder.Notice{Scan: true}
+		notice = syncdir.Notice{Scan: true}
 		client.Sleep(ctx, retryEvery)
 	}
 	return nil
 }
 
-func (w *watch) step(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
+func (w *watch) step(ctx context.Context, n *syncdir.Notifier, notice syncdir.Notice) error {
 	if w.takeRebuild(ctx) {
-		notice = folder.Notice{Scan: true}
+		notice = syncdir.Notice{Scan: true}
 	}
 	if err := w.findEdits(ctx, n, notice); err != nil {
 		return err
@@ -122,7 +122,7 @@ func (w *watch) report(ctx context.Context, err error) {
 }
 
 // findEdits finds the edits, and records the rules whose files have changed. It runs a full scan only if the events are not sufficient.
-func (w *watch) findEdits(ctx context.Context, n *folder.Notifier, notice folder.Notice) error {
+func (w *watch) findEdits(ctx context.Context, n *syncdir.Notifier, notice syncdir.Notice) error {
 	if !notice.Scan && (len(notice.Paths) == 0 || w.update(ctx, notice.Paths)) {
 		return nil
 	}
@@ -214,7 +214,7 @@ func (w *watch) check(ctx context.Context) error {
 // act sends the pending edits and runs the triggered rules. It starts a sleeping environment only for an edit, so that an idle watch does
 // not count as use.
 func (w *watch) act(ctx context.Context) (err error) {
-	var r folder.Result
+	var r syncdir.Result
 	switch {
 	case w.hasEdits():
 		r, err = w.sendEdits(ctx)
@@ -230,12 +230,12 @@ func (w *watch) act(ctx context.Context) (err error) {
 	return nil
 }
 
-func (w *watch) sendEdits(ctx context.Context) (r folder.Result, _ error) {
+func (w *watch) sendEdits(ctx context.Context) (r syncdir.Result, _ error) {
 	f, c := w.folder, w.connection
 	if err := f.checkFits(c.env); err != nil {
 		return r, err
 	}
-	var o folder.SendOptions
+	var o syncdir.SendOptions
 	if !w.whole {
 		o.Only = slices.AppendSeq(w.edited, maps.Keys(f.failed))
 	}

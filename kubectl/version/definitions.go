@@ -16,8 +16,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/definitions"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // used are the kinds that the plugin's commands work with, by group.
@@ -45,25 +45,25 @@ func checkPlugin(ctx context.Context, c *client.Client) Check {
 		var served openAPI
 		switch err := get(ctx, c, "/openapi/v3/apis/"+gv.String(), &served); {
 		case kerrors.IsNotFound(err) && u.group == steading.Group:
-			return check(name, chain.Broken, "this cluster has no Steading: install it, or choose the platform's cluster with --context")
+			return check(name, trace.Broken, "this cluster has no Steading: install it, or choose the platform's cluster with --context")
 		case kerrors.IsNotFound(err):
 			without += "; provider-" + strings.TrimSuffix(u.group, "."+steading.Group) + " is not installed"
 			continue
 		case err != nil:
-			return check(name, chain.Off, "cannot read the cluster's definitions: %v", err)
+			return check(name, trace.Off, "cannot read the cluster's definitions: %v", err)
 		}
 		for _, kind := range definitions.Of(gv, u.kinds...) {
 			gaps = append(gaps, served.gaps(kind)...)
 		}
 	}
 	if len(gaps) == 0 {
-		return check(name, chain.Good, "the platform has every field that the plugin knows%s", without)
+		return check(name, trace.Good, "the platform has every field that the plugin knows%s", without)
 	}
 	list := strings.Join(gaps[:min(len(gaps), maxListedGaps)], ", ")
 	if len(gaps) > maxListedGaps {
 		list += fmt.Sprintf(" and %d more", len(gaps)-maxListedGaps)
 	}
-	return check(name, chain.Broken, "the platform lacks %s, so some commands fail: upgrade it, or use the plugin of its version", list)
+	return check(name, trace.Broken, "the platform lacks %s, so some commands fail: upgrade it, or use the plugin of its version", list)
 }
 
 type openAPI struct {
@@ -106,7 +106,7 @@ func checkDefinitions(ctx context.Context, c *client.Client) Check {
 	const name = "Definitions"
 	scope, err := c.Scope(ctx)
 	if err != nil {
-		return check(name, chain.Off, "cannot read your claims: %v", err)
+		return check(name, trace.Off, "cannot read your claims: %v", err)
 	}
 	seen := 0
 	for _, resource := range []schema.GroupVersionResource{client.Tenants, client.Contexts, client.RunnerPools, client.Environments} {
@@ -115,18 +115,18 @@ func checkDefinitions(ctx context.Context, c *client.Client) Check {
 				Status xpv2.ConditionedStatus `json:"status"`
 			}](ctx, c, ref)
 			if err != nil && !kerrors.IsForbidden(err) { // A custom role may allow environments only.
-				return check(name, chain.Off, "cannot read your claims: %v", err)
+				return check(name, trace.Off, "cannot read your claims: %v", err)
 			}
 			for _, claim := range claims {
 				if current := claim.Status.GetCondition(steading.ConditionDefinitionsCurrent); current.Status == corev1.ConditionFalse {
-					return check(name, chain.Broken, "%s", current.Message)
+					return check(name, trace.Broken, "%s", current.Message)
 				}
 			}
 			seen += len(claims)
 		}
 	}
 	if seen == 0 {
-		return check(name, chain.Off, "there is no claim yet that could report a mismatch")
+		return check(name, trace.Off, "there is no claim yet that could report a mismatch")
 	}
-	return check(name, chain.Good, "no claim reports a mismatch with the function or a provider")
+	return check(name, trace.Good, "no claim reports a mismatch with the function or a provider")
 }

@@ -12,8 +12,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 const configuration = "configuration-steading"
@@ -62,10 +62,10 @@ func ReadPackages(ctx context.Context, c *client.Client, chart string) ([]Packag
 		ref := client.Ref{Resource: schema.GroupVersionResource{Group: "pkg.crossplane.io", Version: "v1", Resource: resource}}
 		found, err := client.List[installed](ctx, c, ref)
 		if kerrors.IsForbidden(err) {
-			return nil, check(name, chain.Off, "only a cluster administrator sees them")
+			return nil, check(name, trace.Off, "only a cluster administrator sees them")
 		}
 		if err != nil {
-			return nil, check(name, chain.Off, "cannot read them: %v", err)
+			return nil, check(name, trace.Off, "cannot read them: %v", err)
 		}
 		for _, one := range found {
 			if p := one.summary(); slices.Contains(packageNames, p.Name) {
@@ -75,20 +75,20 @@ func ReadPackages(ctx context.Context, c *client.Client, chart string) ([]Packag
 	}
 	version := versionOf(all)
 	if version == "" {
-		return all, check(name, chain.Off, "%s is not installed as a package", configuration)
+		return all, check(name, trace.Off, "%s is not installed as a package", configuration)
 	}
 	for _, p := range all {
 		switch {
 		case p.Version != version && !strings.Contains(p.Version+version, ":"): // Digests cannot be compared.
-			return all, check(name, chain.Broken, "%s is at %s and %s at %s: upgrade all to one version", p.Name, p.Version, configuration, version)
+			return all, check(name, trace.Broken, "%s is at %s and %s at %s: upgrade all to one version", p.Name, p.Version, configuration, version)
 		case !p.Healthy:
-			return all, check(name, chain.Broken, "%s is not healthy", p.Name)
+			return all, check(name, trace.Broken, "%s is not healthy", p.Name)
 		}
 	}
 	if order, known := compare(chart, version); known && order != 0 {
-		return all, check(name, chain.Broken, "they are at %s and the chart at %s: upgrade both to one version", version, chart)
+		return all, check(name, trace.Broken, "they are at %s and the chart at %s: upgrade both to one version", version, chart)
 	}
-	return all, check(name, chain.Good, "all are healthy, and of one version")
+	return all, check(name, trace.Good, "all are healthy, and of one version")
 }
 
 func versionOf(all []Package) string {

@@ -7,9 +7,9 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // Options holds the options of the version command.
@@ -47,9 +47,9 @@ func showVersion(out io.Writer, format string, r *Report) error {
 	}
 	var packages, checks terminal.Rows
 	for _, p := range r.Packages {
-		health := chain.Good.Mark() + " Healthy"
+		health := trace.Good.Mark() + " Healthy"
 		if !p.Healthy {
-			health = chain.Broken.Mark() + " " + cmp.Or(p.Message, "Not healthy yet")
+			health = trace.Broken.Mark() + " " + cmp.Or(p.Message, "Not healthy yet")
 		}
 		packages.Add(p.Name, p.Version, health)
 	}

@@ -13,8 +13,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/kubectl/chain"
 	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/trace"
 )
 
 // A Report is the output of version -o json. Its text comes from the cluster and the feed, so it must be escaped before it is displayed.
@@ -33,11 +33,11 @@ type Report struct {
 // A Check is the result of one check of the installation. Its state is Off if the check could not be performed.
 type Check struct {
 	Name    string      `json:"name"`
-	State   chain.State `json:"state"`
+	State   trace.State `json:"state"`
 	Message string      `json:"message"`
 }
 
-func check(name string, state chain.State, format string, args ...any) Check {
+func check(name string, state trace.State, format string, args ...any) Check {
 	return Check{Name: name, State: state, Message: fmt.Sprintf(format, args...)}
 }
 
@@ -88,8 +88,8 @@ func Kubernetes(ctx context.Context, c *client.Client) (string, error) {
 // withPluginAge adds a warning if the plugin is older than the platform. The definitions cannot show that, because a compatible plugin may
 // still be missing the platform's newer features.
 func (r *Report) withPluginAge(fit Check) Check {
-	if order, known := compare(r.Plugin, r.Platform); fit.State == chain.Good && known && order < 0 {
-		return check(fit.Name, chain.Waiting, "it works, but is older than the platform: install the plugin %s", r.Platform)
+	if order, known := compare(r.Plugin, r.Platform); fit.State == trace.Good && known && order < 0 {
+		return check(fit.Name, trace.Waiting, "it works, but is older than the platform: install the plugin %s", r.Platform)
 	}
 	return fit
 }
@@ -98,16 +98,16 @@ func (r *Report) checkNewest(feedErr error) Check {
 	const name = "Newest"
 	switch {
 	case feedErr != nil:
-		return check(name, chain.Off, "cannot read the feed of releases: %v", feedErr)
+		return check(name, trace.Off, "cannot read the feed of releases: %v", feedErr)
 	case r.Newest == nil:
-		return check(name, chain.Off, "the operator has named no feed of releases")
+		return check(name, trace.Off, "the operator has named no feed of releases")
 	}
 	switch order, known := compare(r.Platform, r.Newest.Version); {
 	case !known:
-		return check(name, chain.Off, "%s, and the platform's version is unknown", r.Newest.Version)
+		return check(name, trace.Off, "%s, and the platform's version is unknown", r.Newest.Version)
 	case order < 0:
-		return check(name, chain.Waiting, "%s is available", r.Newest)
+		return check(name, trace.Waiting, "%s is available", r.Newest)
 	default:
-		return check(name, chain.Good, "no release is newer; the feed's last is %s", r.Newest.Version)
+		return check(name, trace.Good, "no release is newer; the feed's last is %s", r.Newest.Version)
 	}
 }

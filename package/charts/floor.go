@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/minresources"
 )
 
 // RuntimeFloor returns the smallest quota in which the runtime can run.
@@ -17,7 +17,7 @@ func RuntimeFloor(docker bool) (steading.Resources, error) {
 	if err != nil {
 		return steading.Resources{}, err
 	}
-	raw, err := floor.Values(pods, docker)
+	raw, err := minresources.Values(pods, docker)
 	if err != nil {
 		return steading.Resources{}, err
 	}
@@ -25,9 +25,9 @@ func RuntimeFloor(docker bool) (steading.Resources, error) {
 	if err := json.Unmarshal(raw, &values); err != nil {
 		return steading.Resources{}, err
 	}
-	objects, err := Render(c, floor.Release, floor.Namespace, values)
+	objects, err := Render(c, minresources.Release, minresources.Namespace, values)
 	if err != nil {
 		return steading.Resources{}, err
 	}
-	return floor.Sum(objects)
+	return minresources.Sum(objects)
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/minresources"
 	renderer "github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -80,7 +80,7 @@ func TestPostgresNeedsAreKnownWithoutItsPassword(t *testing.T) {
 		t.Fatal(err)
 	}
 	rendered, err := renderer.New(renderer.Limits{}).Render(t.Context(), "acme", renderer.Job{
-		Chart: archive, Values: []byte(`{"storage": {"size": "3Gi"}}`), Release: floor.Release, Namespace: floor.Namespace, Revision: 1, Loose: true,
+		Chart: archive, Values: []byte(`{"storage": {"size": "3Gi"}}`), Release: minresources.Release, Namespace: minresources.Namespace, Revision: 1, Loose: true,
 	}, nil)
 	if err != nil {
 		t.Fatal(err)
@@ -89,7 +89,7 @@ func TestPostgresNeedsAreKnownWithoutItsPassword(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n, err := floor.OfComponent(objects)
+	n, err := minresources.OfComponent(objects)
 	if err != nil {
 		t.Fatal(err)
 	}

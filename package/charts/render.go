@@ -7,13 +7,13 @@ import (
 	"helm.sh/helm/v3/pkg/chart"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/minresources"
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
 // Render renders a chart like helm template, without a cluster. The objects are in the order of their files.
 func Render(c *chart.Chart, release, namespace string, values map[string]any) ([]*unstructured.Unstructured, error) {
-	return floor.Render(c, release, namespace, values)
+	return minresources.Render(c, release, namespace, values)
 }
 
 // WithPods returns the values of a runtime chart with the pods added that provider-runtime would build from in.

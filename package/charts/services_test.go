@@ -15,7 +15,7 @@ import (
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/stack"
 )
 
@@ -55,7 +55,7 @@ func inputOf(t *testing.T, spec steading.EnvironmentSpec, password string) stack
 	in := stack.Input{
 		Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "ghcr.io/acme/acme-devops:1.4.2",
 		Settings: map[string]stack.Settings{},
-		Facts:    map[string]imagefacts.Facts{"db": {Image: "postgres:17", Volumes: []string{"/var/lib/postgresql/data"}, Cmd: []string{"postgres"}}},
+		Facts:    map[string]imageconfig.Facts{"db": {Image: "postgres:17", Volumes: []string{"/var/lib/postgresql/data"}, Cmd: []string{"postgres"}}},
 		Workspace: &runtimev1.Workspace{
 			Runtime: spec.Runtime, Repository: spec.Repository, Share: *steading.MustResources("4", "16Gi", "2Gi"),
 			Stack: &runtimev1.Stack{Services: spec.Services, Volumes: spec.Volumes, Alone: spec.ServicesAlone()},

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/versions"
+	"github.com/steading-dev/steading/test/resourceversions"
 )
 
 const (
@@ -50,7 +50,7 @@ func testIdle(t *testing.T) {
 		}
 	}
 	time.Sleep(quiet)
-	for _, c := range versions.Changes(before, ofTenant(t, "idle")) {
+	for _, c := range resourceversions.Changes(before, ofTenant(t, "idle")) {
 		t.Errorf("in %s of doing nothing: %s", quiet, c)
 	}
 }
@@ -58,7 +58,7 @@ func testIdle(t *testing.T) {
 // ofTenant returns the resource versions of all of a tenant's objects: those in its namespaces, and those with its name in a label.
 func ofTenant(t *testing.T, tenant string) map[string]string {
 	t.Helper()
-	all, err := versions.Of(t.Context(), suite.Plane.Config(), func(_ schema.GroupKind, o metav1.Object) bool { return belongs(o, tenant) })
+	all, err := resourceversions.Of(t.Context(), suite.Plane.Config(), func(_ schema.GroupKind, o metav1.Object) bool { return belongs(o, tenant) })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,8 +12,8 @@ import (
 
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/local/toolchain"
-	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/databases"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 // The profiles of certificates. A brief one lasts five minutes, so cert-manager renews it after 200 seconds.
@@ -42,7 +42,7 @@ func StartPebble(t *testing.T, dns *NameServer) *Pebble {
 	t.Helper()
 	tools, err := local.BuildTools(t.Context(), func(line string) { t.Log(line) }, toolchain.Pebble)
 	check(t, err)
-	ca, err := authority.New("pebble")
+	ca, err := testca.New("pebble")
 	check(t, err)
 	dir := t.TempDir()
 	api, management := "127.0.0.1:"+databases.Port(t), "127.0.0.1:"+databases.Port(t)
@@ -56,7 +56,7 @@ func StartPebble(t *testing.T, dns *NameServer) *Pebble {
 }
 
 // serverPEM returns a certificate for the loopback address, followed by its key.
-func serverPEM(t *testing.T, ca *authority.Authority) []byte {
+func serverPEM(t *testing.T, ca *testca.Authority) []byte {
 	t.Helper()
 	pair, err := ca.Server("127.0.0.1")
 	check(t, err)

@@ -14,18 +14,18 @@ import (
 	"sigs.k8s.io/yaml"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/providers/runtime/phasemetric"
 )
 
 // healthOfState is the health in Argo CD that corresponds to each state in kubectl steading status.
-var healthOfState = map[chain.State]string{chain.Good: healthy, chain.Off: healthy, chain.Waiting: progressing, chain.Broken: degraded}
+var healthOfState = map[trace.State]string{trace.Good: healthy, trace.Off: healthy, trace.Waiting: progressing, trace.Broken: degraded}
 
 // A phaseCase is a claim, its phase, and its state in kubectl steading status.
 type phaseCase struct {
 	claim *unstructured.Unstructured
 	phase steading.EnvironmentPhase
-	state chain.State
+	state trace.State
 }
 
 // phaseCases are the rows of the table of phases in docs/reference/status.md. Most claims were recorded on a running platform.
@@ -39,20 +39,20 @@ func phaseCases(t *testing.T) map[string]phaseCase {
 	failedClone := with(cloning, field("Failed", "status", "phase"), says("Restored", "False", "RestoreFailed", "the hook failed"))
 	deleting := with(seen["environment-deleting"], field("Deleting", "status", "phase")) // It was recorded before a provider wrote the phase.
 	return map[string]phaseCase{
-		"Record":          {seen["environment-record"], steading.EnvironmentRegistered, chain.Off},
-		"Plan":            {seen["environment-plan"], steading.EnvironmentRegistered, chain.Off},
-		"Undecided":       {seen["environment-new"], steading.EnvironmentPending, chain.Waiting},
-		"Refused":         {seen["environment-small"], steading.EnvironmentPending, chain.Broken},
-		"Installing":      {seen["environment-coming"], steading.EnvironmentProvisioning, chain.Waiting},
-		"Cloning":         {cloning, steading.EnvironmentProvisioning, chain.Waiting},
-		"Ready":           {running, steading.EnvironmentRunning, chain.Good},
-		"Stopped":         {seen["environment-stopped"], steading.EnvironmentRunning, chain.Off},
-		"RolledBack":      {seen["environment-rolled-back"], steading.EnvironmentRunning, chain.Broken},
-		"Crashing":        {seen["environment-crash"], steading.EnvironmentFailed, chain.Broken},
-		"FailedClone":     {failedClone, steading.EnvironmentFailed, chain.Broken},
-		"Expired":         {expired, steading.EnvironmentExpired, chain.Off},
-		"Deleting":        {deleting, steading.EnvironmentDeleting, chain.Waiting},
-		"DeletionBlocked": {seen["environment-deletion-blocked"], steading.EnvironmentDeletionBlocked, chain.Broken},
+		"Record":          {seen["environment-record"], steading.EnvironmentRegistered, trace.Off},
+		"Plan":            {seen["environment-plan"], steading.EnvironmentRegistered, trace.Off},
+		"Undecided":       {seen["environment-new"], steading.EnvironmentPending, trace.Waiting},
+		"Refused":         {seen["environment-small"], steading.EnvironmentPending, trace.Broken},
+		"Installing":      {seen["environment-coming"], steading.EnvironmentProvisioning, trace.Waiting},
+		"Cloning":         {cloning, steading.EnvironmentProvisioning, trace.Waiting},
+		"Ready":           {running, steading.EnvironmentRunning, trace.Good},
+		"Stopped":         {seen["environment-stopped"], steading.EnvironmentRunning, trace.Off},
+		"RolledBack":      {seen["environment-rolled-back"], steading.EnvironmentRunning, trace.Broken},
+		"Crashing":        {seen["environment-crash"], steading.EnvironmentFailed, trace.Broken},
+		"FailedClone":     {failedClone, steading.EnvironmentFailed, trace.Broken},
+		"Expired":         {expired, steading.EnvironmentExpired, trace.Off},
+		"Deleting":        {deleting, steading.EnvironmentDeleting, trace.Waiting},
+		"DeletionBlocked": {seen["environment-deletion-blocked"], steading.EnvironmentDeletionBlocked, trace.Broken},
 	}
 }
 
@@ -75,7 +75,7 @@ func TestTheClaimTheMetricThePluginAndTheHealthCheckAgree(t *testing.T) {
 			if counted := countedPhases(t, claim); !slices.Equal(counted, []string{string(tc.phase)}) {
 				t.Errorf("the metric counts it as %v, want %s", counted, tc.phase)
 			}
-			summary := chain.Summarize(claim)
+			summary := trace.Summarize(claim)
 			if summary.Phase != string(tc.phase) && !slices.Contains(powerPhases[tc.phase], summary.Phase) {
 				t.Errorf("status shows the phase %s, want %s", summary.Phase, tc.phase)
 			}
@@ -91,8 +91,8 @@ func TestTheClaimTheMetricThePluginAndTheHealthCheckAgree(t *testing.T) {
 
 // powerPhases are what the plugin may show in place of a phase.
 var powerPhases = map[steading.EnvironmentPhase][]string{
-	steading.EnvironmentRunning:      {chain.Stopping, string(steading.PowerStopped), chain.Starting},
-	steading.EnvironmentProvisioning: {chain.Stopping, chain.Starting},
+	steading.EnvironmentRunning:      {trace.Stopping, string(steading.PowerStopped), trace.Starting},
+	steading.EnvironmentProvisioning: {trace.Stopping, trace.Starting},
 }
 
 // countedPhases returns the phases under which the metric counts a claim.

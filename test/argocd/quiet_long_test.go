@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/versions"
+	"github.com/steading-dev/steading/test/resourceversions"
 )
 
 // changesNothing checks that three reconciliations and a hard refresh cause no write to the synced objects and no new sync, even where an
@@ -32,7 +32,7 @@ func changesNothing(t *testing.T, w *world) {
 		w.waitReconciled(t, fmt.Sprintf("round %d", round+1), nil)
 	}
 	w.waitReconciled(t, "hard refresh", func() { w.refresh(t, "hard") })
-	for _, c := range versions.Changes(before, w.versions(t)) {
+	for _, c := range resourceversions.Changes(before, w.versions(t)) {
 		t.Errorf("though nothing was done: %s", c)
 	}
 	if diff := cmp.Diff(syncs, w.syncs(t)); diff != "" {
@@ -79,7 +79,7 @@ func (w *world) settle(t *testing.T) map[string]string {
 // versions returns the resource versions of all objects on the control plane, except those to which Argo CD writes its status.
 func (w *world) versions(t *testing.T) map[string]string {
 	t.Helper()
-	all, err := versions.Of(t.Context(), w.plane.Config(), func(kind schema.GroupKind, _ metav1.Object) bool {
+	all, err := resourceversions.Of(t.Context(), w.plane.Config(), func(kind schema.GroupKind, _ metav1.Object) bool {
 		return kind.Kind != "Application" && kind.Kind != "AppProject"
 	})
 	if err != nil {

@@ -24,7 +24,7 @@ import (
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/bench/figures"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/versions"
+	"github.com/steading-dev/steading/test/resourceversions"
 )
 
 // fleetSettling lets 100 nodes write their usage, which they delay during a burst.
@@ -92,13 +92,13 @@ func (o *options) measureFleet(ctx context.Context) (*figures.Fleet, error) {
 		if err := pause(ctx, d); err != nil {
 			return nil, err
 		}
-		seen[i], err = versions.Of(ctx, p.Plane.Config(), func(kind schema.GroupKind, _ metav1.Object) bool { return kind.Group == v1alpha1.Group })
+		seen[i], err = resourceversions.Of(ctx, p.Plane.Config(), func(kind schema.GroupKind, _ metav1.Object) bool { return kind.Group == v1alpha1.Group })
 		if err != nil {
 			return nil, err
 		}
 	}
 	grown, err := memoryOf(p, platform.EngineProvider)
-	e.Changed, e.KiBEach, e.Machine.LoadAtEnd = len(versions.Changes(seen[0], seen[1])), (grown-base)/1024/float64(e.Workloads), loadAverage()
+	e.Changed, e.KiBEach, e.Machine.LoadAtEnd = len(resourceversions.Changes(seen[0], seen[1])), (grown-base)/1024/float64(e.Workloads), loadAverage()
 	return e, err
 }
 

@@ -22,8 +22,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/package/build"
@@ -207,7 +207,7 @@ func (b *gateBench) signIn(ctx context.Context, i int) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	link, browser := site.Link(&url.URL{Scheme: "http", Host: b.gate}, signed), site.Cookies{Plain: true}.Name("browser")+"=bench"
+	link, browser := httpproto.Link(&url.URL{Scheme: "http", Host: b.gate}, signed), httpproto.Cookies{Plain: true}.Name("browser")+"=bench"
 	header, err := b.send(ctx, link, gatedHost(i), browser, http.StatusSeeOther)
 	cookie, _, _ := strings.Cut(header.Get("Set-Cookie"), ";")
 	return cookie, err

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/bench/figures"
-	"github.com/steading-dev/steading/test/versions"
+	"github.com/steading-dev/steading/test/resourceversions"
 )
 
 // settling is how long earlier activity may take to settle.
@@ -52,7 +52,7 @@ func (b *bench) quiet(ctx context.Context, d time.Duration) (figures.Quiet, erro
 	if err != nil {
 		return figures.Quiet{}, err
 	}
-	changed := versions.Changes(before, after)
+	changed := resourceversions.Changes(before, after)
 	q := figures.Quiet{Environments: b.idle, Objects: len(after), Breakers: now - opened, Changed: len(changed), Examples: changed[:min(5, len(changed))]}
 	say("%d of %d objects changed, %d breakers opened: %v", q.Changed, q.Objects, q.Breakers, q.Examples)
 	return q, nil
@@ -69,7 +69,7 @@ func pause(ctx context.Context, d time.Duration) error {
 
 // ours returns the resource versions of all objects that have one of our kinds or carry one of our identities, except leases.
 func (b *bench) ours(ctx context.Context) (map[string]string, error) {
-	return versions.Of(ctx, b.Plane.Config(), func(kind schema.GroupKind, o metav1.Object) bool {
+	return resourceversions.Of(ctx, b.Plane.Config(), func(kind schema.GroupKind, o metav1.Object) bool {
 		return strings.HasSuffix(kind.Group, "steading.dev") || o.GetLabels()[names.LabelTenant] != ""
 	})
 }

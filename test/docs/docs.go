@@ -21,7 +21,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // top is the root of the source tree, relative to this directory.
@@ -64,7 +64,7 @@ func testConsole(t *testing.T) {
 // create them.
 func markContextOwners(t *testing.T, bindings ...string) {
 	t.Helper()
-	label := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"labels": {%q: "true"}}}`, power.LabelContextOwner))
+	label := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata": {"labels": {%q: "true"}}}`, rbacaudit.LabelContextOwner))
 	for _, name := range bindings {
 		binding := &rbacv1.ClusterRoleBinding{ObjectMeta: metav1.ObjectMeta{Name: name}}
 		if err := suite.EdgeClient(t).Patch(t.Context(), binding, label); client.IgnoreNotFound(err) != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/client"
 	"github.com/steading-dev/steading/kubectl/forge"
 	"github.com/steading-dev/steading/kubectl/preview"
-	"github.com/steading-dev/steading/kubectl/settings"
+	"github.com/steading-dev/steading/kubectl/specflags"
 	"github.com/steading-dev/steading/kubectl/terminal"
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/providers/forgejo/api"
@@ -95,7 +95,7 @@ func (r *review) run(commit string, edit ...func(*preview.Options)) string {
 	var out strings.Builder
 	o := &preview.Options{
 		Streams: terminal.Streams{Out: &out, Err: &out}, Caller: client.For(&rest.Config{Host: r.platform.URL}, "tenant-acme"),
-		Job: r.job, Settings: settings.Settings{ExpireAfter: "14d"}, Timeout: timeout.Call,
+		Job: r.job, Settings: specflags.Settings{ExpireAfter: "14d"}, Timeout: timeout.Call,
 	}
 	o.Job.Commit = commit
 	for _, change := range edit {

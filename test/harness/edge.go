@@ -17,7 +17,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // EdgeClient is the administrator's client of the edge.
@@ -37,7 +37,7 @@ func (s *Suite) EdgeToken(t *testing.T, account string) string {
 	edge := s.EdgeClient(t)
 	sa := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: account}}
 	binding := &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: account, Labels: map[string]string{power.LabelContextOwner: "true"}},
+		ObjectMeta: metav1.ObjectMeta{Name: account, Labels: map[string]string{rbacaudit.LabelContextOwner: "true"}},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: "cluster-admin"},
 		Subjects:   []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: sa.Namespace, Name: sa.Name}},
 	}

@@ -8,20 +8,20 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/local/platform"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // WantRightsKept checks the complete audit logs, so it must run after all end-to-end tests. Every request of a provider or a chart must be
 // allowed by the permissions table, and no account may be an administrator. It returns the permissions that were used.
-func (s *Suite) WantRightsKept(t *testing.T) power.Used {
+func (s *Suite) WantRightsKept(t *testing.T) rbacaudit.Used {
 	t.Helper()
-	table, used := power.ReadTable(t, power.TableFile), power.Used{}
+	table, used := rbacaudit.ReadTable(t, rbacaudit.TableFile), rbacaudit.Used{}
 	everywhere := func(string) bool { return true }
-	requests := power.Requests(t, s.Plane.AuditLog())
+	requests := rbacaudit.Requests(t, s.Plane.AuditLog())
 	used.Judge(t, table, append(platform.Processes(), names.Registrar, platform.LoginAccount), everywhere, requests)
 	// A provider sends requests as soon as it starts, regardless of which tests run.
 	for _, name := range s.Plane.Supervisor.Components() {
-		asked := func(q power.Request) bool { return strings.HasSuffix(q.User.Username, ":"+name) }
+		asked := func(q rbacaudit.Request) bool { return strings.HasSuffix(q.User.Username, ":"+name) }
 		if name != platform.Function && slices.Contains(platform.Processes(), name) && !slices.ContainsFunc(requests, asked) {
 			t.Errorf("the audit log has no request of %s, so this shows nothing", name)
 		}
@@ -29,20 +29,20 @@ func (s *Suite) WantRightsKept(t *testing.T) power.Used {
 	if len(used) == 0 {
 		t.Error("no request is in the table, so this shows nothing")
 	}
-	power.WantNoAdministrator(t, s.Admin)
-	power.WantNoAdministratorUsed(t, requests)
+	rbacaudit.WantNoAdministrator(t, s.Admin)
+	rbacaudit.WantNoAdministratorUsed(t, requests)
 	if s.Edge != nil {
-		used.Judge(t, table, platform.Processes(), everywhere, power.Requests(t, s.Edge.AuditLog()))
-		power.WantNoAdministrator(t, s.EdgeClient(t))
+		used.Judge(t, table, platform.Processes(), everywhere, rbacaudit.Requests(t, s.Edge.AuditLog()))
+		rbacaudit.WantNoAdministrator(t, s.EdgeClient(t))
 	}
 	return used
 }
 
 // WantRightsUsed expects every verb that the permissions table assigns to a directory's tests to have been used. If -run or -skip select
 // only some tests, it only logs the unused verbs.
-func WantRightsUsed(t *testing.T, used power.Used, folder string) {
+func WantRightsUsed(t *testing.T, used rbacaudit.Used, folder string) {
 	t.Helper()
-	owed := power.OwedBy(power.ReadTable(t, power.TableFile), folder)
+	owed := rbacaudit.OwedBy(rbacaudit.ReadTable(t, rbacaudit.TableFile), folder)
 	if len(owed) == 0 {
 		t.Errorf("the table leaves no verb to %s, so this shows nothing", folder)
 	}

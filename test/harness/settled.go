@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/steading-dev/steading/test/versions"
+	"github.com/steading-dev/steading/test/resourceversions"
 )
 
 // Settled waits until the resource versions from read stay unchanged for the quiet period, and returns them.
@@ -17,7 +17,7 @@ func Settled(t *testing.T, quiet time.Duration, read func() map[string]string) m
 	Eventually(t, "everything settles", func(context.Context) error {
 		time.Sleep(quiet) // A version never comes back, so two readings show every write between them.
 		now := read()
-		changes := versions.Changes(before, now)
+		changes := resourceversions.Changes(before, now)
 		before = now
 		if len(changes) > 0 {
 			return errors.New(strings.Join(changes, "; "))

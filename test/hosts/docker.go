@@ -19,7 +19,7 @@ import (
 
 	"github.com/steading-dev/steading/cluster/machines"
 	"github.com/steading-dev/steading/local"
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/testca"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -119,7 +119,7 @@ func (h *Docker) Shell(ctx context.Context, script string, args ...string) (stri
 }
 
 func (h *Docker) makeCertificates() error {
-	ca, err := authority.New("docker")
+	ca, err := testca.New("docker")
 	if err != nil {
 		return err
 	}
@@ -135,7 +135,7 @@ func (h *Docker) makeCertificates() error {
 }
 
 // issue returns ca.crt, and a new tls.crt with its tls.key.
-func issue(ca *authority.Authority, template *x509.Certificate, usage x509.ExtKeyUsage) (map[string][]byte, error) {
+func issue(ca *testca.Authority, template *x509.Certificate, usage x509.ExtKeyUsage) (map[string][]byte, error) {
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return nil, err

@@ -9,7 +9,7 @@ import (
 )
 
 // withCobraThroughout are the plugin's packages whose files have both commands and operations.
-var withCobraThroughout = []string{"backups", "enter"}
+var withCobraThroughout = []string{"backups", "containercmd"}
 
 func TestThePluginsOperationsKnowNoCobra(t *testing.T) {
 	files, err := filepath.Glob(top + "/kubectl/*/*.go")

@@ -208,7 +208,7 @@ func TestJudge(t *testing.T) {
 		listed listed
 		wrong  int
 	}{
-		"Down":      {"The table has it.", listed{ImportPath: module + "providers/x", Imports: []string{"fmt", module + "apis/names", module + "providers/internal/kit"}}, 0},
+		"Down":      {"The table has it.", listed{ImportPath: module + "providers/x", Imports: []string{"fmt", module + "apis/names", module + "providers/internal/framework"}}, 0},
 		"Up":        {"The table does not have it.", listed{ImportPath: module + "providers/x", Imports: []string{module + "cluster/install"}}, 1},
 		"Test":      {"Tests may use planes and fakes.", listed{ImportPath: module + "providers/x", TestImports: []string{module + "local"}, XTestImports: []string{module + "test/fakes"}}, 0},
 		"TestsTest": {"They may not use whatever they like.", listed{ImportPath: module + "providers/x", XTestImports: []string{module + "functions/x"}}, 1},

@@ -16,15 +16,15 @@ var unknownTo = map[string][]string{
 	},
 	"kubectl": {
 		"helm.sh/", module + "functions", module + "local", "github.com/crossplane/function-sdk-go", "sigs.k8s.io/controller-runtime/pkg/client",
-		module + "providers/runtime", module + "providers/engine", module + "providers/forgejo", module + "providers/internal/kit",
+		module + "providers/runtime", module + "providers/engine", module + "providers/forgejo", module + "providers/internal/framework",
 		module + "providers/backup/mover",                  // It builds for Linux alone.
 		"github.com/moby/moby", "github.com/docker/docker", // Builds run the caller's docker.
 	},
 	"kubectl/client": {cobra, module + "kubectl/terminal", "golang.org/x/term"},
-	"kubectl/chain":  {cobra, module + "kubectl/terminal", "golang.org/x/term"},
+	"kubectl/trace":  {cobra, module + "kubectl/terminal", "golang.org/x/term"},
 	// It is exposed to the internet. Every command package imports cobra.
 	"package/images/gate": {
-		cobra, "github.com/compose-spec/", module + "kubectl/compose", module + "agent/filesync", module + "kubectl/folder",
+		cobra, "github.com/compose-spec/", module + "kubectl/compose", module + "agent/filesync", module + "kubectl/syncdir",
 	},
 }
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/visit"
+	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
 func testEnter(t *testing.T) {
@@ -19,14 +19,14 @@ func testEnter(t *testing.T) {
 	suite.Create(t, e)
 	owner := suite.PluginUser(t, "erin")
 	powered(t, e, steading.PowerRunning)
-	visit.Visit{User: owner, Target: []string{"dev"}}.Run(t)
-	visit.KeepsReadersOut(t, suite, e)
+	remoteaccess.Visit{User: owner, Target: []string{"dev"}}.Run(t)
+	remoteaccess.KeepsReadersOut(t, suite, e)
 	mia, dan := suite.PluginUser(t, "mia", "developers"), suite.PluginUser(t, "dan", "developers")
 	for _, line := range []string{"logs dev", "exec dev -- /usr/local/bin/guest echo hello"} {
 		mia.Want(t, line, 0)
 		dan.Want(t, line, 1, "it belongs to mia")
 	}
-	visit.Visit{User: owner, Target: []string{"dev"}}.Wakes(t, suite, e)
+	remoteaccess.Visit{User: owner, Target: []string{"dev"}}.Wakes(t, suite, e)
 	owner.Want(t, "connect dev", 1, "no Kubernetes API")
 	owner.Want(t, "logs dev --component db", 1, "one container on a machine")
 

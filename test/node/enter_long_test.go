@@ -14,7 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
-	"github.com/steading-dev/steading/test/visit"
+	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
 // visitsOfAContext registers the platform's own cluster as a Context, since no other one runs real containers.
@@ -28,8 +28,8 @@ func visitsOfAContext(t *testing.T) {
 	far.Spec.ContextRef = &steading.ContextReference{Name: "itself"}
 	suite.Create(t, far)
 	suite.WaitFor(t, far, "ready", harness.Ready)
-	t.Run("context", visit.Visit{User: owner, Target: []string{"far"}}.Run)
-	visit.KeepsReadersOut(t, &suite, far)
+	t.Run("context", remoteaccess.Visit{User: owner, Target: []string{"far"}}.Run)
+	remoteaccess.KeepsReadersOut(t, &suite, far)
 
 	owner.Run(t, "logs", "far", "--relay")
 	apiService := harness.Get(t, &suite, try.Object("APIService.apiregistration.k8s.io/v1 "+names.RelayAPIService(names.ClusterRelay)))
@@ -37,13 +37,13 @@ func visitsOfAContext(t *testing.T) {
 	if len(owners) != 1 || suite.Plane.Client().Get(t.Context(), client.ObjectKey{Name: owners[0].Name}, revision) != nil || revision.UID != owners[0].UID {
 		t.Errorf("the APIService would outlive the package: its owners are %v", owners)
 	}
-	t.Run("relayed", visit.Visit{User: owner, Target: []string{"far", "--relay"}}.Run)
+	t.Run("relayed", remoteaccess.Visit{User: owner, Target: []string{"far", "--relay"}}.Run)
 
 	near := small("visits", "near", far.Spec.Runtime)
 	near.Spec.ContextRef = &steading.ContextReference{Name: steading.PlatformContext}
 	suite.Create(t, near)
 	suite.WaitFor(t, near, "ready", harness.Ready)
-	visit.Visit{User: owner, Target: []string{"near"}}.Wakes(t, &suite, near)
+	remoteaccess.Visit{User: owner, Target: []string{"near"}}.Wakes(t, &suite, near)
 
 	suite.Delete(t, tenant)
 	suite.WantGone(t, tenant)

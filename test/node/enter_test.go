@@ -16,10 +16,10 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/package/build"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/visit"
+	"github.com/steading-dev/steading/test/remoteaccess"
 )
 
-// guest is a runtime for package visit.
+// guest is a runtime for package remoteaccess.
 func guest(t *testing.T) *steading.Runtime {
 	t.Helper()
 	image := suite.PushImage(t, build.Program{Name: "guest", File: harness.Compile(t, "../engine/guest")}, "visited", "1").Tagged()
@@ -31,13 +31,13 @@ func testOwnersGetIn(t *testing.T) {
 	tenant := suite.NewTenant(t, "enter", steading.TenantSpec{
 		Owners: []steading.Subject{{Kind: "User", Name: "erin"}, {Kind: "User", Name: "leo"}}, Members: []steading.Subject{{Kind: "User", Name: "mia"}},
 	})
-	e, v := small("enter", "near", guest(t)), visit.Visit{User: suite.PluginUser(t, "erin"), Target: []string{"near"}}
+	e, v := small("enter", "near", guest(t)), remoteaccess.Visit{User: suite.PluginUser(t, "erin"), Target: []string{"near"}}
 	suite.Create(t, e)
 	suite.WaitFor(t, e, "ready", harness.Ready)
 	v.Run(t)
 	t.Run("by the agent", v.OpenByAgent)
 	suite.PluginUser(t, "otto", "steading:operators").Want(t, "exec enter/near -- /usr/local/bin/guest echo hello", 0, "hello")
-	visit.KeepsReadersOut(t, &suite, e)
+	remoteaccess.KeepsReadersOut(t, &suite, e)
 	t.Run("whoever leaves is cut off", func(t *testing.T) { leave(t, tenant, e) })
 }
 

@@ -15,16 +15,16 @@ import (
 
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/harness"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 // privateCA signs the certificate of a registry that charts are taken from.
-var privateCA *authority.Authority
+var privateCA *testca.Authority
 
 func init() {
 	var err error
-	if privateCA, err = authority.New("private CA"); err != nil {
+	if privateCA, err = testca.New("private CA"); err != nil {
 		panic(err)
 	}
 	registryCA = privateCA.PEM()
@@ -34,13 +34,13 @@ func init() {
 // the install chart, and not from a registry with another CA.
 func TestARegistryWithAPrivateCA(t *testing.T) {
 	beginLong(t)
-	stranger, err := authority.New("stranger")
+	stranger, err := testca.New("stranger")
 	if err != nil {
 		t.Fatal(err)
 	}
 	const template = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: \"{{ .Release.Name }}\"}\n"
 	var prefixes []runtimev1.ComponentRepository
-	for name, by := range map[string]*authority.Authority{"known": privateCA, "unknown": stranger} {
+	for name, by := range map[string]*testca.Authority{"known": privateCA, "unknown": stranger} {
 		harness.PushChart(t, suite.Registry.Host()+"/private/"+name+"/"+name, name, "1.0.0", template)
 		prefixes = append(prefixes, runtimev1.ComponentRepository{Prefix: serveRegistry(t, by) + "/private/" + name})
 	}
@@ -60,7 +60,7 @@ func TestARegistryWithAPrivateCA(t *testing.T) {
 }
 
 // serveRegistry serves the node's registry over TLS, with a certificate from the given authority. It returns its host.
-func serveRegistry(t *testing.T, by *authority.Authority) string {
+func serveRegistry(t *testing.T, by *testca.Authority) string {
 	t.Helper()
 	certificate, err := by.Server(suite.Plane.Address())
 	if err != nil {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/local/platform"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // TestStories runs the end-to-end tests in parallel, the longest first. On two cores, the platform and its examples leave about 700m of CPU
@@ -27,10 +27,10 @@ func TestPowerUsedIsWithinTheTable(t *testing.T) { wantPowerWithinTheTable(t) }
 // Crossplane's RBAC manager.
 func wantPowerWithinTheTable(t *testing.T) {
 	t.Helper()
-	all := power.Requests(t, suite.Plane.AuditLog())
-	table := power.ReadTable(t, "../security/testdata/power.yaml")
+	all := rbacaudit.Requests(t, suite.Plane.AuditLog())
+	table := rbacaudit.ReadTable(t, "../security/testdata/power.yaml")
 	everybody := func(string) bool { return true }
-	if judged := (power.Used{}).Judge(t, table, platform.Processes(), everybody, all); judged < 100 {
+	if judged := (rbacaudit.Used{}).Judge(t, table, platform.Processes(), everybody, all); judged < 100 {
 		t.Errorf("%d requests were judged, so this shows nothing", judged)
 	}
 }
@@ -38,6 +38,6 @@ func wantPowerWithinTheTable(t *testing.T) {
 // TestNobodyIsAdministrator checks that no account is an administrator when Crossplane, its RBAC manager and everything else are installed
 // from charts and packages.
 func TestNobodyIsAdministrator(t *testing.T) {
-	power.WantNoAdministrator(t, suite.Admin)
-	power.WantNoAdministratorUsed(t, power.Requests(t, suite.Plane.AuditLog()))
+	rbacaudit.WantNoAdministrator(t, suite.Admin)
+	rbacaudit.WantNoAdministratorUsed(t, rbacaudit.Requests(t, suite.Plane.AuditLog()))
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/kubectl/chain"
+	"github.com/steading-dev/steading/kubectl/trace"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/runnernode"
 	"github.com/steading-dev/steading/test/harness"
@@ -58,9 +58,9 @@ func populate(t *testing.T) {
 	preview.Spec.Services = []steading.Service{{Name: "web", Image: image, Ports: []int32{80}}}
 	preview.Spec.Expose.Services = []string{"web"}
 	preview.Annotations = map[string]string{
-		chain.AnnotationPullRequest: "https://git.example.com/initech/shop/pulls/7",
-		chain.AnnotationBranch:      "faster-search",
-		chain.AnnotationCommit:      "3f9c2d17b8a04e5566f1c0de92a7b3c41d8e6f05",
+		trace.AnnotationPullRequest: "https://git.example.com/initech/shop/pulls/7",
+		trace.AnnotationBranch:      "faster-search",
+		trace.AnnotationCommit:      "3f9c2d17b8a04e5566f1c0de92a7b3c41d8e6f05",
 	}
 	suite.Create(t, preview, night, checkout, dev, web)
 	addPool(t)

@@ -26,15 +26,15 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/local/gitea"
 	"github.com/steading-dev/steading/test/browser"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/joining"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 const (
@@ -46,7 +46,7 @@ const (
 // names.
 type company struct {
 	*gated
-	login *joining.Login
+	login *testlogin.Login
 	gitea *gitea.Server
 	ada   harness.PluginUser
 	// address is the URL of Ada's environment.
@@ -76,13 +76,13 @@ func newCompany(t *testing.T) *company {
 	if os.Geteuid() != 0 && os.Getenv("CI") != "true" {
 		t.Skip("this test needs root")
 	}
-	c := &company{login: joining.New(t), ada: joining.Laptop(t)}
+	c := &company{login: testlogin.New(t), ada: testlogin.Laptop(t)}
 	c.startGitea(t)
 	c.gated = &gated{Browser: browser.Start(t, c.gitea.CA)}
 	c.listening.Store(true)
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html")
-		_, _ = fmt.Fprintf(w, "<h1>The shop for %s</h1>", r.Header.Get(site.HeaderUser))
+		_, _ = fmt.Fprintf(w, "<h1>The shop for %s</h1>", r.Header.Get(httpproto.HeaderUser))
 	}))
 	t.Cleanup(app.Close)
 	port, _ := strconv.Atoi(strings.TrimPrefix(c.startProxy(t, app.Listener.Addr().String(), func() {}), "127.0.0.1:"))
@@ -189,7 +189,7 @@ func (c *company) member(t *testing.T) {
 	c.Open(t, c.address)
 	c.See(t, "h1", "The shop for "+ada)
 
-	if !slices.ContainsFunc(power.Requests(t, suite.Plane.AuditLog()), func(q power.Request) bool {
+	if !slices.ContainsFunc(rbacaudit.Requests(t, suite.Plane.AuditLog()), func(q rbacaudit.Request) bool {
 		return q.ImpersonatedUser.Username == ada && q.Verb == "create" && q.ObjectRef.Name == name
 	}) {
 		t.Error("the audit log lacks her name at the creation of her environment")
@@ -253,7 +253,7 @@ func (c *company) reviewer(t *testing.T) {
 		}
 		return nil
 	})
-	rita := joining.Laptop(t)
+	rita := testlogin.Laptop(t)
 	c.signInTerminal(t, rita, func() {})
 	rita.Want(t, "whoami", 0, "Name login:rita TENANT ROLE wonka viewer")
 }

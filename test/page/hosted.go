@@ -17,7 +17,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/browser"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/joining"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 const (
@@ -28,7 +28,7 @@ const (
 // A team uses the web UI at the login service's URL. Mia has the environment shop in the tenant stark.
 type team struct {
 	visit
-	login  *joining.Login
+	login  *testlogin.Login
 	tenant *steading.Tenant
 	shop   *steading.Environment
 }
@@ -49,7 +49,7 @@ func testHosted(t *testing.T) {
 
 func newTeam(t *testing.T) *team {
 	t.Helper()
-	s := &team{login: joining.New(t), shop: harness.Environment("stark", "shop")}
+	s := &team{login: testlogin.New(t), shop: harness.Environment("stark", "shop")}
 	s.visit = visit{Browser: browser.Start(t), address: s.login.URL + "/"}
 	suite.Configure(t, func(c *runtimev1.ProviderConfigSpec) {
 		c.Gate = &runtimev1.GateSettings{LoginURL: s.login.URL}

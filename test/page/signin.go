@@ -31,8 +31,8 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/local"
 	"github.com/steading-dev/steading/package/build"
 	"github.com/steading-dev/steading/test/browser"
@@ -81,7 +81,7 @@ func newGated(t *testing.T) *gated {
 		w.Header().Set("Content-Type", "text/html")
 		w.Header().Set("Access-Control-Allow-Origin", r.Header.Get("Origin"))
 		w.Header().Set("Access-Control-Allow-Credentials", "true")
-		_, _ = fmt.Fprintf(w, "<h1>%s for %s with cookies [%s]</h1>", r.RequestURI, r.Header.Get(site.HeaderUser), r.Header.Get("Cookie"))
+		_, _ = fmt.Fprintf(w, "<h1>%s for %s with cookies [%s]</h1>", r.RequestURI, r.Header.Get(httpproto.HeaderUser), r.Header.Get("Cookie"))
 	}))
 	t.Cleanup(app.Close)
 	var ready atomic.Int32
@@ -196,7 +196,7 @@ func send(to, url, token string) reply {
 		return reply{body: err.Error()}
 	}
 	r.URL.Host = to
-	r.Header.Set(site.HeaderToken, token)
+	r.Header.Set(httpproto.HeaderToken, token)
 	res, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(r)
 	if err != nil {
 		return reply{body: err.Error()}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // testLifeOfAPool uses the verbs that the permissions table lists for every pool of pods.
@@ -32,7 +32,7 @@ func testLifeOfAPool(t *testing.T) {
 // wantUsed expects provider-forgejo to have used verbs that the permissions table assigns to a long test.
 func wantUsed(t *testing.T, resource string, verbs ...string) {
 	t.Helper()
-	for _, q := range power.Requests(t, suite.Plane.AuditLog()) {
+	for _, q := range rbacaudit.Requests(t, suite.Plane.AuditLog()) {
 		if _, account := q.Account(); account == names.ProviderForgejo && q.Kind() == resource && q.AllowedBy() != "" {
 			verbs = slices.DeleteFunc(verbs, func(v string) bool { return v == q.Verb })
 		}

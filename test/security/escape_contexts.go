@@ -15,7 +15,7 @@ func allowTargets(t *testing.T, cidrs ...string) {
 }
 
 // testContextsReachNoInsides checks that only the operator's list keeps a context from using a loopback address, where the edge cluster is.
-// The tests of providers/internal/address cover the other addresses and their spellings.
+// The tests of providers/internal/addressfilter cover the other addresses and their spellings.
 func testContextsReachNoInsides(t *testing.T) {
 	tenant := suite.NewTenant(t, "insides", steading.TenantSpec{})
 	allowTargets(t)

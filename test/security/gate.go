@@ -26,8 +26,8 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/login"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/oidc"
 )
@@ -83,7 +83,7 @@ func newGated(t *testing.T) *gated {
 		token := passOf(t, owner, "token", e)
 		for _, replica := range g.replicas {
 			harness.Eventually(t, "its owner gets into "+e.Status.Namespace, func(context.Context) error {
-				return visit(t, replica, e.Status.URL, site.HeaderToken, token).is(http.StatusOK)
+				return visit(t, replica, e.Status.URL, httpproto.HeaderToken, token).is(http.StatusOK)
 			})
 		}
 	}
@@ -201,12 +201,12 @@ func (g *gated) redeem(t *testing.T, link string, e *steading.Environment) strin
 }
 
 func (g *gated) forgedHeaders(t *testing.T) {
-	forged := []string{site.HeaderUser, "vera", site.HeaderEmail, "vera@example.com", "X_Forwarded_User", "vera"}
+	forged := []string{httpproto.HeaderUser, "vera", httpproto.HeaderEmail, "vera@example.com", "X_Forwarded_User", "vera"}
 	g.wantRefused(t, http.StatusUnauthorized, g.victim.Status.URL, forged...)
 	token := passOf(t, g.mallory, "token", g.own)
-	g.wantRefused(t, http.StatusUnauthorized, g.victim.Status.URL, site.HeaderToken, token, "X-Forwarded-Host", g.own.Status.Hostname)
-	a := visit(t, g.replicas[0], g.own.Status.URL, append(forged, site.HeaderToken, token)...)
-	if !strings.Contains(a.body, site.HeaderUser+": mallory") || strings.Contains(a.body, "vera") || strings.Contains(a.body, token) {
+	g.wantRefused(t, http.StatusUnauthorized, g.victim.Status.URL, httpproto.HeaderToken, token, "X-Forwarded-Host", g.own.Status.Hostname)
+	a := visit(t, g.replicas[0], g.own.Status.URL, append(forged, httpproto.HeaderToken, token)...)
+	if !strings.Contains(a.body, httpproto.HeaderUser+": mallory") || strings.Contains(a.body, "vera") || strings.Contains(a.body, token) {
 		t.Errorf("the app got:\n%s", a.body)
 	}
 }
@@ -215,7 +215,7 @@ func (g *gated) foreignPasses(t *testing.T) {
 	link := passOf(t, g.mallory, "open", g.own)
 	g.wantRefused(t, http.StatusForbidden, strings.Replace(link, g.own.Status.Hostname, g.victim.Status.Hostname, 1))
 	g.wantRefused(t, http.StatusUnauthorized, g.victim.Status.URL, "Cookie", g.redeem(t, link, g.own))
-	g.wantRefused(t, http.StatusUnauthorized, g.victim.Status.URL, site.HeaderToken, passOf(t, g.mallory, "token", g.own))
+	g.wantRefused(t, http.StatusUnauthorized, g.victim.Status.URL, httpproto.HeaderToken, passOf(t, g.mallory, "token", g.own))
 	g.mallory.Want(t, "token vera/dev", 1)
 }
 
@@ -233,8 +233,8 @@ func (g *gated) foreignWayBack(t *testing.T) {
 	}
 	begin := func(back string) answer {
 		query := toLogin.Query()
-		query.Set(site.ParamReturn, back)
-		return visit(t, listener, "http://"+g.login+site.StartPath+"?"+query.Encode())
+		query.Set(httpproto.ParamReturn, back)
+		return visit(t, listener, "http://"+g.login+httpproto.StartPath+"?"+query.Encode())
 	}
 	_, port, _ := net.SplitHostPort(g.login)
 	host := net.JoinHostPort(g.victim.Status.Hostname, port)

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // testLeastPower runs the whole lifecycle of tenants, and expects each verb of the permissions table to be used, except the rare ones.
 func testLeastPower(t *testing.T) {
 	bound := live(t)
-	table, used := power.ReadTable(t, power.TableFile), suite.WantRightsKept(t)
+	table, used := rbacaudit.ReadTable(t, rbacaudit.TableFile), suite.WantRightsKept(t)
 	// The API server checks the verb bind within the request that creates a binding, and does not log that check.
 	for _, r := range table {
 		if slices.Contains(r.Verbs, "bind") && !slices.ContainsFunc(r.Names, func(n string) bool { return !bound[n] }) {

@@ -18,8 +18,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/backups"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/joining"
 	"github.com/steading-dev/steading/test/oidc"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 const copier = "member, may copy"
@@ -34,13 +34,13 @@ type crew struct {
 	dev, demo    *steading.Environment
 	secret       *corev1.Secret
 	gate, folder string
-	login        *joining.Login
+	login        *testlogin.Login
 }
 
 // newCrew returns a crew whose users sign in by different methods. Each turn moves every user to the next method.
 func newCrew(t *testing.T, turn arrival) *crew {
 	t.Helper()
-	c := &crew{folder: t.TempDir(), login: joining.New(t), roles: map[string]*person{
+	c := &crew{folder: t.TempDir(), login: testlogin.New(t), roles: map[string]*person{
 		"owner":            expect(byInvitation+turn, "olga", "developers"),
 		"assigned member":  expect(byProvider+turn, "ada", "developers"),
 		"member, may work": expect(byProvider+turn, "ben", "developers", "pair"),

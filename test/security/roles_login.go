@@ -17,11 +17,11 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/kubectl/credential"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
-	"github.com/steading-dev/steading/test/joining"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 // lostLogin simulates a compromised pod of the login service, whose credential gives access to its key. A session sealed with that key only
@@ -128,7 +128,7 @@ func (c *crew) ci(t *testing.T) {
 	secret := c.login.Invite(t, "previews --tenant crew --ci --seed dev")
 	finished, job := &person{name: "login:previews"}, &person{name: "login:previews"}
 	for _, p := range []*person{finished, job} {
-		p.PluginUser = joining.Laptop(t)
+		p.PluginUser = testlogin.Laptop(t)
 		cmd := p.Command(t.Context(), "login")
 		cmd.Env = append(cmd.Env, "STEADING_LOGIN="+secret)
 		if output, err := cmd.CombinedOutput(); err != nil || strings.Contains(string(output), secret) {
@@ -181,7 +181,7 @@ func urlToken(t *testing.T, p *person) string {
 func (c *crew) awaitStatus(t *testing.T, token string, status int) {
 	t.Helper()
 	harness.Eventually(t, "the gate answers a token with "+http.StatusText(status), func(context.Context) error {
-		return visit(t, c.gate, c.demo.Status.URL, site.HeaderToken, token).is(status)
+		return visit(t, c.gate, c.demo.Status.URL, httpproto.HeaderToken, token).is(status)
 	})
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/joining"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 // An arrival is the method by which a user obtains a kubeconfig.
@@ -71,9 +71,9 @@ func (p *person) as(group string) steading.Subject {
 }
 
 // arrive gives the user a kubeconfig. The user's plain client runs the plugin for its tokens, as kubectl does.
-func (p *person) arrive(t *testing.T, login *joining.Login) {
+func (p *person) arrive(t *testing.T, login *testlogin.Login) {
 	t.Helper()
-	var came joining.Person
+	var came testlogin.Person
 	switch p.arrival {
 	case byProvider:
 		came = login.FromProvider(t, p.account)

@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
 )
@@ -195,7 +195,7 @@ func (c *crew) opens(e *steading.Environment) trial {
 			}
 			tokens[p], _, _ = strings.Cut(output, "\n")
 		}
-		a := visit(t, c.gate, e.Status.URL, site.HeaderToken, tokens[p])
+		a := visit(t, c.gate, e.Status.URL, httpproto.HeaderToken, tokens[p])
 		if a.status == http.StatusForbidden {
 			return errDenied
 		}

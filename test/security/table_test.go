@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // tableFile lists the permissions that cluster/install grants to every account.
@@ -42,17 +42,17 @@ func TestTheTableSaysWhatIsInstalled(t *testing.T) {
 	if *update {
 		updateTable(t, in.rows())
 	}
-	wantTable(t, power.ReadTable(t, tableFile), in.rows())
+	wantTable(t, rbacaudit.ReadTable(t, tableFile), in.rows())
 }
 
 // boundLater lists the roles that the provider binds instead of a manifest, and where.
 var boundLater = []struct{ account, role, in string }{
 	{names.Deployer, names.EnvironmentDeployerRole, "namespaces of environments"},
-	{"provider-runtime", names.ContextCredentialReader, power.OfTenants + "while they have contexts"},
-	{"provider-runtime", names.ComponentValuesReader, power.OfTenants + "while components have values there"},
-	{names.ProviderBackup, names.BackupSecretsRole, power.OfTenants + "while they are backed up or restored"},
-	{names.ProviderEngine, names.MachineReaderRole, power.OfTenants + "while they have machines"},
-	{names.ProviderForgejo, names.TokenReaderRole, power.OfTenants + "while they have runner pools"},
+	{"provider-runtime", names.ContextCredentialReader, rbacaudit.OfTenants + "while they have contexts"},
+	{"provider-runtime", names.ComponentValuesReader, rbacaudit.OfTenants + "while components have values there"},
+	{names.ProviderBackup, names.BackupSecretsRole, rbacaudit.OfTenants + "while they are backed up or restored"},
+	{names.ProviderEngine, names.MachineReaderRole, rbacaudit.OfTenants + "while they have machines"},
+	{names.ProviderForgejo, names.TokenReaderRole, rbacaudit.OfTenants + "while they have runner pools"},
 	{names.ProviderForgejo, names.RunnerSpawnerRole, "namespaces for runners, while pools name them"},
 	{names.ProviderEngine, names.RunnerEngineReaderRole, "namespaces for runners, while pools with spec.engine name them"},
 }
@@ -125,7 +125,7 @@ func (in *installed) add(t *testing.T, u *unstructured.Unstructured) {
 }
 
 func (in *installed) bind(subjects []rbacv1.Subject, to rbacv1.RoleRef, namespace string) {
-	where := power.Everywhere
+	where := rbacaudit.Everywhere
 	role := to.Kind + " " + to.Name
 	if namespace != "" {
 		where = "namespace " + namespace
@@ -162,13 +162,13 @@ func (in *installed) aggregate(t *testing.T) {
 }
 
 // rows returns the rules, with one row per resource.
-func (in *installed) rows() []power.Row {
-	byID := map[string]power.Row{}
+func (in *installed) rows() []rbacaudit.Row {
+	byID := map[string]rbacaudit.Row{}
 	for _, b := range in.bound {
 		for _, rule := range in.roles[b.role] {
 			for _, g := range rule.APIGroups {
 				for _, r := range rule.Resources {
-					next := power.Row{Account: b.account, Role: b.role, In: b.in, Group: g, Resource: r, Names: rule.ResourceNames}
+					next := rbacaudit.Row{Account: b.account, Role: b.role, In: b.in, Group: g, Resource: r, Names: rule.ResourceNames}
 					next.Verbs = slices.Concat(byID[next.ID()].Verbs, rule.Verbs)
 					slices.Sort(next.Verbs)
 					next.Verbs = slices.Compact(next.Verbs)
@@ -177,20 +177,20 @@ func (in *installed) rows() []power.Row {
 			}
 		}
 	}
-	rows := make([]power.Row, 0, len(byID))
+	rows := make([]rbacaudit.Row, 0, len(byID))
 	for _, r := range byID {
 		rows = append(rows, r)
 	}
-	slices.SortFunc(rows, func(a, b power.Row) int { return cmp.Compare(a.ID(), b.ID()) })
+	slices.SortFunc(rows, func(a, b rbacaudit.Row) int { return cmp.Compare(a.ID(), b.ID()) })
 	return rows
 }
 
 // updateTable writes the rows, and preserves the checked-in rare uses.
-func updateTable(t *testing.T, rows []power.Row) {
+func updateTable(t *testing.T, rows []rbacaudit.Row) {
 	t.Helper()
-	before := map[string][]power.Rare{}
+	before := map[string][]rbacaudit.Rare{}
 	if _, err := os.Stat(tableFile); err == nil {
-		for _, r := range power.ReadTable(t, tableFile) {
+		for _, r := range rbacaudit.ReadTable(t, tableFile) {
 			before[r.ID()] = r.Rare
 		}
 	}
@@ -214,7 +214,7 @@ func updateTable(t *testing.T, rows []power.Row) {
 }
 
 // wantTable expects the checked-in table to match the permissions that cluster/install grants.
-func wantTable(t *testing.T, table, given []power.Row) {
+func wantTable(t *testing.T, table, given []rbacaudit.Row) {
 	t.Helper()
 	want := map[string]string{}
 	for _, r := range given {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/power"
+	"github.com/steading-dev/steading/test/rbacaudit"
 )
 
 // A world has an attacking tenant and a victim tenant.
@@ -113,7 +113,7 @@ func (w *world) withoutRBAC(t *testing.T) {
 // everything grants all permissions to the subjects, until the test ends.
 func everything(t *testing.T, admin client.Client, name string, subjects ...rbacv1.Subject) {
 	t.Helper()
-	name = power.LentRole + name
+	name = rbacaudit.LentRole + name
 	all := []string{"*"}
 	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: name}, Rules: []rbacv1.PolicyRule{{APIGroups: all, Resources: all, Verbs: all}}}
 	binding := &rbacv1.ClusterRoleBinding{

@@ -23,10 +23,10 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/joining"
 	"github.com/steading-dev/steading/test/oidc"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 // A mode is one way in which users of Dex get tokens for the API server.
@@ -45,7 +45,7 @@ func TestDexWithAnAPIServerThatTrustsIt(t *testing.T) {
 
 // testDex follows Ada, who is a member only through her group, with a terminal and a browser.
 func testDex(t *testing.T, m mode) {
-	users, l := oidc.Users{"ada": {"developers"}, "oscar": {"sales"}}, joining.New(t)
+	users, l := oidc.Users{"ada": {"developers"}, "oscar": {"sales"}}, testlogin.New(t)
 	l.Options.Provider = dex.start(t, m.client, l.URL, users)
 	l.Options.Session = 5 * time.Minute // With less than a token's lifetime, each new token needs a refresh at Dex.
 	if m.client == trustedClient {
@@ -64,7 +64,7 @@ func testDex(t *testing.T, m mode) {
 
 	browser := newBrowser(t, "ada", "text/html")
 	browser.want(t, address, http.StatusOK, "Hello, "+ada)
-	browser.want(t, l.URL+site.LoginSignInPath, http.StatusOK, m.tenant+"/demo")
+	browser.want(t, l.URL+httpproto.LoginSignInPath, http.StatusOK, m.tenant+"/demo")
 	newBrowser(t, "oscar", "text/html").want(t, address, http.StatusForbidden, "oscar@example.com")
 
 	// The browser's sign-ins have left the terminal's refresh token valid. Dex replaces that token at each use.
@@ -73,7 +73,7 @@ func testDex(t *testing.T, m mode) {
 		exitCode             int
 	}{{"support", "viewer", "Forbidden", 1}, {"developers", "member", "created", 0}} {
 		users["ada"] = []string{next.group}
-		joining.ExpireToken(t, terminal)
+		testlogin.ExpireToken(t, terminal)
 		await(t, terminal, "whoami", m.groupsPrefix+next.group, m.tenant+" "+next.role)
 		terminal.Want(t, create, next.exitCode, next.outcome)
 	}
@@ -81,7 +81,7 @@ func testDex(t *testing.T, m mode) {
 
 	// Dex keeps one refresh token for each user and client, as the manual warns.
 	second := signInTerminal(t, l, "ada")
-	joining.ExpireToken(t, terminal)
+	testlogin.ExpireToken(t, terminal)
 	terminal.Want(t, "whoami", 1, "your session has ended")
 	second.Want(t, "logout", 0, "Signed out")
 	browser.want(t, address, http.StatusOK, "Hello, "+ada)
@@ -90,7 +90,7 @@ func testDex(t *testing.T, m mode) {
 	last := signInTerminal(t, l, "ada")
 	last.Want(t, "whoami", 0, ada)
 	delete(users, "ada")
-	joining.ExpireToken(t, last)
+	testlogin.ExpireToken(t, last)
 	last.Want(t, "whoami", 1)
 }
 
@@ -115,7 +115,7 @@ func (m mode) exposeDemo(t *testing.T, loginURL string) string {
 	suite.WaitFor(t, demo, "has a URL", func(e *steading.Environment) bool { return harness.Ready(e) && e.Status.URL != "" })
 
 	app := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		_, _ = io.WriteString(w, "Hello, "+r.Header.Get(site.HeaderUser))
+		_, _ = io.WriteString(w, "Hello, "+r.Header.Get(httpproto.HeaderUser))
 	}))
 	t.Cleanup(app.Close)
 	config, err := suite.Plane.ConfigFor("system:serviceaccount:" + names.GateNamespace + ":" + names.Gate)
@@ -129,9 +129,9 @@ func (m mode) exposeDemo(t *testing.T, loginURL string) string {
 }
 
 // signInTerminal runs kubectl steading login on a new computer, and pastes the code that the browser shows.
-func signInTerminal(t *testing.T, l *joining.Login, user string) harness.PluginUser {
+func signInTerminal(t *testing.T, l *testlogin.Login, user string) harness.PluginUser {
 	t.Helper()
-	u := joining.Laptop(t)
+	u := testlogin.Laptop(t)
 	l.InTerminal(t, u, func(link string, keyboard io.Writer) {
 		page := newBrowser(t, user, "text/plain").open(t, link)
 		if page.Status != http.StatusOK {

@@ -16,7 +16,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/test/harness"
-	"github.com/steading-dev/steading/test/joining"
+	"github.com/steading-dev/steading/test/testlogin"
 )
 
 const (
@@ -79,10 +79,10 @@ func (m *team) check(t *testing.T, installed version) {
 	status := "status " + teamTenant + "/" + previewName
 	for _, u := range []harness.PluginUser{m.ada, m.ci} {
 		awaitExit(t, installed.on(u), 0, strings.Fields(status)...)
-		joining.ExpireToken(t, u)
+		testlogin.ExpireToken(t, u)
 		awaitExit(t, installed.on(u), 0, strings.Fields(status)...)
 	}
-	joining.ExpireToken(t, m.signedOut)
+	testlogin.ExpireToken(t, m.signedOut)
 	installed.on(m.signedOut).Want(t, status, 1, "session")
 	installed.on(newLaptop(t)).Want(t, "login "+m.adaLink, 1, "used before")
 	m.awaitVisits(t, true)
@@ -144,7 +144,7 @@ func acceptInvitation(t *testing.T, v version, link string) harness.PluginUser {
 // signOutAndKeepCopy puts the session's files back after logout has removed them.
 func signOutAndKeepCopy(t *testing.T, u harness.PluginUser) harness.PluginUser {
 	t.Helper()
-	file := joining.SessionFile(t, u)
+	file := testlogin.SessionFile(t, u)
 	session, err := file.Read()
 	must(t, err)
 	kubeconfig, err := os.ReadFile(u.Kubeconfig)

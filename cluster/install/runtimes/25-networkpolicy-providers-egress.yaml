@@ -12,7 +12,7 @@ spec:
     - {key: app.kubernetes.io/name, operator: In, values: [provider-backup, provider-engine, provider-forgejo, provider-runtime]}
   policyTypes: [Egress]
   egress:
-  # Written by: go test ./providers/internal/address -update
+  # Written by: go test ./providers/internal/addressfilter -update
   - to:
     - namespaceSelector: {}
     - ipBlock: {cidr: "0.0.0.0/2"}

@@ -56,12 +56,12 @@ import (
 	"github.com/steading-dev/steading/agent/clone"
 	"github.com/steading-dev/steading/agent/filesync"
 	"github.com/steading-dev/steading/agent/freeze"
-	"github.com/steading-dev/steading/agent/jobs"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/session"
 	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/userprocs"
 )
 
 func main() {
@@ -88,7 +88,7 @@ func isContainersCommand(args []string) bool {
 
 // usersCommands are the subcommands that run as the container's user, even if the container starts as root to look that user up. hang-up
 // keeps running as root, because sessions may belong to any user.
-var usersCommands = []string{"session", "sshd", "sample", jobs.Command}
+var usersCommands = []string{"session", "sshd", "sample", userprocs.Command}
 
 func run(ctx context.Context, args []string) error {
 	self, err := os.Executable()
@@ -106,7 +106,7 @@ func run(ctx context.Context, args []string) error {
 		os.Exit(clone.SSH(ctx, args[1:]))
 	case len(args) > 0 && slices.Contains(usersCommands, args[0]) && os.Getenv(service.UserVariable) != "":
 		return asUser(self, args)
-	case len(args) == 1 && args[0] == jobs.Command:
+	case len(args) == 1 && args[0] == userprocs.Command:
 		return noteJobs()
 	case len(args) > 0 && args[0] == "sample":
 		return sample(activity.ParseInternalTraffic(args[1:]))

@@ -10,9 +10,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/steading-dev/steading/agent/listening"
 	"github.com/steading-dev/steading/agent/probe"
 	"github.com/steading-dev/steading/agent/process"
-	"github.com/steading-dev/steading/agent/ready"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/setup"
 )
@@ -38,7 +38,7 @@ func runProbe(ctx context.Context, args []string) error {
 }
 
 func openPorts() []int32 {
-	ports, _ := ready.Listening("/proc") // On error, the check waits for the entrypoint to finish.
+	ports, _ := listening.Listening("/proc") // On error, the check waits for the entrypoint to finish.
 	return ports.Open
 }
 

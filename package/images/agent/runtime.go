@@ -14,11 +14,11 @@ import (
 
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/activity"
-	"github.com/steading-dev/steading/agent/jobs"
+	"github.com/steading-dev/steading/agent/listening"
 	"github.com/steading-dev/steading/agent/process"
-	"github.com/steading-dev/steading/agent/ready"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/userprocs"
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
@@ -110,7 +110,7 @@ func stop(ctx context.Context, self, seconds string) error {
 	// Use a separate process, because only the container's user can identify its jobs. The note must not delay the stop.
 	noting, cancel := context.WithTimeout(ctx, time.Second)
 	defer cancel()
-	_ = exec.CommandContext(noting, self, jobs.Command).Run() //nolint:gosec // The agent's own file.
+	_ = exec.CommandContext(noting, self, userprocs.Command).Run() //nolint:gosec // The agent's own file.
 	return process.Stop(ctx, timeout)
 }
 
@@ -120,11 +120,11 @@ func noteJobs() error {
 	if err := errors.Join(noHome, noJobs); err != nil {
 		return err
 	}
-	return jobs.Note(home, running, time.Now())
+	return userprocs.Note(home, running, time.Now())
 }
 
 func inspect() error {
-	ports, noPorts := ready.Listening("/proc")
+	ports, noPorts := listening.Listening("/proc")
 	mounts, noMounts := volumes.ReadMounts()
 	if err := errors.Join(noPorts, noMounts); err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 // ExpiresAnnotation holds the time at which a bundle is deleted, in RFC 3339. It is stored in the manifest, so that it outlives the
@@ -70,7 +70,7 @@ func (s syncer) remove(ctx context.Context, c *Catalog, export *v1alpha1.TenantE
 			return err
 		}
 	}
-	return keep.Delete(ctx, s.Client, export)
+	return ensure.Delete(ctx, s.Client, export)
 }
 
 func (s syncer) beingRestored(ctx context.Context, id string) (bool, error) {

@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -60,7 +60,7 @@ func (cs *Catalogs) readSecret(ctx context.Context, tenant runtimev1.Identity, n
 	key, secret := client.ObjectKey{Namespace: names.TenantNamespace(tenant.Tenant), Name: name}, &corev1.Secret{}
 	// This name cannot collide with an environment's, because those contain no dot.
 	right := tenantrefs.Binding(names.ProviderBackup, key.Namespace, names.BackupSecrets("owner.key"), names.BackupSecretsRole, tenant)
-	err := cs.rights.Grant(ctx, right, tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
+	err := cs.rights.Grant(ctx, right, tenant, framework.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: tenant.Tenant}))
 	if err == nil {
 		// Retry on Forbidden: the API server may have seen the deletion of the previous call's binding, but not yet the new binding.
 		timeout := wait.Backoff{Steps: 20, Duration: 50 * time.Millisecond}

@@ -24,7 +24,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -32,22 +32,24 @@ import (
 const syncInterval = time.Hour
 
 // Setup adds the controller that creates missing TenantExports for bundles, and cleans up after failed exports.
-func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
+func (cs *Catalogs) Setup(mgr manager.Manager, o framework.Options) error {
 	uncached := mgr.GetAPIReader()
 	cs.rights = tenantrefs.Permissions{Provider: names.ProviderBackup, Client: cs.Client, Reader: uncached, Uncached: uncached, Claims: o.Claims}
-	everyHome := kit.Matching(cs.Client, func(*runtimev1.Home, client.Object) bool { return true })
-	byName := func(_ context.Context, obj client.Object) []reconcile.Request { return kit.Requests(obj.GetName()) }
-	return kit.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: syncer{cs, o}, Watches: []source.Source{
-		kit.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, everyHome, predicate.GenerationChangedPredicate{}),
-		kit.Watch(mgr, &runtimev1.Home{}, byName, predicate.GenerationChangedPredicate{}),
-		kit.Watch(mgr, &steading.Tenant{}, byName, predicate.AnnotationChangedPredicate{}),
-		kit.Watch(mgr, &v1alpha1.TenantExport{}, ToTenant, kit.Changed(func(before, now *v1alpha1.TenantExport) bool {
+	everyHome := framework.Matching(cs.Client, func(*runtimev1.Home, client.Object) bool { return true })
+	byName := func(_ context.Context, obj client.Object) []reconcile.Request {
+		return framework.Requests(obj.GetName())
+	}
+	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "catalog", Reconciler: syncer{cs, o}, Watches: []source.Source{
+		framework.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, everyHome, predicate.GenerationChangedPredicate{}),
+		framework.Watch(mgr, &runtimev1.Home{}, byName, predicate.GenerationChangedPredicate{}),
+		framework.Watch(mgr, &steading.Tenant{}, byName, predicate.AnnotationChangedPredicate{}),
+		framework.Watch(mgr, &v1alpha1.TenantExport{}, ToTenant, framework.Changed(func(before, now *v1alpha1.TenantExport) bool {
 			return len(expiries(before)) == 0 && len(expiries(now)) > 0
 		})),
-		kit.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, kit.Changed(func(before, now *v1alpha1.TenantRestore) bool {
+		framework.Watch(mgr, &v1alpha1.TenantRestore{}, ToTenant, framework.Changed(func(before, now *v1alpha1.TenantRestore) bool {
 			return now.Status.Phase.Final() && !before.Status.Phase.Final() && now.Status.SafetyExport != ""
 		})),
-		kit.Watch(mgr, &v1alpha1.Origin{}, kit.ToTenant, kit.Changed(func(before, now *v1alpha1.Origin) bool {
+		framework.Watch(mgr, &v1alpha1.Origin{}, framework.ToTenant, framework.Changed(func(before, now *v1alpha1.Origin) bool {
 			return now.Status.SafetyExport != before.Status.SafetyExport
 		})),
 	}}.Setup(mgr, o)
@@ -56,12 +58,12 @@ func (cs *Catalogs) Setup(mgr manager.Manager, o kit.Options) error {
 // ToTenant maps an object in a tenant's namespace to a request with the tenant's name.
 func ToTenant(_ context.Context, obj client.Object) []reconcile.Request {
 	tenant, _ := names.TenantOf(obj.GetNamespace())
-	return kit.Requests(tenant)
+	return framework.Requests(tenant)
 }
 
 type syncer struct {
 	*Catalogs
-	o kit.Options
+	o framework.Options
 }
 
 // Reconcile compares one tenant's folder with its TenantExports.

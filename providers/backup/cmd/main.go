@@ -14,32 +14,32 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/final"
-	"github.com/steading-dev/steading/providers/backup/kits"
+	"github.com/steading-dev/steading/providers/backup/finalexport"
+	"github.com/steading-dev/steading/providers/backup/integrity"
+	"github.com/steading-dev/steading/providers/backup/recoverykit"
 	"github.com/steading-dev/steading/providers/backup/request"
-	"github.com/steading-dev/steading/providers/backup/review"
 	"github.com/steading-dev/steading/providers/backup/schedule"
 	"github.com/steading-dev/steading/providers/backup/transfer"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/program"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/providermain"
 )
 
-var provider = program.Provider{
+var provider = providermain.Provider{
 	Name:         names.ProviderBackup,
 	GroupVersion: v1alpha1.GroupVersion,
 	Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, runtimev1.AddToScheme},
 	Written: map[string][]string{
 		v1alpha1.BackupScheduleKind: {v1alpha1.TenantExportKind}, v1alpha1.FinalExportKind: {v1alpha1.TenantExportKind},
 	},
-	Setup: func(mgr manager.Manager, o kit.Options) error {
+	Setup: func(mgr manager.Manager, o framework.Options) error {
 		catalogs := &catalog.Catalogs{Client: mgr.GetClient()}
-		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), final.Setup(mgr, o), request.Setup(mgr, o, catalogs),
-			review.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o), kits.Setup(mgr, o, catalogs))
+		return errors.Join(catalogs.Setup(mgr, o), transfer.Setup(mgr, o, catalogs), finalexport.Setup(mgr, o), request.Setup(mgr, o, catalogs),
+			integrity.Setup(mgr, o, catalogs), schedule.Setup(mgr, o, catalogs), schedule.SetupWarnings(mgr, o), recoverykit.Setup(mgr, o, catalogs))
 	},
 }
 
 func main() {
-	f := program.Flags{}
+	f := providermain.Flags{}
 	k := kong.Parse(&f, kong.Name(provider.Name), kong.Description("Backs environments up, and restores them."), kong.UsageOnError())
 	k.FatalIfErrorf(provider.Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, provider.Name)), "%s", provider.Name)
 }

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/steading-dev/steading/providers/internal/complaint"
+	"github.com/steading-dev/steading/providers/internal/stderrcause"
 )
 
 // run executes a command from the image. If reading the input fails, it kills the process, which would otherwise see EOF and commit half of
@@ -21,7 +21,7 @@ func (t Target) run(ctx context.Context, in io.Reader, out io.Writer, command ..
 		return fmt.Errorf("the component's image has no %s in its PATH", command[0])
 	}
 	cmd := exec.CommandContext(ctx, program, command[1:]...) //nolint:gosec // Runs with the rights of the component that declares it.
-	said := &complaint.Writer{}
+	said := &stderrcause.Writer{}
 	cmd.Env, cmd.Stdout, cmd.Stderr = append([]string{}, t.Env...), out, said
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -39,9 +39,9 @@ const (
 )
 
 // Setup adds the controller.
-func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error {
+func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs) error {
 	r := &reconciler{client: mgr.GetClient(), clock: o.Clock, catalogs: catalogs, jobs: map[types.NamespacedName]*job{}}
-	return kit.Controller[*v1alpha1.BundleRequest]{Name: "bundlerequest", Reconciler: r}.Setup(mgr, o)
+	return framework.Controller[*v1alpha1.BundleRequest]{Name: "bundlerequest", Reconciler: r}.Setup(mgr, o)
 }
 
 type reconciler struct {
@@ -171,7 +171,7 @@ func (r *reconciler) statusOf(j *job) (v1alpha1.BundleRequestStatus, time.Durati
 		}
 		return status, min(max(age/2, firstPoll), lastPoll)
 	case j.err != nil:
-		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Failed, Message: kit.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now))}, requestTTL
+		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Failed, Message: framework.CleanMessage(j.err.Error()), CompletedAt: new(metav1.NewTime(now))}, requestTTL
 	default:
 		return v1alpha1.BundleRequestStatus{Phase: v1alpha1.Complete, Answer: j.answer, CompletedAt: new(metav1.NewTime(now))}, requestTTL
 	}

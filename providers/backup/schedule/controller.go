@@ -22,23 +22,25 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/review"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/backup/integrity"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller of BackupSchedules.
-func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error {
-	return kit.Managed[*v1alpha1.BackupSchedule]{
-		Claim: func(mg *v1alpha1.BackupSchedule) kit.Claim { return kit.TenantClaim(mg.Spec.ForProvider.Claim) },
-		Connect: func(context.Context, *v1alpha1.BackupSchedule) (kit.External[*v1alpha1.BackupSchedule], error) {
+func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs) error {
+	return framework.Managed[*v1alpha1.BackupSchedule]{
+		Claim: func(mg *v1alpha1.BackupSchedule) framework.Claim {
+			return framework.TenantClaim(mg.Spec.ForProvider.Claim)
+		},
+		Connect: func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
 			return &external{o: o, client: mgr.GetClient(), catalogs: catalogs}, nil
 		},
 		Watches: []source.Source{
-			kit.Watch(mgr, &v1alpha1.TenantExport{}, catalog.ToTenant, predicate.Or(kit.Gone(), kit.Changed(func(_, now *v1alpha1.TenantExport) bool {
+			framework.Watch(mgr, &v1alpha1.TenantExport{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(_, now *v1alpha1.TenantExport) bool {
 				return now.Status.Phase.Final()
 			}))),
-			kit.Watch(mgr, &steading.Environment{}, catalog.ToTenant, predicate.Or(kit.Gone(), kit.Changed(func(before, now *steading.Environment) bool {
+			framework.Watch(mgr, &steading.Environment{}, catalog.ToTenant, predicate.Or(framework.Gone(), framework.Changed(func(before, now *steading.Environment) bool {
 				return before.Generation != now.Generation || before.Status.Power != now.Status.Power ||
 					before.Status.GetCondition(steading.ConditionRestored).Reason != now.Status.GetCondition(steading.ConditionRestored).Reason
 			}))),
@@ -48,8 +50,8 @@ func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error
 
 // external holds one tenant's exports during one reconcile.
 type external struct {
-	kit.Requeue
-	o        kit.Options
+	framework.Requeue
+	o        framework.Options
 	client   client.Client
 	catalogs *catalog.Catalogs
 
@@ -61,22 +63,22 @@ type external struct {
 }
 
 // Observe computes the plan, and reports it in the status.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (framework.State, error) {
 	tenant, p := mg.Spec.ForProvider.Identity.Tenant, &e.plan
 	if meta.WasDeleted(mg) {
 		forget(tenant)
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	claims, exports, in := &steading.EnvironmentList{}, &v1alpha1.TenantExportList{}, client.InNamespace(names.TenantNamespace(tenant))
 	if err := cmp.Or(e.client.List(ctx, claims, in), e.client.List(ctx, exports, in)); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	claims.Items = slices.DeleteFunc(claims.Items, func(c steading.Environment) bool { return c.Spec.Builder != nil }) // Builders hold only caches.
 	p.settings, p.since, p.now = mg.Spec.ForProvider.Settings, mg.CreationTimestamp.Time, e.o.Clock.Now()
 	e.exports = exports.Items
 	again := e.o.Poll.Ready
 	if err := e.open(ctx, tenant); err != nil {
-		p.problem(steading.ReasonNoDestination, "%v", kit.Clean(err))
+		p.problem(steading.ReasonNoDestination, "%v", framework.Clean(err))
 		again = 30 * time.Second
 	}
 	records := recordsOf(e.exports)
@@ -98,7 +100,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.BackupSchedule) (ki
 		}
 	}
 	e.RequeueAfter(again)
-	return kit.CurrentIf(len(p.due)+len(gone) == 0), nil
+	return framework.CurrentIf(len(p.due)+len(gone) == 0), nil
 }
 
 func (e *external) open(ctx context.Context, tenant string) error {
@@ -125,11 +127,11 @@ func (p *plan) report(mg *v1alpha1.BackupSchedule) {
 	mg.Status.AtProvider.BackupStatus = status
 	switch len(p.problems) {
 	case 0:
-		kit.MarkReady(mg)
+		framework.MarkReady(mg)
 	case 1:
-		kit.MarkNotReady(mg, p.problems[0].reason, p.problems[0].message)
+		framework.MarkNotReady(mg, p.problems[0].reason, p.problems[0].message)
 	default:
-		kit.MarkNotReady(mg, p.problems[0].reason, fmt.Sprintf("%s (the first of %d problems)", p.problems[0].message, len(p.problems)))
+		framework.MarkNotReady(mg, p.problems[0].reason, fmt.Sprintf("%s (the first of %d problems)", p.problems[0].message, len(p.problems)))
 	}
 }
 
@@ -156,7 +158,7 @@ func (e *external) expire(ctx context.Context) error {
 	if len(e.expiring) == 0 {
 		return nil
 	}
-	if err := review.Exports(ctx, e.client, e.catalog, e.exports, e.expiring...); err != nil {
+	if err := integrity.Exports(ctx, e.client, e.catalog, e.exports, e.expiring...); err != nil {
 		return err
 	}
 	gone, _ := expired(e.plan.settings, recordsOf(e.exports))
@@ -182,7 +184,7 @@ func (e *external) remove(ctx context.Context, r record) error {
 			return err
 		}
 	}
-	return keep.Delete(ctx, e.client, r.export)
+	return ensure.Delete(ctx, e.client, r.export)
 }
 
 // Delete has nothing to do: bundles outlive their schedule.

@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 	"github.com/steading-dev/steading/test/fakes/destination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
@@ -43,11 +43,11 @@ func newWorld(t *testing.T) *world {
 	dev.Labels = map[string]string{names.LabelRehearsal: "dev"} // Anyone can set this label, so it must have no effect.
 	w.api = apiserver.New(t, append(destination.Objects(t, s3memory.Start(t, nil)), w.mg, dev)...)
 	catalogs := &catalog.Catalogs{Client: w.api}
-	o := kit.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Clock: w.api.Clock, Poll: kit.Poll{Ready: 48 * time.Hour}}
-	connect := func(context.Context, *v1alpha1.BackupSchedule) (kit.External[*v1alpha1.BackupSchedule], error) {
+	o := framework.Options{Log: logging.NewNopLogger(), Record: event.NewNopRecorder(), Clock: w.api.Clock, Poll: framework.Poll{Ready: 48 * time.Hour}}
+	connect := func(context.Context, *v1alpha1.BackupSchedule) (framework.External[*v1alpha1.BackupSchedule], error) {
 		return &external{o: o, client: w.api, catalogs: catalogs}, nil
 	}
-	w.reconciler = kit.Managed[*v1alpha1.BackupSchedule]{Connect: connect}.Reconciler(w.api, o)
+	w.reconciler = framework.Managed[*v1alpha1.BackupSchedule]{Connect: connect}.Reconciler(w.api, o)
 	var err error
 	w.catalog, err = catalogs.Open(t.Context(), "acme")
 	w.must(err)
@@ -86,7 +86,7 @@ func (w *world) night() *v1alpha1.TenantExport {
 
 func (w *world) complete(export *v1alpha1.TenantExport) *v1alpha1.TenantExport {
 	w.Helper()
-	e := v1alpha1.EnvironmentExport{VerifiedAt: kit.Now(w.api.Clock)}
+	e := v1alpha1.EnvironmentExport{VerifiedAt: framework.Now(w.api.Clock)}
 	catalog.Describe(destination.Seal(w.T, w.catalog, export.Name, w.api.Clock.Now(), "notes"), &e)
 	e.Scheduled = export.Spec.Trigger == v1alpha1.TriggerSchedule
 	export.Status = v1alpha1.TenantExportStatus{Phase: v1alpha1.Complete, Environments: []v1alpha1.EnvironmentExport{e}}
@@ -127,7 +127,7 @@ func TestEachNightHasOneExportAndTheOldestExpire(t *testing.T) {
 		w.night()
 	}
 	w.wantKept("by-hand", "dev-20270103-2130", "dev-20270104-2130")
-	if s := w.mg.Status.AtProvider; !kit.IsReady(w.mg) || !s.LastSuccess.Time.Equal(w.api.Clock.Now()) || s.Next.Sub(s.LastSuccess.Time) != 24*time.Hour {
+	if s := w.mg.Status.AtProvider; !framework.IsReady(w.mg) || !s.LastSuccess.Time.Equal(w.api.Clock.Now()) || s.Next.Sub(s.LastSuccess.Time) != 24*time.Hour {
 		t.Errorf("the status is %+v", w.mg.Status)
 	}
 }

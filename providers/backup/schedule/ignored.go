@@ -17,12 +17,12 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // SetupWarnings adds the controller that records an event on each environment whose own schedule is ignored. Its requests name
 // tenants, also those without a BackupSchedule.
-func SetupWarnings(mgr manager.Manager, o kit.Options) error {
+func SetupWarnings(mgr manager.Manager, o framework.Options) error {
 	c := mgr.GetClient()
 	warn := func(ctx context.Context, req reconcile.Request) (result reconcile.Result, _ error) {
 		tenant, claims := &steading.Tenant{}, &steading.EnvironmentList{}
@@ -31,7 +31,7 @@ func SetupWarnings(mgr manager.Manager, o kit.Options) error {
 		}
 		for _, e := range claims.Items {
 			if why := whyIgnored(e, tenant.Spec.Backup); why != nil {
-				claim := kit.EnvironmentClaim(runtimev1.ClaimReference{Namespace: e.Namespace, Name: e.Name})
+				claim := framework.EnvironmentClaim(runtimev1.ClaimReference{Namespace: e.Namespace, Name: e.Name})
 				o.Claims.Event(ctx, claim, event.Warning(event.Reason(steading.ReasonScheduleRefused), why))
 				result.RequeueAfter = o.Poll.Ready // Events expire.
 			}
@@ -42,8 +42,8 @@ func SetupWarnings(mgr manager.Manager, o kit.Options) error {
 		e, ok := obj.(*steading.Environment)
 		return ok && e.Spec.Backup != nil
 	})
-	return kit.Controller[*v1alpha1.BackupSchedule]{Name: "schedule-warnings", Reconciler: reconcile.Func(warn), Watches: []source.Source{
-		kit.Watch(mgr, &steading.Environment{}, catalog.ToTenant, scheduled, predicate.GenerationChangedPredicate{}),
+	return framework.Controller[*v1alpha1.BackupSchedule]{Name: "schedule-warnings", Reconciler: reconcile.Func(warn), Watches: []source.Source{
+		framework.Watch(mgr, &steading.Environment{}, catalog.ToTenant, scheduled, predicate.GenerationChangedPredicate{}),
 	}}.Setup(mgr, o)
 }
 

@@ -25,7 +25,7 @@
 //
 // # Choosing a backup
 //
-// bundle.Choose is the only rule for the newest usable backup, and reads only the bucket. Package review writes the same results to the
+// bundle.Choose is the only rule for the newest usable backup, and reads only the bucket. Package integrity writes the same results to the
 // TenantExports, which the plugin shows. A backup that cannot restore all data has the phase Failed, because older plugins wait forever on
 // an unknown phase.
 package transfer

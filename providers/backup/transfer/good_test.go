@@ -14,8 +14,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/backup/integrity"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/backup/review"
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
@@ -30,7 +30,7 @@ func (w *world) exportLater(text string) v1alpha1.EnvironmentExport {
 // reviewed returns an export after the provider has compared all of them with the bucket.
 func (w *world) reviewed(name string) v1alpha1.EnvironmentExport {
 	w.Helper()
-	_, err := review.Reconciler(w.provider.Catalogs)(w.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme"}})
+	_, err := integrity.Reconciler(w.provider.Catalogs)(w.Context(), reconcile.Request{NamespacedName: client.ObjectKey{Namespace: names.SystemNamespace, Name: "acme"}})
 	w.must(err)
 	export := &v1alpha1.TenantExport{ObjectMeta: inTenant(name)}
 	w.must(w.api.Get(w.Context(), client.ObjectKeyFromObject(export), export))

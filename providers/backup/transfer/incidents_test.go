@@ -18,9 +18,9 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
-	"github.com/steading-dev/steading/providers/backup/final"
-	"github.com/steading-dev/steading/providers/backup/review"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/backup/finalexport"
+	"github.com/steading-dev/steading/providers/backup/integrity"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/disks"
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
@@ -239,7 +239,7 @@ func (l *life) deleteWithLastBackup() {
 	mg := &v1alpha1.FinalExport{ObjectMeta: inSystem(l.release.Name)}
 	mg.Spec.ForProvider = v1alpha1.FinalExportParameters{Identity: of.Identity, Claim: of.Claim, KeepFor: "30d"}
 	l.must(l.api.Create(l.Context(), mg))
-	r := kit.Managed[*v1alpha1.FinalExport]{Connect: final.Connector(l.api, l.api, l.provider.Options)}.Reconciler(l.api, l.provider.Options)
+	r := framework.Managed[*v1alpha1.FinalExport]{Connect: finalexport.Connector(l.api, l.api, l.provider.Options)}.Reconciler(l.api, l.provider.Options)
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
 	waits := func() bool {
 		_, err := r.Reconcile(l.Context(), request)
@@ -331,7 +331,7 @@ func (l *life) wantTrueOffers() {
 	exports := l.exports()
 	c, err := l.provider.Catalogs.Open(l.Context(), "acme")
 	l.must(err)
-	l.must(review.Exports(l.Context(), l.api, c, exports))
+	l.must(integrity.Exports(l.Context(), l.api, c, exports))
 	for _, x := range exports {
 		e := x.Status.Environments[0]
 		b := l.backup(e.Bundle)

@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/fakes/destination"
 )
@@ -173,7 +173,7 @@ func (w *world) keyIn(carrier string) string {
 
 func (w *world) hold(hold *runtimev1.Hold, seen *runtimev1.TaskObservation) {
 	if hold != nil && seen.PausedAt == nil {
-		seen.PausedAt = kit.Now(w.api.Clock)
+		seen.PausedAt = framework.Now(w.api.Clock)
 		w.runtime.pauses++
 	}
 	if seen.Freeze != nil {

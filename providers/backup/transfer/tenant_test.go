@@ -16,7 +16,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
@@ -29,7 +29,7 @@ func (w *world) addEnvironment(name string) (*steading.Environment, *runtimev1.R
 	of.Identity = runtimev1.Identity{Tenant: "acme", Environment: name, UID: "composite-" + of.Identity.UID}
 	of.Claim.Name = name
 	release.ObjectMeta = inSystem(names.Environment("acme", name))
-	release.Labels = kit.Labels(of.Identity)
+	release.Labels = framework.Labels(of.Identity)
 	component := release.DeepCopy()
 	component.Name += "-db"
 	w.must(w.api.Create(w.Context(), claim))

@@ -9,11 +9,11 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
 	"github.com/steading-dev/steading/providers/backup/transfer/restore"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controllers of TenantExport, TenantRestore and Origin.
-func Setup(mgr manager.Manager, o kit.Options, catalogs *catalog.Catalogs) error {
+func Setup(mgr manager.Manager, o framework.Options, catalogs *catalog.Catalogs) error {
 	p := run.NewPlatform(o, mgr.GetClient(), mgr.GetAPIReader(), catalogs)
 	return errors.Join(export.Setup(mgr, p), restore.Setup(mgr, p), clone.Setup(mgr, p))
 }

@@ -25,7 +25,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/export"
 	"github.com/steading-dev/steading/providers/backup/transfer/restore"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 	"github.com/steading-dev/steading/test/fakes/destination"
 	"github.com/steading-dev/steading/test/fakes/s3memory"
@@ -69,7 +69,7 @@ func newWorld(t *testing.T, line *lossy.Line) *world {
 	}}}
 	w.values = &corev1.Secret{ObjectMeta: inTenant("values"), Data: map[string][]byte{"password": []byte("one")}}
 	w.release = &runtimev1.Release{ObjectMeta: inSystem("acme-dev")}
-	w.release.Labels = kit.Labels(id)
+	w.release.Labels = framework.Labels(id)
 	w.release.Spec.ForProvider = runtimev1.ReleaseParameters{Identity: id, Claim: runtimev1.ClaimReference{Namespace: tenantNamespace, Name: "dev"}}
 	w.release.SetConditions(xpv2.Available())
 	component := w.release.DeepCopy()
@@ -107,8 +107,8 @@ func (w *world) must(err error) {
 
 func (w *world) restart() {
 	c := w.line.Client(w.api)
-	o := kit.Options{
-		Log: logging.NewNopLogger(), Clock: w.api.Clock, Record: event.NewNopRecorder(), Claims: kit.NewClaimReporter(c, c, &record.FakeRecorder{}),
+	o := framework.Options{
+		Log: logging.NewNopLogger(), Clock: w.api.Clock, Record: event.NewNopRecorder(), Claims: framework.NewClaimReporter(c, c, &record.FakeRecorder{}),
 	}
 	w.provider = run.NewPlatform(o, c, c, &catalog.Catalogs{Client: c})
 }
@@ -123,7 +123,7 @@ func (w *world) reconcile(obj client.Object) {
 	case *v1alpha1.TenantRestore:
 		r = restore.Reconciler(w.provider)
 	default:
-		r = kit.Managed[*v1alpha1.Origin]{Connect: clone.Connector(w.provider)}.Reconciler(w.provider.Client, w.provider.Options)
+		r = framework.Managed[*v1alpha1.Origin]{Connect: clone.Connector(w.provider)}.Reconciler(w.provider.Client, w.provider.Options)
 	}
 	_, err := r.Reconcile(w.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(obj)})
 	for w.provider.Readings.Busy() {

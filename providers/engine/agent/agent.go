@@ -1,4 +1,4 @@
-// Package agent copies the shim into containers, and runs it there as the agent. Package inside implements its commands.
+// Package agent copies the shim into containers, and runs it there as the agent. Package shimcmd implements its commands.
 package agent
 
 import (
@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/setup"
 	"github.com/steading-dev/steading/providers/engine"
-	"github.com/steading-dev/steading/providers/engine/agent/inside"
+	"github.com/steading-dev/steading/providers/engine/agent/shimcmd"
 )
 
 // maxOutput limits how much of the agent's output is retained, because the container's user can replace the agent.
@@ -63,12 +63,12 @@ func (c Container) Copy(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return c.Engine.CopyTo(ctx, c.ID, engine.File{Path: inside.Path, Size: info.Size(), Mode: 0o555}, f)
+	return c.Engine.CopyTo(ctx, c.ID, engine.File{Path: shimcmd.Path, Size: info.Size(), Mode: 0o555}, f)
 }
 
 // Install copies the agent into a running container, unless the container already has the current version.
 func (c Container) Install(ctx context.Context) error {
-	if version, err := c.exec(ctx, "", "version"); err == nil && version == inside.Version {
+	if version, err := c.exec(ctx, "", "version"); err == nil && version == shimcmd.Version {
 		return nil
 	}
 	return c.Copy(ctx)
@@ -77,12 +77,12 @@ func (c Container) Install(ctx context.Context) error {
 // WithInit returns a command line that runs command under the agent's init. timeout is how long the remaining processes may take to exit
 // after the command has exited.
 func WithInit(command []string, timeout time.Duration) []string {
-	return slices.Concat([]string{inside.Path, "init", seconds(timeout)}, command)
+	return slices.Concat([]string{shimcmd.Path, "init", seconds(timeout)}, command)
 }
 
 // WithSetup returns a command line that runs the steps of a plan, and then another command line.
 func WithSetup(command []string, plan string) []string {
-	return slices.Concat([]string{inside.Path, setup.Command, plan}, command)
+	return slices.Concat([]string{shimcmd.Path, setup.Command, plan}, command)
 }
 
 // Stop terminates the processes that the stop signal would not reach, as far as the user is permitted to. It reports whether the stop
@@ -92,7 +92,7 @@ func (c Container) Stop(ctx context.Context, user string, timeout time.Duration)
 		return true, err
 	}
 	answer, err := c.exec(ctx, user, "stop", seconds(timeout))
-	return answer != inside.IgnoresSignals, err
+	return answer != shimcmd.IgnoresSignals, err
 }
 
 // Kill kills the user's processes that have the given environment variable, and their descendants.
@@ -105,7 +105,7 @@ func (c Container) Kill(ctx context.Context, user, name, value string) error {
 }
 
 // Inspect queries the agent. Because it is called often, it installs or updates the agent only if the query fails.
-func (c Container) Inspect(ctx context.Context, q inside.InspectRequest) (f inside.InspectResult, _ error) {
+func (c Container) Inspect(ctx context.Context, q shimcmd.InspectRequest) (f shimcmd.InspectResult, _ error) {
 	question, err := json.Marshal(q)
 	if err != nil {
 		return f, err
@@ -124,11 +124,11 @@ func (c Container) Inspect(ctx context.Context, q inside.InspectRequest) (f insi
 
 func (c Container) exec(ctx context.Context, user string, args ...string) (string, error) {
 	out, problem := &engine.Tail{Most: maxOutput}, &engine.Tail{Most: 256}
-	command := engine.Command{Args: append([]string{inside.Path}, args...), User: user}
+	command := engine.Command{Args: append([]string{shimcmd.Path}, args...), User: user}
 	code, err := c.Engine.Exec(ctx, c.ID, command, engine.Streams{Stdout: out, Stderr: problem})
 	if err == nil && code != 0 {
 		why := cmp.Or(problem.String(), "the container may be out of memory or processes")
-		err = fmt.Errorf("%s exits with code %d: %s", inside.Path, code, why)
+		err = fmt.Errorf("%s exits with code %d: %s", shimcmd.Path, code, why)
 	}
 	return out.String(), err
 }

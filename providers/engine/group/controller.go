@@ -20,15 +20,15 @@ import (
 	"github.com/steading-dev/steading/providers/engine/ledger"
 	"github.com/steading-dev/steading/providers/engine/node"
 	"github.com/steading-dev/steading/providers/engine/pull"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller to the manager.
-func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
-	c, pulled := mgr.GetClient(), &kit.Trigger{}
+func Setup(mgr manager.Manager, o framework.Options, engines *node.Engines) error {
+	c, pulled := mgr.GetClient(), &framework.Trigger{}
 	kept := &images{client: c, engines: engines, pulls: pull.New(pulled.EnqueueKey), now: o.Clock.Now, unused: utilcache.NewExpiring()}
-	return kit.Managed[*v1alpha1.EngineGroup]{
-		Connect: func(ctx context.Context, _ *v1alpha1.EngineGroup) (kit.External[*v1alpha1.EngineGroup], error) {
+	return framework.Managed[*v1alpha1.EngineGroup]{
+		Connect: func(ctx context.Context, _ *v1alpha1.EngineGroup) (framework.External[*v1alpha1.EngineGroup], error) {
 			return &external{client: c, ledger: engines.Ledger, images: kept}, engines.Ledger.Load(ctx, c)
 		},
 		Watches: append(watches(mgr), pulled),
@@ -36,21 +36,21 @@ func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
 }
 
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	client client.Reader
 	ledger *ledger.Ledger
 	images *images
 
-	workloads kit.Standing // the Workloads that block the deletion
+	workloads framework.Standing // the Workloads that block the deletion
 }
 
-func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (framework.State, error) {
 	if meta.WasDeleted(g) {
 		return e.observeDeleted(ctx, g)
 	}
 	active, err := node.Active(ctx, e.client, g.Name)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	members := slices.Sorted(maps.Keys(active))
 	var capacity ledger.Amount
@@ -65,22 +65,22 @@ func (e *external) Observe(ctx context.Context, g *v1alpha1.EngineGroup) (kit.St
 	e.RequeueAfter(min(pruneAfter(g), 10*time.Minute))
 	switch {
 	case len(members) == 0:
-		kit.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: set one to Active, or add "+g.Name+" to the groups of an EngineNode")
+		framework.MarkNotReady(g, v1alpha1.ReasonNoNodes, "no node is ready and Active: set one to Active, or add "+g.Name+" to the groups of an EngineNode")
 	case errors.Is(problem, pull.ErrInProgress):
-		kit.MarkNotReady(g, v1alpha1.ReasonPulling, problem.Error())
+		framework.MarkNotReady(g, v1alpha1.ReasonPulling, problem.Error())
 	case problem != nil:
 		e.RequeueAfter(10 * time.Second)
-		kit.MarkNotReady(g, steading.ReasonImagePull, kit.Clean(problem).Error())
+		framework.MarkNotReady(g, steading.ReasonImagePull, framework.Clean(problem).Error())
 	default:
-		kit.MarkReady(g)
+		framework.MarkReady(g)
 	}
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
-func (e *external) observeDeleted(ctx context.Context, g *v1alpha1.EngineGroup) (kit.State, error) {
+func (e *external) observeDeleted(ctx context.Context, g *v1alpha1.EngineGroup) (framework.State, error) {
 	all := &v1alpha1.WorkloadList{}
 	if err := e.client.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
-		return kit.Unknown, errors.Wrap(err, "cannot list Workloads")
+		return framework.Unknown, errors.Wrap(err, "cannot list Workloads")
 	}
 	for _, w := range all.Items {
 		if w.Spec.ForProvider.Group == g.Name && w.Status.AtProvider.Node != "" {
@@ -88,15 +88,15 @@ func (e *external) observeDeleted(ctx context.Context, g *v1alpha1.EngineGroup) 
 		}
 	}
 	if slices.Sort(e.workloads); len(e.workloads) == 0 {
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
 // Apply is never called, because a group has no external resource.
 func (*external) Apply(context.Context, *v1alpha1.EngineGroup) error { return nil }
 
 func (e *external) Delete(_ context.Context, g *v1alpha1.EngineGroup) error {
-	kit.MarkDeletionBlocked(g, steading.ReasonWaitingForDependents, "delete the group's Workloads first: "+e.workloads.String())
+	framework.MarkDeletionBlocked(g, steading.ReasonWaitingForDependents, "delete the group's Workloads first: "+e.workloads.String())
 	return nil
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/node"
 	"github.com/steading-dev/steading/providers/engine/pull"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // images pre-pulls a group's images, and prunes unused images.
@@ -85,7 +85,7 @@ func (i *images) prune(ctx context.Context, on engine.Images, n *v1alpha1.Engine
 // needed returns the IDs of the images that a node's groups and Workloads name.
 func (i *images) needed(ctx context.Context, on engine.Images, n *v1alpha1.EngineNode) (map[string]bool, error) {
 	var named []string
-	for _, r := range kit.Requests(n.Spec.ForProvider.Groups...) {
+	for _, r := range framework.Requests(n.Spec.ForProvider.Groups...) {
 		g := &v1alpha1.EngineGroup{}
 		if err := i.client.Get(ctx, r.NamespacedName, g); client.IgnoreNotFound(err) != nil {
 			return nil, errors.Wrap(err, "cannot read the node's groups")

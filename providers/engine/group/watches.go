@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // batchDelay is how long changes of nodes and workloads are batched. Each write of a group's status causes a scan of all Workloads for those
@@ -30,7 +30,7 @@ func watches(mgr manager.Manager) []source.Source {
 	}
 	return []source.Source{
 		source.Kind[client.Object](mgr.GetCache(), &v1alpha1.EngineNode{}, later),
-		source.Kind[client.Object](mgr.GetCache(), &v1alpha1.Workload{}, later, kit.Gone()),
+		source.Kind[client.Object](mgr.GetCache(), &v1alpha1.Workload{}, later, framework.Gone()),
 	}
 }
 
@@ -44,7 +44,7 @@ func enqueueGroups(q queue, changed ...client.Object) {
 			groups = append(groups, obj.Spec.ForProvider.Group)
 		}
 	}
-	for _, r := range kit.Requests(groups...) {
+	for _, r := range framework.Requests(groups...) {
 		q.AddAfter(r, batchDelay)
 	}
 }

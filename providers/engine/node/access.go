@@ -15,8 +15,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // errCredential marks a Secret that is missing or unusable.
@@ -29,7 +29,7 @@ type access struct {
 	// secret is nil for an operator's node without credentials.
 	secret map[string][]byte
 	config v1alpha1.ProviderConfigSpec
-	policy address.Policy
+	policy addressfilter.Policy
 	// ofTenant is set for the node of a Context.
 	ofTenant bool
 }
@@ -58,7 +58,7 @@ func secretOf(n *v1alpha1.EngineNode) client.ObjectKey {
 
 func (e *Engines) accessWith(ctx context.Context, n *v1alpha1.EngineNode, secret map[string][]byte) (a access, err error) {
 	a.secret, a.hostKeys = secret, n.Spec.ForProvider.HostKeys
-	a.policy = address.Policy{What: "engine node", Setting: "spec.forProvider.endpoint", AllowedBy: "spec.allowedEndpoints"}
+	a.policy = addressfilter.Policy{What: "engine node", Setting: "spec.forProvider.endpoint", AllowedBy: "spec.allowedEndpoints"}
 	if n.Spec.ForProvider.Context != nil {
 		a.ofTenant = true
 		a.policy.What, a.policy.Setting = "context", "spec.machine.endpoint"
@@ -69,18 +69,18 @@ func (e *Engines) accessWith(ctx context.Context, n *v1alpha1.EngineNode, secret
 	if a.config, err = ConfigOf(ctx, e.client, n); err != nil {
 		return a, err
 	}
-	if a.policy.Allowed, err = address.ParseAllowed(a.policy.AllowedBy, a.config.AllowedEndpoints); err != nil {
+	if a.policy.Allowed, err = addressfilter.ParseAllowed(a.policy.AllowedBy, a.config.AllowedEndpoints); err != nil {
 		return a, err
 	}
-	a.policy.ControlPlane, err = address.Of(ctx, e.controlPlane)
+	a.policy.ControlPlane, err = addressfilter.Of(ctx, e.controlPlane)
 	return a, err
 }
 
 // ConfigOf returns an object's provider config. The default config need not exist. For a tenant's machine, the result has only the settings
 // that are safe to expose to the tenant.
 func ConfigOf(ctx context.Context, c client.Client, obj client.Object) (v1alpha1.ProviderConfigSpec, error) {
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c, obj)
-	if _, key := kit.ConfigRef(obj); key == (client.ObjectKey{Name: names.DefaultProviderConfig}) {
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c, obj)
+	if _, key := framework.ConfigRef(obj); key == (client.ObjectKey{Name: names.DefaultProviderConfig}) {
 		err = client.IgnoreNotFound(err)
 	}
 	if n, ok := obj.(*v1alpha1.EngineNode); ok && n.Spec.ForProvider.Context != nil {

@@ -16,9 +16,9 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/process"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/providers/internal/credential"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var errGone = errors.New("an operator has declared the machine gone: delete its remaining Workloads, and then the node")
@@ -28,7 +28,7 @@ func report(n *v1alpha1.EngineNode, err error) {
 	c := xpv2.Available().WithObservedGeneration(n.Generation)
 	if err != nil {
 		reason, advice := explain(err, n.Spec.ForProvider.Endpoint)
-		c.Status, c.Reason, c.Message = corev1.ConditionFalse, reason, advice+kit.Clean(err).Error()
+		c.Status, c.Reason, c.Message = corev1.ConditionFalse, reason, advice+framework.Clean(err).Error()
 	}
 	if seen := &n.Status.AtProvider; err == nil {
 		seen.StaleSince = nil
@@ -67,7 +67,7 @@ func explain(err error, endpoint string) (xpv2.ConditionReason, string) {
 		return steading.ReasonCredentialRefused, ""
 	case errors.Is(err, engine.ErrUnsupported):
 		return v1alpha1.ReasonUnsupported, ""
-	case errors.As(err, new(*address.RefusedError)):
+	case errors.As(err, new(*addressfilter.RefusedError)):
 		return steading.ReasonAddressRefused, ""
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return steading.ReasonCAMismatch, "the daemon needs a valid certificate for the endpoint's host, signed by the Secret's ca.crt: "

@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/steading-dev/steading/providers/engine"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -49,7 +49,7 @@ func (c *connection) follow(ctx context.Context, turned func(), changed func(eng
 		}, changed)
 		if started.Load() && !errors.Is(err, errNoResponse) {
 			pause = time.Second // A watch can end on a healthy node, so retry soon.
-		} else if before := c.failure.Swap(&err); before == nil || kit.Clean(*before).Error() != kit.Clean(err).Error() {
+		} else if before := c.failure.Swap(&err); before == nil || framework.Clean(*before).Error() != framework.Clean(err).Error() {
 			turned()
 		}
 		select {

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // tenantNode handles one reconcile of a node that a Context composes. In addition to the logic for any node, it manages the claim's
@@ -25,8 +25,8 @@ type tenantNode struct {
 	kept *corev1.Secret // nil until a credential has worked
 }
 
-func claimOf(n *v1alpha1.EngineNode) kit.Claim {
-	return kit.ContextClaim(cmp.Or(n.Spec.ForProvider.Context, &v1alpha1.NodeContext{}).Claim)
+func claimOf(n *v1alpha1.EngineNode) framework.Claim {
+	return framework.ContextClaim(cmp.Or(n.Spec.ForProvider.Context, &v1alpha1.NodeContext{}).Claim)
 }
 
 // tenantOf returns a node's tenant, or "" for an operator's node.
@@ -34,13 +34,13 @@ func tenantOf(n *v1alpha1.EngineNode) string {
 	return cmp.Or(n.Spec.ForProvider.Context, &v1alpha1.NodeContext{}).Identity.Tenant
 }
 
-func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.State, err error) {
+func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ framework.State, err error) {
 	if e.kept, err = e.keeper.Read(ctx, contextOf(n)); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if meta.WasDeleted(n) {
 		if e.workloads, err = workloadsOn(ctx, e.uncached, n.Name); err != nil {
-			return kit.Unknown, err
+			return framework.Unknown, err
 		}
 		if len(e.workloads) == 0 {
 			return e.remains(ctx, n)
@@ -53,22 +53,22 @@ func (e *tenantNode) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit
 	}
 	if refused != nil && e.kept == nil {
 		report(n, refused)
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	if _, err := e.external.Observe(ctx, n); err != nil || refused == nil || meta.WasDeleted(n) {
-		return kit.Current, err
+		return framework.Current, err
 	}
 	_, advice := explain(refused, n.Spec.ForProvider.Endpoint)
-	return kit.Unknown, fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %s%w", advice, refused)
+	return framework.Unknown, fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %s%w", advice, refused)
 }
 
 // remains reports whether any object that belongs to a deleted node still exists on the control plane.
-func (e *tenantNode) remains(ctx context.Context, n *v1alpha1.EngineNode) (kit.State, error) {
-	right, found, err := keep.Find(ctx, e.uncached, readerBindingOf(n))
-	if e.kept != nil || found && right.GetDeletionTimestamp() == nil && kit.Ours(right, contextOf(n).Identity, "") == nil {
-		return kit.Current, err
+func (e *tenantNode) remains(ctx context.Context, n *v1alpha1.EngineNode) (framework.State, error) {
+	right, found, err := ensure.Find(ctx, e.uncached, readerBindingOf(n))
+	if e.kept != nil || found && right.GetDeletionTimestamp() == nil && framework.Ours(right, contextOf(n).Identity, "") == nil {
+		return framework.Current, err
 	}
-	return kit.Missing, err
+	return framework.Missing, err
 }
 
 func (e *tenantNode) Delete(ctx context.Context, n *v1alpha1.EngineNode) error {
@@ -79,14 +79,14 @@ func (e *tenantNode) Delete(ctx context.Context, n *v1alpha1.EngineNode) error {
 		return err
 	}
 	e.RequeueNow()
-	kit.MarkDeletionUnblocked(n)
+	framework.MarkDeletionUnblocked(n)
 	return e.claims.Deleting(ctx, claimOf(n))
 }
 
 // waitForEnvironments lists the machine's remaining environments on the claim. The deletion is reported as blocked while any of them still
 // has to be deleted by a user.
 func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.EngineNode) error {
-	var all, staying kit.Standing
+	var all, staying framework.Standing
 	for _, name := range e.workloads {
 		w := &v1alpha1.Workload{}
 		if err := e.engines.client.Get(ctx, client.ObjectKey{Namespace: n.Namespace, Name: name}, w); err != nil {
@@ -98,7 +98,7 @@ func (e *tenantNode) waitForEnvironments(ctx context.Context, n *v1alpha1.Engine
 		}
 	}
 	if len(staying) == 0 {
-		kit.MarkDeletionUnblocked(n)
+		framework.MarkDeletionUnblocked(n)
 		return e.claims.WaitingFor(ctx, claimOf(n), "waiting for the deletion of the environments on it: "+all.String())
 	}
 	return e.claims.DeletionBlocked(ctx, n, claimOf(n), steading.ReasonWaitingForDependents,

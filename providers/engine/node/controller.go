@@ -19,12 +19,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/ledger"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
 // Setup adds the controller to the manager. It returns the engines of its nodes.
-func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
+func Setup(mgr manager.Manager, o framework.Options) (*Engines, error) {
 	engines := &Engines{client: mgr.GetClient(), controlPlane: mgr.GetConfig().Host, open: map[string]*connection{}}
 	engines.Ledger = ledger.New(engines.recountLater)
 	if err := metrics.Registry.Register(&usageCollector{engines: engines}); err != nil {
@@ -42,13 +42,13 @@ func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
 	forget := func(ctx context.Context, n client.Object) []reconcile.Request {
 		engines.forget(n.GetName())
 		secrets.Of(ctx, n.GetName())
-		return kit.Requests(n.GetName())
+		return framework.Requests(n.GetName())
 	}
 	ofContexts := newCredentials(mgr, o.Claims, secrets)
-	return engines, kit.Managed[*v1alpha1.EngineNode]{
+	return engines, framework.Managed[*v1alpha1.EngineNode]{
 		Claim: claimOf,
 		Share: tenantOf,
-		Connect: func(ctx context.Context, n *v1alpha1.EngineNode) (kit.External[*v1alpha1.EngineNode], error) {
+		Connect: func(ctx context.Context, n *v1alpha1.EngineNode) (framework.External[*v1alpha1.EngineNode], error) {
 			e := &external{engines: engines, uncached: mgr.GetAPIReader()}
 			if n.Spec.ForProvider.Context != nil {
 				return &tenantNode{external: e, credentials: ofContexts}, engines.Ledger.Load(ctx, engines.client)
@@ -62,8 +62,8 @@ func Setup(mgr manager.Manager, o kit.Options) (*Engines, error) {
 		},
 		Watches: []source.Source{
 			&engines.nodes,
-			kit.Watch(mgr, &v1alpha1.EngineNode{}, forget, kit.Gone()),
-			kit.Watch(mgr, &v1alpha1.Workload{}, kit.Matching(mgr.GetClient(), waitsFor), kit.Gone()),
+			framework.Watch(mgr, &v1alpha1.EngineNode{}, forget, framework.Gone()),
+			framework.Watch(mgr, &v1alpha1.Workload{}, framework.Matching(mgr.GetClient(), waitsFor), framework.Gone()),
 		},
 	}.Setup(mgr, o)
 }
@@ -74,24 +74,24 @@ func waitsFor(n *v1alpha1.EngineNode, gone client.Object) bool {
 }
 
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	engines  *Engines
 	uncached client.Reader
 
-	workloads kit.Standing // the Workloads that block the deletion
+	workloads framework.Standing // the Workloads that block the deletion
 }
 
-func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.State, err error) {
+func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ framework.State, err error) {
 	if meta.WasDeleted(n) {
 		if e.workloads, err = workloadsOn(ctx, e.uncached, n.Name); len(e.workloads) == 0 {
-			return kit.Missing, err
+			return framework.Missing, err
 		}
 	}
 	n.Status.AtProvider.Usage = e.engines.Ledger.Usage(n.Name)
 	if n.Spec.ForProvider.Availability == v1alpha1.NodeGone {
 		e.engines.forget(n.Name)
 		report(n, errGone)
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	c, err := e.engines.refresh(ctx, n)
 	switch {
@@ -102,17 +102,17 @@ func (e *external) Observe(ctx context.Context, n *v1alpha1.EngineNode) (_ kit.S
 	case errors.Is(err, errCredential), errors.Is(err, engine.ErrUnsupported):
 		e.engines.forget(n.Name)
 	default:
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	report(n, err)
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
 // Apply is never called: a node is only observed.
 func (e *external) Apply(context.Context, *v1alpha1.EngineNode) error { return nil }
 
 func (e *external) Delete(_ context.Context, n *v1alpha1.EngineNode) error {
-	kit.MarkDeletionBlocked(n, steading.ReasonWaitingForDependents, "drain the node, and delete the Workloads that cannot move: "+e.workloads.String())
+	framework.MarkDeletionBlocked(n, steading.ReasonWaitingForDependents, "drain the node, and delete the Workloads that cannot move: "+e.workloads.String())
 	return nil
 }
 

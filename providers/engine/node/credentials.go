@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/credential"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -37,10 +37,10 @@ type credentials struct {
 	keeper  credential.Keeper
 	rights  tenantrefs.Permissions
 	watches *tenantrefs.Watches
-	claims  *kit.ClaimReporter
+	claims  *framework.ClaimReporter
 }
 
-func newCredentials(mgr manager.Manager, claims *kit.ClaimReporter, watches *tenantrefs.Watches) credentials {
+func newCredentials(mgr manager.Manager, claims *framework.ClaimReporter, watches *tenantrefs.Watches) credentials {
 	c, r := mgr.GetClient(), mgr.GetAPIReader()
 	return credentials{
 		source:  credential.Source{Provider: names.ProviderEngine, Client: c, Reader: r, Mapper: mgr.GetRESTMapper(), Claims: claims},
@@ -76,7 +76,7 @@ func (e *tenantNode) renew(ctx context.Context, n *v1alpha1.EngineNode) error {
 		}
 	}
 	// Stamp an adopted credential Secret with this Context's identity, and recreate one that was deleted.
-	if e.kept != nil && (!kit.Stamped(e.kept, c.Identity) || meta.WasDeleted(e.kept) && !meta.WasDeleted(n)) {
+	if e.kept != nil && (!framework.Stamped(e.kept, c.Identity) || meta.WasDeleted(e.kept) && !meta.WasDeleted(n)) {
 		return cmp.Or(e.keeper.Keep(ctx, c, e.kept, credential.Offer{Data: e.kept.Data, Version: e.kept.Annotations[credential.AnnotationSource]}), refused)
 	}
 	return refused

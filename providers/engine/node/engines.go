@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/ledger"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -30,11 +30,11 @@ const (
 // Engines maintains one engine for each EngineNode, and turns its events into reconciles.
 type Engines struct {
 	// Workloads enqueues the Workloads that changed on their nodes.
-	Workloads kit.Trigger
+	Workloads framework.Trigger
 	// Ledger tracks the Workloads' reservations.
 	Ledger *ledger.Ledger
 
-	nodes        kit.Trigger
+	nodes        framework.Trigger
 	client       client.Client
 	controlPlane string
 	recounts     sync.Map // names of nodes

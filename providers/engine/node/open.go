@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine/mock"
 	"github.com/steading-dev/steading/providers/engine/process"
 	"github.com/steading-dev/steading/providers/engine/virt"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 const dialTimeout = 10 * time.Second
@@ -117,7 +117,7 @@ func (a access) mutualTLS() (*tls.Config, error) {
 
 // plaintextDialer connects only to addresses where the operator allows connections without TLS.
 func (a access) plaintextDialer() (*net.Dialer, error) {
-	allowed, err := address.ParseAllowed("spec.plaintextEndpoints", a.config.PlaintextEndpoints)
+	allowed, err := addressfilter.ParseAllowed("spec.plaintextEndpoints", a.config.PlaintextEndpoints)
 	dialer := a.policy.Dialer(dialTimeout)
 	check := dialer.Control
 	dialer.Control = func(network, to string, c syscall.RawConn) error {

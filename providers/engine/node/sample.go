@@ -16,28 +16,28 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/sampling"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/usagesample"
 )
 
 // cpuWindow is the interval between the two readings of a CPU counter. Kubernetes' metrics-server uses the same interval.
 const cpuWindow = 15 * time.Second
 
 // SetupSampler adds the sampler of the environments on machines to the manager.
-func (e *Engines) SetupSampler(mgr manager.Manager, o kit.Options) error {
-	return mgr.Add(sampling.Sampler{Client: mgr.GetClient(), Clock: o.Clock, Log: o.Log, Measure: func(ctx context.Context) ([]sampling.Figure, error) {
+func (e *Engines) SetupSampler(mgr manager.Manager, o framework.Options) error {
+	return mgr.Add(usagesample.Sampler{Client: mgr.GetClient(), Clock: o.Clock, Log: o.Log, Measure: func(ctx context.Context) ([]usagesample.Figure, error) {
 		return e.measure(ctx, o.Clock)
 	}})
 }
 
-func (e *Engines) measure(ctx context.Context, c clock.Clock) ([]sampling.Figure, error) {
+func (e *Engines) measure(ctx context.Context, c clock.Clock) ([]usagesample.Figure, error) {
 	all := &v1alpha1.WorkloadList{}
 	if err := e.client.List(ctx, all, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
 	var (
 		mu       sync.Mutex
-		figures  []sampling.Figure
+		figures  []usagesample.Figure
 		failures []error
 		wg       sync.WaitGroup
 	)
@@ -55,7 +55,7 @@ func (e *Engines) measure(ctx context.Context, c clock.Clock) ([]sampling.Figure
 				failures = append(failures, fmt.Errorf("workload %s: %w", w.Name, err))
 				return
 			}
-			figures = append(figures, sampling.Figure{Identity: environment.Identity, Cluster: NameOf(w), Use: use})
+			figures = append(figures, usagesample.Figure{Identity: environment.Identity, Cluster: NameOf(w), Use: use})
 		})
 	}
 	wg.Wait()

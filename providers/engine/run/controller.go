@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/node"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -50,15 +50,15 @@ type kind[T xpresource.ModernManaged] struct {
 }
 
 // Setup adds the three controllers to the manager.
-func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
+func Setup(mgr manager.Manager, o framework.Options, engines *node.Engines) error {
 	t := targets{client: mgr.GetClient(), engines: engines, ledger: engines.Ledger}
 	return errors.Join(t.executions().setup(mgr, o), t.builds().setup(mgr, o), t.rawOperations().setup(mgr, o))
 }
 
-func (k kind[T]) setup(mgr manager.Manager, o kit.Options) error {
-	ended, jobs := &kit.Trigger{}, &sync.Map{}
-	return kit.Managed[T]{
-		Connect: func(context.Context, T) (kit.External[T], error) {
+func (k kind[T]) setup(mgr manager.Manager, o framework.Options) error {
+	ended, jobs := &framework.Trigger{}, &sync.Map{}
+	return framework.Managed[T]{
+		Connect: func(context.Context, T) (framework.External[T], error) {
 			return &external[T]{kind: k, client: mgr.GetClient(), ended: ended, jobs: jobs}, nil
 		},
 		Watches: []source.Source{ended},
@@ -74,16 +74,16 @@ type launched[T any] struct {
 }
 
 type external[T xpresource.ModernManaged] struct {
-	kit.Requeue
+	framework.Requeue
 	kind   kind[T]
 	client client.Client
-	ended  *kit.Trigger
+	ended  *framework.Trigger
 	jobs   *sync.Map // launched jobs, by UID
 
 	next job[T]
 }
 
-func (e *external[T]) Observe(ctx context.Context, obj T) (_ kit.State, err error) {
+func (e *external[T]) Observe(ctx context.Context, obj T) (_ framework.State, err error) {
 	found, _ := e.jobs.Load(obj.GetUID())
 	l, known := found.(*launched[T])
 	switch r := e.kind.record(obj); {
@@ -91,7 +91,7 @@ func (e *external[T]) Observe(ctx context.Context, obj T) (_ kit.State, err erro
 		if e.jobs.Delete(obj.GetUID()); known {
 			l.cancel()
 		}
-		return kit.Missing, nil
+		return framework.Missing, nil
 	case r.FinishedAt != nil:
 		e.jobs.Delete(obj.GetUID())
 		e.RequeueAfter(24 * time.Hour) // Otherwise a failed run would be polled as not ready.
@@ -105,17 +105,17 @@ func (e *external[T]) Observe(ctx context.Context, obj T) (_ kit.State, err erro
 		e.finish(obj, errInterrupted)
 	default:
 		if e.next, err = e.kind.prepare(ctx, obj); err == nil {
-			return kit.Missing, nil
+			return framework.Missing, nil
 		}
-		kit.MarkNotReady(obj, v1alpha1.ReasonWaiting, kit.Clean(err).Error())
+		framework.MarkNotReady(obj, v1alpha1.ReasonWaiting, framework.Clean(err).Error())
 		e.RequeueAfter(recheck)
 	}
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
 func (e *external[T]) Apply(ctx context.Context, obj T) error {
 	e.kind.record(obj).StartedAt = new(metav1.Now())
-	kit.MarkNotReady(obj, v1alpha1.ReasonRunning, "")
+	framework.MarkNotReady(obj, v1alpha1.ReasonRunning, "")
 	if err := e.client.Status().Update(ctx, obj); err != nil {
 		e.kind.record(obj).StartedAt = nil
 		return errors.Wrap(err, "cannot record the start")
@@ -162,8 +162,8 @@ func (e *external[T]) finish(obj T, err error) {
 	e.kind.record(obj).FinishedAt = new(metav1.Now())
 	e.RequeueNow() // The next reconcile drops the job, once its results are stored.
 	if err != nil {
-		kit.MarkNotReady(obj, v1alpha1.ReasonFailed, kit.Clean(err).Error())
+		framework.MarkNotReady(obj, v1alpha1.ReasonFailed, framework.Clean(err).Error())
 		return
 	}
-	kit.MarkReady(obj)
+	framework.MarkReady(obj)
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/conformance"
 	"github.com/steading-dev/steading/providers/engine/virt"
-	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/fakes/yavirtd"
+	"github.com/steading-dev/steading/test/testca"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
@@ -66,7 +66,7 @@ func TestConformance(t *testing.T) {
 }
 
 func TestTheDaemonIsVerifiedAndDescribed(t *testing.T) {
-	ca, err := authority.New("yavirt")
+	ca, err := testca.New("yavirt")
 	is(t, err, nil)
 	certificate, err := ca.Server("127.0.0.1")
 	is(t, err, nil)

@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // occupied is a node where an earlier workload has the name.
@@ -28,7 +28,7 @@ func (o *occupied) FindUID(context.Context, string, string) (string, error) {
 func TestADeletionAdoptsNothing(t *testing.T) {
 	w, on := &v1alpha1.Workload{}, &occupied{}
 	w.Spec.ForProvider.Environment = &v1alpha1.WorkloadEnvironment{}
-	if state, err := (&external{engine: on}).inspectDeleted(t.Context(), w); state != kit.Missing || err != nil || on.searched {
+	if state, err := (&external{engine: on}).inspectDeleted(t.Context(), w); state != framework.Missing || err != nil || on.searched {
 		t.Errorf("got %v, %v; searched for an earlier container: %t", state, err, on.searched)
 	}
 }

@@ -23,15 +23,15 @@ import (
 	"github.com/steading-dev/steading/providers/engine/ledger"
 	"github.com/steading-dev/steading/providers/engine/node"
 	"github.com/steading-dev/steading/providers/engine/pull"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller to the manager.
-func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
+func Setup(mgr manager.Manager, o framework.Options, engines *node.Engines) error {
 	c, pulls := mgr.GetClient(), pull.New(engines.Workloads.EnqueueKey)
 	steps, stops, visits := newStepBackoff(), &singleflight.Group{}, cache.NewExpiring()
-	return kit.Managed[*v1alpha1.Workload]{
-		Connect: func(ctx context.Context, w *v1alpha1.Workload) (kit.External[*v1alpha1.Workload], error) {
+	return framework.Managed[*v1alpha1.Workload]{
+		Connect: func(ctx context.Context, w *v1alpha1.Workload) (framework.External[*v1alpha1.Workload], error) {
 			e := &external{
 				client: c, uncached: mgr.GetAPIReader(), claims: o.Claims, engines: engines, pulls: pulls, pace: steps, stops: stops, now: o.Clock.Now,
 			}
@@ -47,10 +47,10 @@ func Setup(mgr manager.Manager, o kit.Options, engines *node.Engines) error {
 }
 
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	client   client.Client
 	uncached client.Reader
-	claims   *kit.ClaimReporter
+	claims   *framework.ClaimReporter
 	engines  *node.Engines
 	pulls    *pull.Pulls
 	pace     stepBackoff
@@ -74,24 +74,24 @@ type waitError struct {
 func (e *waitError) Error() string { return e.message }
 
 func waiting(reason xpv2.ConditionReason, format string, args ...any) error {
-	return &waitError{reason, kit.CleanMessage(fmt.Sprintf(format, args...))}
+	return &waitError{reason, framework.CleanMessage(fmt.Sprintf(format, args...))}
 }
 
-func (e *external) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	state, err := e.observe(ctx, w)
 	var held *waitError
 	switch {
 	case !errors.As(err, &held):
 		return state, err
 	case meta.WasDeleted(w):
-		kit.MarkDeletionBlocked(w, held.reason, "repair the node, or have an operator set its availability to Gone: "+held.message)
+		framework.MarkDeletionBlocked(w, held.reason, "repair the node, or have an operator set its availability to Gone: "+held.message)
 	default:
-		kit.MarkNotReady(w, held.reason, held.message)
+		framework.MarkNotReady(w, held.reason, held.message)
 	}
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
-func (e *external) observe(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
+func (e *external) observe(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	seen := &w.Status.AtProvider
 	seen.Node = node.NameOf(w)
 	e.recordReservation(w, ledger.AmountOf(seen.Granted)) // The last write of the status may have failed.
@@ -99,43 +99,43 @@ func (e *external) observe(ctx context.Context, w *v1alpha1.Workload) (kit.State
 	case meta.WasDeleted(w):
 		return e.observeDeleted(ctx, w)
 	case seen.State == v1alpha1.WorkloadExited:
-		return kit.Current, nil
+		return framework.Current, nil
 	case runCanceled(w) && seen.ID == "":
 		e.recordReservation(w, ledger.Amount{})
 		seen.State = v1alpha1.WorkloadStopped
-		kit.MarkReady(w)
-		return kit.Current, nil
+		framework.MarkReady(w)
+		return framework.Current, nil
 	case seen.Node == "":
-		return kit.Current, e.place(ctx, w)
+		return framework.Current, e.place(ctx, w)
 	}
 	if err := e.connect(ctx, w); e.node.Spec.ForProvider.Availability == v1alpha1.NodeGone {
-		return kit.Current, e.leaveGone(ctx, w)
+		return framework.Current, e.leaveGone(ctx, w)
 	} else if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	return e.inspect(ctx, w)
 }
 
-func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
+func (e *external) observeDeleted(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	err := e.connect(ctx, w)
 	waits := errors.As(err, new(*waitError))
 	switch {
 	case waits && (e.node.Name == "" || e.node.Spec.ForProvider.Availability == v1alpha1.NodeGone):
-		return kit.Missing, nil // A node outlives its workloads, so without one there is no container.
+		return framework.Missing, nil // A node outlives its workloads, so without one there is no container.
 	case err != nil:
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
-	kit.MarkDeletionUnblocked(w)
+	framework.MarkDeletionUnblocked(w)
 	return e.inspectDeleted(ctx, w)
 }
 
 // inspectDeleted inspects a deleted Workload. It adopts no container, because the deletion would destroy the home of an earlier
 // environment.
-func (e *external) inspectDeleted(ctx context.Context, w *v1alpha1.Workload) (_ kit.State, err error) {
+func (e *external) inspectDeleted(ctx context.Context, w *v1alpha1.Workload) (_ framework.State, err error) {
 	if e.have, err = e.engine.Inspect(ctx, refOf(w)); errors.Is(err, engine.ErrNotFound) || errors.Is(err, engine.ErrNotOurs) {
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
-	return kit.Current, err
+	return framework.Current, err
 }
 
 // connect finds the workload's node and its engine.
@@ -168,37 +168,37 @@ func (e *external) nodeName() string {
 }
 
 // inspect compares the container with the spec, and gathers what the next step needs.
-func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.State, err error) {
+func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ framework.State, err error) {
 	before := refOf(w)
 	e.have, err = e.find(ctx, w)
 	missing, recorded := errors.Is(err, engine.ErrNotFound), w.Status.AtProvider.ID
 	if errors.Is(err, engine.ErrNotOurs) {
-		return kit.Unknown, waiting(steading.ReasonNotOurs, "%s", err)
+		return framework.Unknown, waiting(steading.ReasonNotOurs, "%s", err)
 	} else if err != nil && !missing {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if refOf(w) != before { // Store the adoption first: a step may remove the container that identified it.
 		e.RequeueNow()
-		return kit.Unknown, waiting(v1alpha1.ReasonUpdating, "adopting the container")
+		return framework.Unknown, waiting(v1alpha1.ReasonUpdating, "adopting the container")
 	}
 	e.want = wantedBy(w)
 	record(w, e.want, e.have)
 	w.Status.AtProvider.Lost = e.loss(w)
 	if e.want.once && e.observeOnce(ctx, w, recorded) {
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	if e.want.moveTo = e.reserveElsewhere(ctx, w); e.want.moveTo != "" {
-		return kit.Differs, nil
+		return framework.Differs, nil
 	}
 	// A workload that cannot be resized is still reconciled at its old size.
 	if err := e.grant(ctx, w); err != nil && (w.Status.AtProvider.Granted == nil || e.want.next(e.have) == nothing) {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if err := e.prepare(ctx, w); err != nil {
 		return e.unprepared(w, err)
 	}
 	if missing {
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	e.RequeueAfter(report(w, e.want, e.have, e.now()))
 	if e.draining(w) {
@@ -207,18 +207,18 @@ func (e *external) inspect(ctx context.Context, w *v1alpha1.Workload) (_ kit.Sta
 	if e.want.next(e.have) == nothing {
 		e.pace.reset(w)
 	}
-	return kit.CurrentIf(e.want.next(e.have) == nothing), nil
+	return framework.CurrentIf(e.want.next(e.have) == nothing), nil
 }
 
 // unprepared reports a workload that should be stopped as Stopped, even though its next container cannot be created yet. Only its next
 // start has to wait.
-func (e *external) unprepared(w *v1alpha1.Workload, why error) (kit.State, error) {
+func (e *external) unprepared(w *v1alpha1.Workload, why error) (framework.State, error) {
 	if w.Spec.ForProvider.State != v1alpha1.WorkloadStopped || !errors.As(why, new(*waitError)) {
-		return kit.Unknown, why
+		return framework.Unknown, why
 	}
 	w.Status.AtProvider.State = v1alpha1.WorkloadStopped
 	w.SetConditions(xpv2.Available().WithObservedGeneration(w.Generation).WithMessage("its next start has to wait: " + why.Error()))
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
 // Apply performs one step. The next reconcile observes the result.

@@ -18,7 +18,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/node"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // minReady is how long an environment's container must run to be ready without a check, which rules out one that exits at once.
@@ -33,8 +33,8 @@ type ofEnvironment struct {
 // ownImage reports whether an environment runs an image that its claim names. Only the default image is given a user.
 func ownImage(p v1alpha1.WorkloadParameters) bool { return p.Environment != nil && p.User == "" }
 
-func claimOf(w *v1alpha1.Workload) kit.Claim {
-	return kit.EnvironmentClaim(cmp.Or(w.Spec.ForProvider.Environment, &v1alpha1.WorkloadEnvironment{}).Claim)
+func claimOf(w *v1alpha1.Workload) framework.Claim {
+	return framework.EnvironmentClaim(cmp.Or(w.Spec.ForProvider.Environment, &v1alpha1.WorkloadEnvironment{}).Claim)
 }
 
 // shareOf puts the workloads on all of a tenant's machines in one share, so that slow machines do not delay other tenants.
@@ -45,7 +45,7 @@ func shareOf(w *v1alpha1.Workload) string {
 	return node.NameOf(w)
 }
 
-func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
+func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	if meta.WasDeleted(w) {
 		return e.observeDeletion(ctx, w)
 	}
@@ -55,10 +55,10 @@ func (e ofEnvironment) Observe(ctx context.Context, w *v1alpha1.Workload) (kit.S
 	case err != nil || e.engine == nil: // The status stays as it was last seen.
 	case e.have.State != engine.Running:
 		w.Status.AtProvider.Listening = nil
-	case kit.IsReady(w) && e.want.next(e.have) == nothing:
+	case framework.IsReady(w) && e.want.next(e.have) == nothing:
 		if reason, message := e.unready(ctx, w, before); reason != "" {
 			w.SetConditions(before) // This keeps the transition time if the condition is unchanged.
-			kit.MarkNotReady(w, reason, message)
+			framework.MarkNotReady(w, reason, message)
 		}
 	}
 	return state, err
@@ -74,7 +74,7 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 		if v.failures == 0 || wasReady && before.ObservedGeneration == w.Generation && v.failures < maxFailures {
 			return "", ""
 		}
-		return steading.ReasonCheckFailing, kit.CleanMessage(fmt.Sprintf(
+		return steading.ReasonCheckFailing, framework.CleanMessage(fmt.Sprintf(
 			"spec.runtime.ready does not pass, because %.400s: wait if it is starting, or %s", v.failure, termsFor(w).log))
 	case !wasReady && ran.Abs() < minReady: // The node's clock may be ahead.
 		e.RequeueAfter(minReady - ran)
@@ -85,22 +85,22 @@ func (e ofEnvironment) unready(ctx context.Context, w *v1alpha1.Workload, before
 }
 
 // observeDeletion observes a deleted Workload. It stops waiting for a container that cannot be removed once an operator has abandoned it.
-func (e ofEnvironment) observeDeletion(ctx context.Context, w *v1alpha1.Workload) (kit.State, error) {
+func (e ofEnvironment) observeDeletion(ctx context.Context, w *v1alpha1.Workload) (framework.State, error) {
 	if w.GetCondition(steading.ConditionDeletionBlocked).Status == corev1.ConditionTrue {
 		abandoned, err := e.claims.Abandoned(ctx, claimOf(w), w.Spec.ForProvider.Environment.Identity.UID)
 		if err != nil {
-			return kit.Unknown, err
+			return framework.Unknown, err
 		}
 		if abandoned {
 			e.claims.Event(ctx, claimOf(w), event.Warning("Abandoned",
 				fmt.Errorf("container %s, its network and its volume may be left on the machine", names.Container(w.Namespace, w.Name))))
-			return kit.Missing, nil
+			return framework.Missing, nil
 		}
 	}
 	state, err := e.observe(ctx, w)
 	if err != nil {
 		e.engine = nil
-		return kit.Current, e.blocked(ctx, w, err)
+		return framework.Current, e.blocked(ctx, w, err)
 	}
 	return state, nil
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/agent"
-	"github.com/steading-dev/steading/providers/engine/agent/inside"
+	"github.com/steading-dev/steading/providers/engine/agent/shimcmd"
 )
 
 // addInit prepends the agent's init to a new container's command, if the container should have an init. The default choice is not part of
@@ -59,7 +59,7 @@ func (e *external) commandLine(ctx context.Context, spec engine.Spec) ([]string,
 
 // copyInit copies the agent into a container whose command line starts with it.
 func (e *external) copyInit(ctx context.Context) error {
-	if e.have.Program != inside.Path {
+	if e.have.Program != shimcmd.Path {
 		return nil
 	}
 	return e.container().Copy(ctx)

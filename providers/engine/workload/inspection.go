@@ -7,13 +7,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/listening"
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/engine/agent/inside"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/engine/agent/shimcmd"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 	checkPause = 10 * time.Second
 	portsPause = 30 * time.Second
 	// inspectionTimeout leaves time to copy the agent first.
-	inspectionTimeout = inside.CheckTimeout + 30*time.Second
+	inspectionTimeout = shimcmd.CheckTimeout + 30*time.Second
 )
 
 // A inspection holds the results of the agent's last inspection of an environment's container.
@@ -36,7 +36,7 @@ type inspection struct {
 	// needed.
 	first, due time.Time
 
-	findings *inside.InspectResult // nil until the agent has responded
+	findings *shimcmd.InspectResult // nil until the agent has responded
 	// failure is the reason why the check fails, and failures counts the consecutive inspections at which it failed.
 	failure  string
 	failures int
@@ -96,10 +96,10 @@ func (e ofEnvironment) queryAgent(ctx context.Context, w *v1alpha1.Workload, v *
 	}
 }
 
-func (e ofEnvironment) inspectRequest(w *v1alpha1.Workload) inside.InspectRequest {
-	p, q := w.Spec.ForProvider, inside.InspectRequest{Volumes: slices.Sorted(maps.Values(e.have.Volumes))}
+func (e ofEnvironment) inspectRequest(w *v1alpha1.Workload) shimcmd.InspectRequest {
+	p, q := w.Spec.ForProvider, shimcmd.InspectRequest{Volumes: slices.Sorted(maps.Values(e.have.Volumes))}
 	if check := p.Environment.Ready; check != nil {
-		q.Check = &inside.Check{Port: check.Port, Path: check.Path, Command: check.Command}
+		q.Check = &shimcmd.Check{Port: check.Port, Path: check.Path, Command: check.Command}
 	}
 	if len(p.Volumes) > 0 && p.Volumes[0].Path != volumes.DefaultHome {
 		q.Home = p.Volumes[0].Path
@@ -108,10 +108,10 @@ func (e ofEnvironment) inspectRequest(w *v1alpha1.Workload) inside.InspectReques
 }
 
 // recordFindings copies the findings into the status. It does not report a closed port during the container's first seconds.
-func (e ofEnvironment) recordFindings(w *v1alpha1.Workload, found inside.InspectResult) {
+func (e ofEnvironment) recordFindings(w *v1alpha1.Workload, found shimcmd.InspectResult) {
 	p, seen := w.Spec.ForProvider, &w.Status.AtProvider
 	if seen.NotKept = ""; ownImage(p) {
-		seen.NotKept = kit.CleanMessage(found.NotKept)
+		seen.NotKept = framework.CleanMessage(found.NotKept)
 	}
 	switch problem := found.Ports.Problem(declared(p.Environment)); {
 	case len(p.Environment.DeclaredPorts()) == 0, problem != "" && e.now().Sub(e.have.StartedAt).Abs() < minReady:
@@ -123,9 +123,9 @@ func (e ofEnvironment) recordFindings(w *v1alpha1.Workload, found inside.Inspect
 	}
 }
 
-func declared(of *v1alpha1.WorkloadEnvironment) (all []ready.Port) {
+func declared(of *v1alpha1.WorkloadEnvironment) (all []listening.Port) {
 	for _, p := range of.DeclaredPorts() {
-		all = append(all, ready.Port{Name: p.Name, Number: p.Port})
+		all = append(all, listening.Port{Name: p.Name, Number: p.Port})
 	}
 	return all
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/ledger"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // lost is the exit code of a run whose container has disappeared.
@@ -37,7 +37,7 @@ func (e *external) observeOnce(ctx context.Context, w *v1alpha1.Workload, record
 func (e *external) exited(w *v1alpha1.Workload, code int, message string) {
 	w.Status.AtProvider.State, w.Status.AtProvider.ExitCode = v1alpha1.WorkloadExited, new(int32(code)) //nolint:gosec // An exit code fits into an int32.
 	e.recordReservation(w, ledger.Amount{})
-	kit.MarkNotReady(w, v1alpha1.ReasonExited, kit.CleanMessage(message))
+	framework.MarkNotReady(w, v1alpha1.ReasonExited, framework.CleanMessage(message))
 }
 
 // lastLines returns the end of a failed run's log, if it can be read.

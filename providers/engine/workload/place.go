@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/ledger"
 	"github.com/steading-dev/steading/providers/engine/node"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // retry is the requeue delay for changes that watches may miss.
@@ -43,7 +43,7 @@ func (e *external) place(ctx context.Context, w *v1alpha1.Workload) error {
 // recordPlacement only records the node. The next reconcile creates the container, so that a crash cannot leave one on two nodes.
 func (e *external) recordPlacement(w *v1alpha1.Workload, on string) {
 	w.Status.AtProvider = v1alpha1.WorkloadObservation{Node: on, Granted: w.Spec.ForProvider.Resources.DeepCopy()}
-	kit.MarkNotReady(w, xpv2.ReasonCreating, "")
+	framework.MarkNotReady(w, xpv2.ReasonCreating, "")
 	e.RequeueNow()
 }
 

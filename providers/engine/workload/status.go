@@ -15,7 +15,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
 	"github.com/steading-dev/steading/providers/engine/ledger"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // steadyAfter is how long a restarted container has to run to be ready again. Docker resets its backoff after the same time.
@@ -26,25 +26,25 @@ func report(w *v1alpha1.Workload, want wanted, have engine.Workload, now time.Ti
 	next, ran := want.next(have), now.Sub(have.StartedAt)
 	synced := w.GetCondition(xpv2.TypeSynced)
 	switch {
-	case next == resize && kit.IsReady(w):
+	case next == resize && framework.IsReady(w):
 		// The workload stays ready, at its previous generation.
 	case next == start && synced.Reason == xpv2.ReasonReconcileError:
-		kit.MarkNotReady(w, v1alpha1.ReasonFailed, synced.Message)
+		framework.MarkNotReady(w, v1alpha1.ReasonFailed, synced.Message)
 	case next != nothing && synced.Reason == xpv2.ReasonReconcileError: // Runners and environments show only Ready.
-		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, synced.Message)
+		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, synced.Message)
 	case next != nothing:
-		kit.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container has to be "+string(next))
+		framework.MarkNotReady(w, v1alpha1.ReasonUpdating, "the container has to be "+string(next))
 	case have.State == engine.Restarting:
-		kit.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
+		framework.MarkNotReady(w, steading.ReasonContainerCrashing, exitMessage(have)+": "+termsFor(w).afterExit(have))
 	case have.State == engine.Running && have.Restarts > 0 && ran.Abs() < steadyAfter: // The node's clock may be ahead.
 		if w.GetCondition(xpv2.TypeReady).Reason != steading.ReasonContainerCrashing {
-			kit.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+termsFor(w).log)
+			framework.MarkNotReady(w, steading.ReasonContainerCrashing, "the container was restarted: "+termsFor(w).log)
 		}
 		return steadyAfter - ran
 	case have.State == engine.Running && have.Unhealthy:
-		kit.MarkNotReady(w, v1alpha1.ReasonUnhealthy, "the health check does not pass: wait, or "+termsFor(w).log)
+		framework.MarkNotReady(w, v1alpha1.ReasonUnhealthy, "the health check does not pass: wait, or "+termsFor(w).log)
 	default:
-		kit.MarkReady(w)
+		framework.MarkReady(w)
 	}
 	return 0
 }

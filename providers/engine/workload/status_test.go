@@ -9,7 +9,7 @@ import (
 	"github.com/steading-dev/steading/apis/engine/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func TestReadiness(t *testing.T) {
@@ -27,7 +27,7 @@ func TestReadiness(t *testing.T) {
 		"ClockFarAhead": {engine.Workload{State: engine.Running, Restarts: 1, StartedAt: now.Add(time.Hour)}, xpv2.ReasonAvailable, 0},
 	} {
 		w := &v1alpha1.Workload{}
-		kit.MarkReady(w)
+		framework.MarkReady(w)
 		again := report(w, wanted{}, tc.have, now)
 		if got := w.GetCondition(xpv2.TypeReady).Reason; got != tc.reason || again != tc.again {
 			t.Errorf("%s: got %s, again in %s; want %s, again in %s", name, got, again, tc.reason, tc.again)

@@ -14,7 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/engine/ledger"
 	"github.com/steading-dev/steading/providers/engine/node"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func watches(mgr manager.Manager, engines *node.Engines) []source.Source {
@@ -25,7 +25,7 @@ func watches(mgr manager.Manager, engines *node.Engines) []source.Source {
 		}
 		return all
 	}
-	turned := kit.Changed(func(before, now *v1alpha1.EngineNode) bool {
+	turned := framework.Changed(func(before, now *v1alpha1.EngineNode) bool {
 		return !before.GetCondition(steading.ConditionReachable).Equal(now.GetCondition(steading.ConditionReachable))
 	})
 	// A group's status follows the usage of its nodes.
@@ -40,8 +40,8 @@ func watches(mgr manager.Manager, engines *node.Engines) []source.Source {
 	}
 	return []source.Source{
 		&engines.Workloads,
-		kit.Watch(mgr, &v1alpha1.EngineNode{}, onNode, predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, turned)),
-		kit.Watch(mgr, &v1alpha1.EngineGroup{}, kit.Matching(c, wantsRoom)),
-		kit.Watch(mgr, &v1alpha1.Workload{}, release, kit.Gone()),
+		framework.Watch(mgr, &v1alpha1.EngineNode{}, onNode, predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, turned)),
+		framework.Watch(mgr, &v1alpha1.EngineGroup{}, framework.Matching(c, wantsRoom)),
+		framework.Watch(mgr, &v1alpha1.Workload{}, release, framework.Gone()),
 	}
 }

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A Cache is the cache of one pool in one namespace.
@@ -82,7 +82,7 @@ func (c Cache) put(ctx context.Context, want client.Object, inputs ...any) (clie
 	digest := fmt.Sprintf("%x", sha256.Sum256(raw))
 	have, found, err := c.find(ctx, want)
 	if found && have.GetAnnotations()[names.AnnotationCacheInputs] != digest {
-		if err := keep.Delete(ctx, c.Client, have); err != nil {
+		if err := ensure.Delete(ctx, c.Client, have); err != nil {
 			return nil, err
 		}
 		have, found, err = c.find(ctx, want)
@@ -90,27 +90,29 @@ func (c Cache) put(ctx context.Context, want client.Object, inputs ...any) (clie
 	if found || err != nil {
 		return have, err
 	}
-	kit.Stamp(want, c.Pool.Spec.ForProvider.Identity)
+	framework.Stamp(want, c.Pool.Spec.ForProvider.Identity)
 	want.GetAnnotations()[names.AnnotationCacheInputs] = digest
-	return want, keep.Change{Want: want}.Write(ctx, c.Client)
+	return want, ensure.Change{Want: want}.Write(ctx, c.Client)
 }
 
 // find reads the object with the same name as like, and fails if that object does not belong to this pool.
 func (c Cache) find(ctx context.Context, like client.Object) (client.Object, bool, error) {
-	have, found, err := keep.Find(ctx, c.Uncached, like)
+	have, found, err := ensure.Find(ctx, c.Uncached, like)
 	if found && !c.ours(have) {
-		return nil, false, errors.Errorf("%s exists and is not this pool's cache: delete it", keep.Describe(like))
+		return nil, false, errors.Errorf("%s exists and is not this pool's cache: delete it", ensure.Describe(like))
 	}
 	return have, found, err
 }
 
 // remove deletes an object if it exists and is this pool's.
 func (c Cache) remove(ctx context.Context, like client.Object) error {
-	have, found, err := keep.Find(ctx, c.Uncached, like)
+	have, found, err := ensure.Find(ctx, c.Uncached, like)
 	if !found || !c.ours(have) {
 		return err
 	}
-	return keep.Delete(ctx, c.Client, have)
+	return ensure.Delete(ctx, c.Client, have)
 }
 
-func (c Cache) ours(o client.Object) bool { return kit.Stamped(o, c.Pool.Spec.ForProvider.Identity) }
+func (c Cache) ours(o client.Object) bool {
+	return framework.Stamped(o, c.Pool.Spec.ForProvider.Identity)
+}

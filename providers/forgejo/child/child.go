@@ -12,7 +12,7 @@ import (
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Kinds of children.
@@ -70,19 +70,19 @@ func CredentialsKey(mg *v1alpha1.RunnerInstance) client.ObjectKey {
 
 // Labels returns the labels of all of a runner's objects in its job namespace.
 func Labels(mg *v1alpha1.RunnerInstance) map[string]string {
-	l := kit.Labels(mg.Spec.ForProvider.Identity)
+	l := framework.Labels(mg.Spec.ForProvider.Identity)
 	l[names.LabelPool], l[names.LabelRunner] = mg.Spec.ForProvider.Pool.Name, mg.Name
 	return l
 }
 
 // Ours reports whether an object of the job namespace belongs to the runner.
 func Ours(mg *v1alpha1.RunnerInstance, o client.Object) bool {
-	return kit.Stamped(o, mg.Spec.ForProvider.Identity) && o.GetLabels()[names.LabelRunner] == mg.Name
+	return framework.Stamped(o, mg.Spec.ForProvider.Identity) && o.GetLabels()[names.LabelRunner] == mg.Name
 }
 
 func metadata(mg *v1alpha1.RunnerInstance, key client.ObjectKey) metav1.ObjectMeta {
 	o := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name}}
-	kit.Stamp(o, mg.Spec.ForProvider.Identity)
+	framework.Stamp(o, mg.Spec.ForProvider.Identity)
 	o.Labels = Labels(mg)
 	return o.ObjectMeta
 }

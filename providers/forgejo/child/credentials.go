@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/outbound"
+	"github.com/steading-dev/steading/providers/internal/proxyenv"
 )
 
 // Keys of the Secret that all runners may have. A runner sees them as files.
@@ -37,7 +37,7 @@ func Credentials(mg *v1alpha1.RunnerInstance, r Registration) *corev1.Secret {
 		s.Data[caKey] = c.Forge().CABundle
 	}
 	if c.Outbound.CABundle != "" {
-		s.Data[outbound.Key] = outbound.Bundle(c.Outbound.CABundle, string(c.Forge().CABundle))
+		s.Data[proxyenv.Key] = proxyenv.Bundle(c.Outbound.CABundle, string(c.Forge().CABundle))
 	}
 	s.Data[configKey] = configFile(mg)
 	return s

@@ -9,14 +9,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/outbound"
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/providers/internal/proxyenv"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 func TestTheJobAndItsDaemonTrustBothCAsAndUseTheProxy(t *testing.T) {
 	var cas [2][]byte
 	for i := range cas {
-		ca, err := authority.New("ca")
+		ca, err := testca.New("ca")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -26,7 +26,7 @@ func TestTheJobAndItsDaemonTrustBothCAsAndUseTheProxy(t *testing.T) {
 		p.Config.Forgejo.CABundle = cas[0]
 		p.Config.Outbound = steading.Outbound{CABundle: string(cas[1]), Proxy: "http://proxy:3128"}
 	})
-	if bundle := Credentials(mg, Registration{}).Data[outbound.Key]; !bytes.Contains(bundle, cas[0]) || !bytes.Contains(bundle, cas[1]) {
+	if bundle := Credentials(mg, Registration{}).Data[proxyenv.Key]; !bytes.Contains(bundle, cas[0]) || !bytes.Contains(bundle, cas[1]) {
 		t.Error("the bundle lacks a CA")
 	}
 	j, err := job(mg, "uuid")

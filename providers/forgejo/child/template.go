@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/amounts"
+	"github.com/steading-dev/steading/providers/internal/quantitycheck"
 )
 
 // podTemplate parses and validates a pool's pod template.
@@ -54,7 +54,7 @@ func checkTemplate(field string, raw []byte) error {
 	if err := json.UnmarshalCaseSensitivePreserveInts(raw, &template); err != nil {
 		return nil //nolint:nilerr // The typed decoder reports invalid JSON.
 	}
-	if err := amounts.Check(template); err != nil {
+	if err := quantitycheck.Check(template); err != nil {
 		return refused(field, "%s", err)
 	}
 	return nil
@@ -64,7 +64,7 @@ func checkTemplate(field string, raw []byte) error {
 func unreadable(field, what string, raw []byte, err error) error {
 	var template any
 	if errors.Is(err, resource.ErrFormatWrong) && json.UnmarshalCaseSensitivePreserveInts(raw, &template) == nil {
-		if at := amounts.Invalid(template); at != "" {
+		if at := quantitycheck.Invalid(template); at != "" {
 			return refused(field+"."+at, "it is no amount: write digits and a unit, such as 500m or 2Gi")
 		}
 	}

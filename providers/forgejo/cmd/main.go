@@ -22,15 +22,15 @@ import (
 	"github.com/steading-dev/steading/providers/forgejo/namespace"
 	"github.com/steading-dev/steading/providers/forgejo/pool"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/program"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/providermain"
 )
 
 // name is the name of the provider, its lease and its events.
 const name = names.ProviderForgejo
 
 type flags struct {
-	program.Flags `embed:""`
+	providermain.Flags `embed:""`
 
 	DeregisterFor time.Duration `help:"How long to try to deregister a runner that is deleted. Then it is let go, and an event on its pool's claim says what may be left." default:"2m" env:"DEREGISTER_FOR"`
 }
@@ -41,19 +41,19 @@ func main() {
 	k.FatalIfErrorf(provider(f).Run(ctrl.SetupSignalHandler(), f.Flags, f.Logger(os.Stderr, name)), "%s", name)
 }
 
-func provider(f flags) program.Provider {
-	return program.Provider{
+func provider(f flags) providermain.Provider {
+	return providermain.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
 		// KubeVirt's and provider-engine's kinds are in the scheme, but their CRDs are optional.
 		Kinds:   []func(*runtime.Scheme) error{v1alpha1.AddToScheme, kubevirtv1.AddToScheme, enginev1.AddToScheme, runtimev1.AddToScheme},
 		Outside: instance.Outside(),
 		Written: map[string][]string{v1alpha1.RunnerKind: {v1alpha1.RunnerInstanceKind}},
-		Setup:   func(mgr manager.Manager, o kit.Options) error { return setup(mgr, o, f) },
+		Setup:   func(mgr manager.Manager, o framework.Options) error { return setup(mgr, o, f) },
 	}
 }
 
-func setup(mgr manager.Manager, o kit.Options, f flags) error {
+func setup(mgr manager.Manager, o framework.Options, f flags) error {
 	d, err := discovery.NewDiscoveryClientForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return errors.Wrap(err, "cannot make a discovery client")

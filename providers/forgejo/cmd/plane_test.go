@@ -31,8 +31,8 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/program"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/providermain"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/fakes/runnernode"
 	"github.com/steading-dev/steading/test/harness"
@@ -105,7 +105,7 @@ func (b *bench) install(t *testing.T) {
 	must(t, err)
 
 	tenant := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-acme"}}
-	kit.Stamp(tenant, runtimev1.Identity{Tenant: "acme", UID: "uid-acme"})
+	framework.Stamp(tenant, runtimev1.Identity{Tenant: "acme", UID: "uid-acme"})
 	jobs := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-ci", Labels: map[string]string{names.LabelRunnersFor: "acme"}}}
 	pat := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "forgejo-pat"}, StringData: map[string]string{"token": token}}
 	config := &v1alpha1.ClusterProviderConfig{
@@ -128,7 +128,7 @@ func (b *bench) start(t *testing.T) {
 	must(t, err)
 	cfg, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
 	must(t, err)
-	f := flags{DeregisterFor: 2 * time.Minute, Flags: program.Flags{
+	f := flags{DeregisterFor: 2 * time.Minute, Flags: providermain.Flags{
 		PollInterval: time.Hour, PollIntervalNotReady: time.Hour, DeletionBackoff: time.Hour, MaxDeletionBackoff: time.Hour,
 		MaxReconciles: 5, MaxReconcileRate: 100, MetricsAddress: "0", HealthAddress: "0",
 	}}
@@ -309,7 +309,7 @@ func (b *bench) spare(t *testing.T, but string) v1alpha1.RunnerInstance {
 	var found v1alpha1.RunnerInstance
 	harness.Eventually(t, "a spare waits", func(context.Context) error {
 		for _, i := range b.instances(t) {
-			if o := i.Status.AtProvider; i.Name != but && o.Reason == "" && o.State == v1alpha1.StateIdle && kit.IsReady(&i) {
+			if o := i.Status.AtProvider; i.Name != but && o.Reason == "" && o.State == v1alpha1.StateIdle && framework.IsReady(&i) {
 				found = i
 				return nil
 			}

@@ -11,12 +11,12 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // connector creates an external for each reconcile.
 type connector struct {
-	o        kit.Options
+	o        framework.Options
 	servers  Servers
 	children children
 	memories *memories
@@ -25,7 +25,7 @@ type connector struct {
 }
 
 // Connect returns the external client. It opens no session, because a finished runner needs none.
-func (c *connector) Connect(_ context.Context, mg *v1alpha1.RunnerInstance) (kit.External[*v1alpha1.RunnerInstance], error) {
+func (c *connector) Connect(_ context.Context, mg *v1alpha1.RunnerInstance) (framework.External[*v1alpha1.RunnerInstance], error) {
 	return &external{connector: c, memory: c.memories.of(mg.UID)}, nil
 }
 

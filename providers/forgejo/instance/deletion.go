@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -39,18 +39,18 @@ func (r remainder) none() bool { return !r.child && !r.credentials && !r.registr
 
 // observeDeletion returns Missing when nothing is left or an operator abandoned the pool. After letGoAfter it also gives up on
 // harmless leftovers: a registration, or a child that is already terminating.
-func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInstance) (framework.State, error) {
 	mg.SetConditions(xpv2.Deleting().WithObservedGeneration(mg.GetGeneration()))
 	left, err := e.left(ctx, mg)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if left.none() {
 		if err := e.recordUsage(ctx, mg, mg.DeletionTimestamp.Time); err != nil {
-			return kit.Unknown, err
+			return framework.Unknown, err
 		}
 		e.forget(mg)
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	e.childGoes = left.childGoes
 	age := e.o.Clock.Since(mg.DeletionTimestamp.Time)
@@ -58,17 +58,17 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.RunnerInsta
 	if age >= abandonCheckAfter && !givenUp {
 		p := mg.Spec.ForProvider
 		if givenUp, err = e.o.Claims.Abandoned(ctx, claimOf(mg), p.Identity.UID); err != nil {
-			return kit.Unknown, err
+			return framework.Unknown, err
 		}
 	}
 	if !givenUp {
-		return kit.Differs, nil
+		return framework.Differs, nil
 	}
 	if err := e.recordUsage(ctx, mg, mg.DeletionTimestamp.Time); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	e.letGo(ctx, mg, left)
-	return kit.Missing, nil
+	return framework.Missing, nil
 }
 
 // left reads the runner's remaining resources, uncached. Objects that are unreadable in a terminating namespace count as gone.
@@ -103,7 +103,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.RunnerInstance) erro
 		return err
 	}
 	if err := e.deregister(ctx, mg); err != nil {
-		mg.Status.AtProvider.Message = kit.CleanMessage(fmt.Sprintf("%s; it is tried for %s", err, e.letGoAfter))
+		mg.Status.AtProvider.Message = framework.CleanMessage(fmt.Sprintf("%s; it is tried for %s", err, e.letGoAfter))
 		return nil
 	}
 	if !e.childGoes {
@@ -140,6 +140,6 @@ func registration(mg *v1alpha1.RunnerInstance) string {
 	return "a registration called " + mg.Name
 }
 
-func claimOf(mg *v1alpha1.RunnerInstance) kit.Claim {
-	return kit.RunnerPoolClaim(mg.Spec.ForProvider.Claim)
+func claimOf(mg *v1alpha1.RunnerInstance) framework.Claim {
+	return framework.RunnerPoolClaim(mg.Spec.ForProvider.Claim)
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var definitionsResource = schema.GroupVersionResource{Group: "apiextensions.k8s.io", Version: "v1", Resource: "customresourcedefinitions"}
@@ -24,7 +24,7 @@ var definitionsResource = schema.GroupVersionResource{Group: "apiextensions.k8s.
 // KubeVirt and provider-engine may be installed after the provider starts.
 type machines struct {
 	client  metadata.Interface
-	trigger kit.Trigger
+	trigger framework.Trigger
 
 	mu      sync.Mutex
 	watches map[schema.GroupVersionResource]context.CancelFunc

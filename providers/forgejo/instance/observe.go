@@ -18,12 +18,12 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // external holds the state of one reconcile.
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	*connector
 	memory *memory
 	// attempted means that an earlier reconcile began the creation, so a registration may exist.
@@ -35,7 +35,7 @@ type external struct {
 
 // Observe updates the runner's status, and may record its final result. A runner is Missing until it has a recorded registration and a
 // child.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (framework.State, error) {
 	e.attempted = !meta.GetExternalCreatePending(mg).IsZero()
 	st := &mg.Status.AtProvider
 	switch {
@@ -44,9 +44,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.RunnerInstance) (ki
 	case st.Released:
 		e.forget(mg)
 		e.RequeueAfter(e.o.Poll.After(true))
-		return kit.Current, nil
+		return framework.Current, nil
 	case st.Reason != "":
-		return kit.Differs, nil
+		return framework.Differs, nil
 	default:
 		st.Phase = v1alpha1.RunnerPending
 		return e.observeUndecided(ctx, mg)
@@ -62,7 +62,7 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.RunnerInstance) error
 }
 
 // observeUndecided observes a runner that has no result yet.
-func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInstance) (kit.State, error) {
+func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInstance) (framework.State, error) {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
 	if st.Registration == nil {
 		if p.Drain {
@@ -72,31 +72,31 @@ func (e *external) observeUndecided(ctx context.Context, mg *v1alpha1.RunnerInst
 			return e.conclude(ctx, mg, v)
 		}
 		mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	made, err := e.observeChild(ctx, mg)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	v, err := e.determineResult(ctx, mg)
 	switch {
 	case err != nil:
-		return kit.Unknown, err
+		return framework.Unknown, err
 	case v.reason != "":
 		return e.conclude(ctx, mg, v)
 	}
 	e.markReady(mg)
 	if err := e.protect(ctx, mg); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if !made && !p.Drain {
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	if left := e.podless(mg); e.child.Podless && left > 0 {
 		v.again = min(v.again, left)
 	}
 	e.RequeueAfter(min(v.again, e.o.Poll.After(true)))
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
 // unregistered returns StartupTimeout for a runner that could not be registered in time. It returns no result while polls of the server
@@ -152,7 +152,7 @@ func (e *external) observeChild(ctx context.Context, mg *v1alpha1.RunnerInstance
 	}
 	st.Message = ""
 	if e.child.Phase == child.Starting {
-		st.Message = kit.CleanMessage(e.child.Message)
+		st.Message = framework.CleanMessage(e.child.Message)
 	}
 	return true, nil
 }
@@ -341,24 +341,24 @@ func (e *external) credentialsLost(ctx context.Context, mg *v1alpha1.RunnerInsta
 }
 
 // conclude writes a result to the status before anything acts on it.
-func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v runnerResult) (kit.State, error) {
+func (e *external) conclude(ctx context.Context, mg *v1alpha1.RunnerInstance, v runnerResult) (framework.State, error) {
 	now := metav1.NewTime(e.o.Clock.Now())
 	st := &mg.Status.AtProvider
 	if v.reason == v1alpha1.StartupTimeout && e.child.Message == "" {
 		v.message = explain(v.message, e.children.refusal(ctx, mg))
 	}
-	st.Phase, st.Reason, st.Message, st.CompletionTime = v.phase(), v.reason, kit.CleanMessage(v.message), &now
-	kit.MarkNotReady(mg, xpv2.ConditionReason(v.reason), st.Message)
+	st.Phase, st.Reason, st.Message, st.CompletionTime = v.phase(), v.reason, framework.CleanMessage(v.message), &now
+	framework.MarkNotReady(mg, xpv2.ConditionReason(v.reason), st.Message)
 	if err := e.children.client.Status().Update(ctx, mg); err != nil {
-		return kit.Unknown, errors.Wrap(err, "cannot write the verdict down")
+		return framework.Unknown, errors.Wrap(err, "cannot write the verdict down")
 	}
-	return kit.Differs, nil
+	return framework.Differs, nil
 }
 
 // markReady sets Ready once the runner has been online, and Creating until then.
 func (e *external) markReady(mg *v1alpha1.RunnerInstance) {
 	if mg.Status.AtProvider.OnlineTime != nil {
-		kit.MarkReady(mg)
+		framework.MarkReady(mg)
 		return
 	}
 	mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))

@@ -18,12 +18,12 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Options of the controller.
 type Options struct {
-	kit.Options
+	framework.Options
 	// Servers that runners are registered with.
 	Servers *server.Servers
 	// LetGoAfter is how long deregistration is tried when a runner is deleted. The default is two minutes.
@@ -57,14 +57,14 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	}
 	watches := []source.Source{o.Servers.Instances(), &vms.trigger}
 	for _, made := range Outside() {
-		watches = append(watches, kit.Watch(mgr, made, instanceOf))
+		watches = append(watches, framework.Watch(mgr, made, instanceOf))
 	}
-	return kit.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect, Watches: watches}.Setup(mgr, o.Options)
+	return framework.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect, Watches: watches}.Setup(mgr, o.Options)
 }
 
 // instanceOf maps an object of a job namespace to its RunnerInstance.
 func instanceOf(_ context.Context, obj client.Object) []reconcile.Request {
-	return kit.Requests(obj.GetLabels()[names.LabelRunner])
+	return framework.Requests(obj.GetLabels()[names.LabelRunner])
 }
 
 // sessions adapts package server to [Servers].

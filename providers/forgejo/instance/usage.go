@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // reasonNotCounted is the reason of the event on the claim when a runner's usage cannot be recorded.
@@ -36,7 +36,7 @@ func (e *external) recordUsage(ctx context.Context, mg *v1alpha1.RunnerInstance,
 	}
 	e.o.Claims.Event(ctx, claimOf(mg), event.Event{
 		Type: event.TypeWarning, Reason: reasonNotCounted,
-		Message: fmt.Sprintf("runner %s is missing from the usage: %s. Ask the operator to apply this release's manifests", mg.Name, kit.Clean(err)),
+		Message: fmt.Sprintf("runner %s is missing from the usage: %s. Ask the operator to apply this release's manifests", mg.Name, framework.Clean(err)),
 	})
 	return nil
 }

@@ -39,7 +39,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/child"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 	"github.com/steading-dev/steading/test/timeout"
 )
@@ -145,16 +145,16 @@ func (w *world) serve() {
 // restart simulates a restart of the process, which loses its in-memory state.
 func (w *world) restart() {
 	w.budget, w.died = -1, false
-	o := kit.Options{
-		Log: logging.NewNopLogger(), Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour},
+	o := framework.Options{
+		Log: logging.NewNopLogger(), Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour},
 		Clock: w.clock, Record: crossevent.NewNopRecorder(),
-		Claims: kit.NewClaimReporter(w, w, w.events),
+		Claims: framework.NewClaimReporter(w, w, w.events),
 	}
 	c := &connector{
 		o: o, servers: w, memories: &memories{}, letGoAfter: 2 * time.Minute,
 		children: children{client: w, cached: w, uncached: uncached{w}},
 	}
-	w.r = kit.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect}.Reconciler(w, o)
+	w.r = framework.Managed[*v1alpha1.RunnerInstance]{Claim: claimOf, Connect: c.Connect}.Reconciler(w, o)
 }
 
 // call runs a mutating call, unless the process has crashed.

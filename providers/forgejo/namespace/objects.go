@@ -15,9 +15,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -33,14 +33,14 @@ func policyObjects(tenant, ns string, most int64, apiServerPorts ...uint16) []cl
 
 // stamp marks an object as the tenant's. It has no composite, since pools share it.
 func stamp(o client.Object, tenant string) {
-	kit.Stamp(o, runtimev1.Identity{Tenant: tenant})
+	framework.Stamp(o, runtimev1.Identity{Tenant: tenant})
 	for _, m := range []map[string]string{o.GetLabels(), o.GetAnnotations()} {
 		delete(m, names.LabelComposite)
 	}
 }
 
 func ours(o client.Object, tenant string) bool {
-	return kit.Stamped(o, runtimev1.Identity{Tenant: tenant})
+	return framework.Stamped(o, runtimev1.Identity{Tenant: tenant})
 }
 
 func meta(ns, name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: ns, Name: name} }
@@ -80,7 +80,7 @@ func quota(ns string, most int64) client.Object {
 func egress(ns string, apiServerPorts []uint16) client.Object {
 	return policy(ns, names.RunnerEgress, networkingv1.NetworkPolicySpec{
 		PolicyTypes: []networkingv1.PolicyType{networkingv1.PolicyTypeEgress},
-		Egress:      address.Egress(apiServerPorts...),
+		Egress:      addressfilter.Egress(apiServerPorts...),
 	})
 }
 
@@ -123,12 +123,12 @@ func (g *Policies) applyAll(ctx context.Context, tenant, ns string, u *users) er
 
 // put creates or repairs one object, and reports whether that was needed.
 func (g *Policies) put(ctx context.Context, tenant string, object client.Object) (made bool, _ error) {
-	changes, err := keep.Diff(ctx, g.uncached, object)
+	changes, err := ensure.Diff(ctx, g.uncached, object)
 	if err != nil || len(changes) == 0 {
 		return false, err
 	}
 	if have := changes[0].Have; have != nil && !ours(have, tenant) {
-		return false, errors.Errorf("%s exists and was not made for the runners of tenant %s, so it is not changed: ask an operator to delete it", keep.Describe(object), tenant)
+		return false, errors.Errorf("%s exists and was not made for the runners of tenant %s, so it is not changed: ask an operator to delete it", ensure.Describe(object), tenant)
 	}
 	return true, changes[0].Write(ctx, g.client)
 }
@@ -138,7 +138,7 @@ func (g *Policies) removeAll(ctx context.Context, tenant, ns string) error {
 	delete(g.of(tenant).verified, ns)
 	all := policyObjects(tenant, ns, 0)
 	right := all[0]
-	if _, found, err := keep.Find(ctx, g.uncached, right); !found {
+	if _, found, err := ensure.Find(ctx, g.uncached, right); !found {
 		return unlessRefused(err)
 	}
 	for _, r := range append(all[1:], engineReader(tenant, ns), right) {
@@ -151,9 +151,9 @@ func (g *Policies) removeAll(ctx context.Context, tenant, ns string) error {
 
 // remove deletes an object if it exists and is ours.
 func (g *Policies) remove(ctx context.Context, tenant string, object client.Object) error {
-	have, found, err := keep.Find(ctx, g.uncached, object)
+	have, found, err := ensure.Find(ctx, g.uncached, object)
 	if found && ours(have, tenant) {
-		err = keep.Delete(ctx, g.client, have)
+		err = ensure.Delete(ctx, g.client, have)
 	}
 	return unlessRefused(err)
 }

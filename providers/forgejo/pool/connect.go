@@ -11,11 +11,13 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
-func claimOf(r *forgejov1.Runner) kit.Claim { return kit.RunnerPoolClaim(r.Spec.ForProvider.Claim) }
+func claimOf(r *forgejov1.Runner) framework.Claim {
+	return framework.RunnerPoolClaim(r.Spec.ForProvider.Claim)
+}
 
 // tokenReader is the RoleBinding that lets the provider read a pool's token.
 func tokenReader(r *forgejov1.Runner) *rbacv1.RoleBinding {

@@ -11,7 +11,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // gate returns why the pool may not create runners, or nil. It reports all configuration problems together.
@@ -59,7 +59,7 @@ func together(gates ...*Gate) *Gate {
 }
 
 func refusal(reason xpv2.ConditionReason, err error) *Gate {
-	return &Gate{Reason: reason, Message: kit.CleanMessage(err.Error())}
+	return &Gate{Reason: reason, Message: framework.CleanMessage(err.Error())}
 }
 
 // checkNamespace runs survey, and caches a success until the next poll or change of settings. Without a listing, it caches nothing.

@@ -14,7 +14,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // discoveryRetry is the retry delay while a CRD exists but is not served yet.
@@ -59,7 +59,7 @@ func (p *reconciliation) checkKinds(ctx context.Context, config forgejov1.Runner
 
 // poolsThatNeed maps a definition to the pools whose runners need its kind.
 func poolsThatNeed(c client.Client, k Kinds) handler.MapFunc {
-	return kit.Matching(c, func(r *forgejov1.Runner, o client.Object) bool {
+	return framework.Matching(c, func(r *forgejov1.Runner, o client.Object) bool {
 		return slices.Contains(k.Defined(forgejov1.RunnerConfig{VM: r.Spec.ForProvider.Settings.VM}), o.GetName())
 	})
 }

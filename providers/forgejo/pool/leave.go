@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // deletionTimeout is how long a deleted pool waits for its runners before it reports DeletionBlocked. By default they give up on an
@@ -57,12 +57,12 @@ func (p *reconciliation) leave(ctx context.Context) (reconcile.Result, error) {
 }
 
 // deleteRunners deletes all runners and returns those that still exist. It reads uncached, so that it misses no new one.
-func (p *reconciliation) deleteRunners(ctx context.Context) (kit.Standing, error) {
+func (p *reconciliation) deleteRunners(ctx context.Context) (framework.Standing, error) {
 	all, err := p.list(ctx, p.uncached)
 	if err != nil {
 		return nil, err
 	}
-	var standing kit.Standing
+	var standing framework.Standing
 	for n := range all {
 		i := &all[n]
 		standing = append(standing, i.Name)
@@ -78,7 +78,7 @@ func (p *reconciliation) deleteRunners(ctx context.Context) (kit.Standing, error
 }
 
 // reportRemaining names the remaining runners in the pool's status, and after a while on the claim.
-func (p *reconciliation) reportRemaining(ctx context.Context, standing kit.Standing) error {
+func (p *reconciliation) reportRemaining(ctx context.Context, standing framework.Standing) error {
 	message := fmt.Sprintf("waiting until the runners %s are gone", standing)
 	leaving := xpv2.Deleting().WithMessage(message).WithObservedGeneration(p.pool.Generation)
 	if !p.pool.GetCondition(leaving.Type).Equal(leaving) {
@@ -102,12 +102,12 @@ func (p *reconciliation) sweepLast(ctx context.Context) {
 	p.session = p.memory.session
 	if listing, _ := p.listing(); listing != nil {
 		if err := p.sweepRegistrations(ctx, listing); err != nil {
-			p.log.Info("Cannot sweep the registrations of a pool that goes", "pool", p.key.Name, "error", kit.Clean(err))
+			p.log.Info("Cannot sweep the registrations of a pool that goes", "pool", p.key.Name, "error", framework.Clean(err))
 		}
 	}
 	for _, namespace := range p.pool.JobNamespaces() {
 		if _, err := p.sweepNamespace(ctx, namespace); err != nil {
-			p.log.Info("Cannot sweep a job namespace of a pool that goes", "pool", p.key.Name, "namespace", namespace, "error", kit.Clean(err))
+			p.log.Info("Cannot sweep a job namespace of a pool that goes", "pool", p.key.Name, "namespace", namespace, "error", framework.Clean(err))
 		}
 	}
 }

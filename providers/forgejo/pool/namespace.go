@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A jobNamespace holds the operator's settings for a pool's pods. It is read once per reconcile, so that the permission to run privileged
@@ -24,7 +24,7 @@ type jobNamespace struct {
 
 func (p *reconciliation) readNamespace(ctx context.Context) jobNamespace {
 	settings := p.pool.Spec.ForProvider.Settings
-	namespace := kit.Metadata(corev1.SchemeGroupVersion.WithKind("Namespace"))
+	namespace := framework.Metadata(corev1.SchemeGroupVersion.WithKind("Namespace"))
 	if err := p.client.Get(ctx, client.ObjectKey{Name: settings.JobNamespace}, namespace); err != nil {
 		return jobNamespace{err: errors.Wrapf(err, "cannot read the job namespace %s", settings.JobNamespace)}
 	}

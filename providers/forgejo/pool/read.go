@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/api"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -110,7 +110,7 @@ func (p *reconciliation) readState(ctx context.Context) error {
 
 // readConfig returns the config for new runners, or nil if no runner image is set.
 func (p *reconciliation) readConfig(ctx context.Context) (*forgejov1.RunnerConfig, error) {
-	defaults, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool) // A Runner cannot name a config, so this is the default one.
+	defaults, err := framework.ConfigOf[forgejov1.ProviderConfigSpec](ctx, p.client, p.pool) // A Runner cannot name a config, so this is the default one.
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}

@@ -12,7 +12,7 @@ import (
 
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -47,7 +47,7 @@ func reasons(s State, d Decision, unserved map[string]int) []string {
 	}
 	slices.Sort(all)
 	if s.BadWindows != nil {
-		all = slices.Insert(all, 0, kit.CleanMessage(s.BadWindows.Error())) // The first reason is the claim's message.
+		all = slices.Insert(all, 0, framework.CleanMessage(s.BadWindows.Error())) // The first reason is the claim's message.
 	}
 	return all[:min(len(all), maxReasons)]
 }

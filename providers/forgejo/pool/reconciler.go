@@ -15,7 +15,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -46,8 +46,8 @@ type Reconciler struct {
 	uncached    client.Reader
 	log         logging.Logger
 	clock       clock.WithTicker
-	poll        kit.Poll
-	report      *kit.ClaimReporter
+	poll        framework.Poll
+	report      *framework.ClaimReporter
 	rights      tenantrefs.Permissions
 	watches     Watcher
 	servers     *server.Servers

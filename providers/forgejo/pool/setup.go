@@ -19,7 +19,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -27,7 +27,7 @@ const name = "pool"
 
 // Options of the controller.
 type Options struct {
-	kit.Options
+	framework.Options
 	// Servers polls the pools' servers. The caller adds it to the manager.
 	Servers  *server.Servers
 	Policies Policies
@@ -45,7 +45,7 @@ func Setup(mgr manager.Manager, o Options) error {
 	if err := metrics.Registry.Register(o.Servers); err != nil {
 		return errors.Wrap(err, "cannot register the metric of the last poll")
 	}
-	trigger := &kit.Trigger{}
+	trigger := &framework.Trigger{}
 	pools := newReconciler(mgr.GetClient(), mgr.GetAPIReader(), o)
 	tokens := tenantrefs.NewWatches(watcher, func(runner string) {
 		key := client.ObjectKey{Namespace: names.SystemNamespace, Name: runner}
@@ -59,11 +59,11 @@ func Setup(mgr manager.Manager, o Options) error {
 	watches := []source.Source{
 		trigger,
 		o.Servers.Pools(),
-		kit.Watch(mgr, &forgejov1.RunnerInstance{}, poolOf, concernsPool()),
-		kit.Watch(mgr, kit.Metadata(corev1.SchemeGroupVersion.WithKind("Namespace")), poolsIn(mgr.GetClient()), predicate.LabelChangedPredicate{}),
-		kit.Watch(mgr, definition(""), poolsThatNeed(mgr.GetClient(), o.Kinds)),
+		framework.Watch(mgr, &forgejov1.RunnerInstance{}, poolOf, concernsPool()),
+		framework.Watch(mgr, framework.Metadata(corev1.SchemeGroupVersion.WithKind("Namespace")), poolsIn(mgr.GetClient()), predicate.LabelChangedPredicate{}),
+		framework.Watch(mgr, definition(""), poolsThatNeed(mgr.GetClient(), o.Kinds)),
 	}
-	return kit.Controller[*forgejov1.Runner]{Name: name, Claim: claimOf, Watches: watches, Reconciler: pools}.Setup(mgr, o.Options)
+	return framework.Controller[*forgejov1.Runner]{Name: name, Claim: claimOf, Watches: watches, Reconciler: pools}.Setup(mgr, o.Options)
 }
 
 func newReconciler(c client.Client, uncached client.Reader, o Options) *Reconciler {
@@ -75,7 +75,7 @@ func newReconciler(c client.Client, uncached client.Reader, o Options) *Reconcil
 }
 
 func poolOf(_ context.Context, o client.Object) []reconcile.Request {
-	return kit.Requests(o.GetLabels()[names.LabelPool])
+	return framework.Requests(o.GetLabels()[names.LabelPool])
 }
 
 // concernsPool passes the RunnerInstance events that change a pool's numbers.
@@ -97,7 +97,7 @@ func concernsPool() predicate.Predicate {
 
 // poolsIn maps a namespace to the pools whose runners run in it.
 func poolsIn(c client.Client) handler.MapFunc {
-	return kit.Matching(c, func(r *forgejov1.Runner, o client.Object) bool {
+	return framework.Matching(c, func(r *forgejov1.Runner, o client.Object) bool {
 		return r.Spec.ForProvider.Settings.JobNamespace == o.GetName()
 	})
 }

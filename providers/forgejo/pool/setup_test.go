@@ -26,7 +26,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // TestSetup adds the controller to a manager whose scheme has all kinds, and checks that the poll age metric is then registered. A second
@@ -53,8 +53,8 @@ func TestSetup(t *testing.T) {
 	}
 	servers := server.New(server.Options{Reader: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: clock.RealClock{}, Log: logging.NewNopLogger()})
 	t.Cleanup(func() { metrics.Registry.Unregister(servers) })
-	shared, err := kit.Group{Provider: names.ProviderForgejo, Version: forgejov1.GroupVersion, Rate: 10}.Setup(mgr,
-		kit.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, MaxReconciles: 1})
+	shared, err := framework.Group{Provider: names.ProviderForgejo, Version: forgejov1.GroupVersion, Rate: 10}.Setup(mgr,
+		framework.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, MaxReconciles: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -117,7 +117,7 @@ func TestWhichPoolsAreWoken(t *testing.T) {
 	other.Name = "acme-other"
 	w.must(w.kube.Create(context.Background(), other))
 	ns := &metav1.PartialObjectMetadata{ObjectMeta: metav1.ObjectMeta{Name: "acme-ci"}}
-	if diff := cmp.Diff(kit.Requests("acme-linux"), poolsIn(w.kube)(t.Context(), ns)); diff != "" {
+	if diff := cmp.Diff(framework.Requests("acme-linux"), poolsIn(w.kube)(t.Context(), ns)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }

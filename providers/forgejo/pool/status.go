@@ -17,7 +17,7 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -80,7 +80,7 @@ func (p *reconciliation) status(failed error) *forgejov1.RunnerStatus {
 	made := p.madeCondition(watched, failed, s.AtProvider.Recent)
 	synced := xpv2.ReconcileSuccess()
 	if err := errors.Join(failed, p.cleanupErr); err != nil {
-		synced = xpv2.ReconcileError(kit.Clean(err))
+		synced = xpv2.ReconcileError(framework.Clean(err))
 	}
 	for _, c := range []xpv2.Condition{watched, made, synced, readyOf(watched, made)} {
 		c.LastTransitionTime = c.LastTransitionTime.Rfc3339Copy() // Match the stored precision, or the status would always differ.
@@ -122,7 +122,7 @@ func pollOf(p server.Poll) *steading.RunnerPoolPoll {
 	}
 	out := &steading.RunnerPoolPoll{Outcome: p.Outcome, Since: metav1.NewTime(p.Since.Truncate(time.Second)), Version: p.Version}
 	if p.Err != nil {
-		out.Message = kit.CleanMessage(p.Err.Error())
+		out.Message = framework.CleanMessage(p.Err.Error())
 	}
 	return out
 }
@@ -205,7 +205,7 @@ func readyOf(watched, made xpv2.Condition) xpv2.Condition {
 }
 
 func condition(t xpv2.ConditionType, is bool, reason xpv2.ConditionReason, message string) xpv2.Condition {
-	c := xpv2.Condition{Type: t, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now(), Reason: reason, Message: kit.CleanMessage(message)}
+	c := xpv2.Condition{Type: t, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now(), Reason: reason, Message: framework.CleanMessage(message)}
 	if is {
 		c.Status = corev1.ConditionTrue
 	}

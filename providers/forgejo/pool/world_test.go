@@ -29,7 +29,7 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/server"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
@@ -155,8 +155,8 @@ func (w *world) restart(c client.Client) {
 		done.Wait()
 	}
 	w.r = newReconciler(c, w.kube, Options{
-		Options: kit.Options{
-			Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}, Claims: kit.NewClaimReporter(w.kube, w.kube, rec),
+		Options: framework.Options{
+			Log: logging.NewNopLogger(), Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour}, Claims: framework.NewClaimReporter(w.kube, w.kube, rec),
 		},
 		Servers: servers, Policies: w.policies, Check: func(forgejov1.RunnerConfig, map[string]string) error { return nil }, Try: w.trial.try, Kinds: &w.kinds,
 	})

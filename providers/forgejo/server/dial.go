@@ -12,7 +12,7 @@ import (
 	"time"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 const dialTimeout = 5 * time.Second
@@ -23,14 +23,14 @@ const allowedBy = "spec.allowedServers"
 // A dialer enforces the address policy. It remembers a failure that the user can fix, because the API client reports every dial
 // error as ErrUnavailable.
 type dialer struct {
-	policy address.Policy
+	policy addressfilter.Policy
 	// plain means HTTP without TLS, which needs an IP address that the operator has allowed.
 	plain bool
 
 	refusal atomic.Pointer[error]
 }
 
-func newDialer(url string, p address.Policy) *dialer {
+func newDialer(url string, p addressfilter.Policy) *dialer {
 	return &dialer{policy: p, plain: strings.HasPrefix(strings.ToLower(url), "http:")}
 }
 
@@ -65,7 +65,7 @@ func (d *dialer) mayBePlain(to string) error {
 // note records a rejection by the policy or an unknown hostname. Any other result clears the record.
 func (d *dialer) note(err error) {
 	var (
-		refused *address.RefusedError
+		refused *addressfilter.RefusedError
 		plain   *UnusableError
 		dns     *net.DNSError
 		why     error

@@ -8,7 +8,7 @@ import (
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 // An UnusableError means that a wrong token, URL or setting prevents requests from being sent.
@@ -42,7 +42,7 @@ var reasons = []struct {
 func ReasonOf(err error) xpv2.ConditionReason {
 	var (
 		known   *UnusableError
-		refused *address.RefusedError
+		refused *addressfilter.RefusedError
 	)
 	switch {
 	case errors.As(err, &known):

@@ -18,8 +18,8 @@ import (
 	forgejov1 "github.com/steading-dev/steading/apis/forgejo/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // idle is how long a session that nobody uses is kept, with its token.
@@ -40,8 +40,8 @@ type Options struct {
 // Servers holds all sessions. Add it to the manager, which runs their polls.
 type Servers struct {
 	o         Options
-	pools     kit.Trigger
-	instances kit.Trigger
+	pools     framework.Trigger
+	instances framework.Trigger
 	begun     startQueue
 
 	mu       sync.Mutex
@@ -175,21 +175,21 @@ func (s *Servers) collect(now time.Time) {
 	}
 }
 
-func (s *Servers) policy(ctx context.Context, kind steading.ForgeKind) (address.Policy, error) {
-	p := address.Policy{What: "server for runners", Setting: kind.Field() + ".url", AllowedBy: allowedBy}
-	config, err := kit.ConfigOf[forgejov1.ProviderConfigSpec](ctx, s.o.Reader, &forgejov1.Runner{}) // All pools use the default config.
+func (s *Servers) policy(ctx context.Context, kind steading.ForgeKind) (addressfilter.Policy, error) {
+	p := addressfilter.Policy{What: "server for runners", Setting: kind.Field() + ".url", AllowedBy: allowedBy}
+	config, err := framework.ConfigOf[forgejov1.ProviderConfigSpec](ctx, s.o.Reader, &forgejov1.Runner{}) // All pools use the default config.
 	if client.IgnoreNotFound(err) != nil {
 		return p, err
 	}
-	if p.Allowed, err = address.ParseAllowed(allowedBy, config.AllowedServers); err != nil {
+	if p.Allowed, err = addressfilter.ParseAllowed(allowedBy, config.AllowedServers); err != nil {
 		return p, err
 	}
-	p.ControlPlane, err = address.Of(ctx, s.o.ControlPlane)
+	p.ControlPlane, err = addressfilter.Of(ctx, s.o.ControlPlane)
 	return p, err
 }
 
 // keyOf hashes everything that distinguishes two sessions.
-func keyOf(f steading.Forge, token string, p address.Policy) string {
+func keyOf(f steading.Forge, token string, p addressfilter.Policy) string {
 	h := sha256.New()
 	for _, part := range []string{string(f.Kind), urlOf(f.URL), scopeKey(f.Scope), token, string(f.CABundle), p.Key()} {
 		_, _ = fmt.Fprintf(h, "%d:%s", len(part), part)

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/forgejo/api"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/test/fakes/forgejo"
 )
 
@@ -476,7 +476,7 @@ func TestALoopbackServerIsRefused(t *testing.T) {
 }
 
 func TestPlainHTTPOnlyWhereTheOperatorAllowsIt(t *testing.T) {
-	policy := address.Policy{What: "Forgejo server", Allowed: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}}
+	policy := addressfilter.Policy{What: "Forgejo server", Allowed: []netip.Prefix{netip.MustParsePrefix("10.0.0.0/8")}}
 	if err := newDialer("http://git", policy).mayBePlain("10.1.2.3:80"); err != nil {
 		t.Errorf("an allowed address: %v", err)
 	}
@@ -502,7 +502,7 @@ func TestANameThatDoesNotResolve(t *testing.T) {
 		true:  {Err: "no such host", Name: "git.example.com", IsNotFound: true},
 		false: {Err: "server misbehaving", Name: "git.example.com", IsTemporary: true},
 	} {
-		d := newDialer("https://git.example.com", address.Policy{Setting: "spec.forgejo.url"})
+		d := newDialer("https://git.example.com", addressfilter.Policy{Setting: "spec.forgejo.url"})
 		d.note(&net.OpError{Op: "dial", Err: dns})
 		err := d.explain(failed)
 		if ReasonOf(err) != steading.ReasonServerUnreachable || strings.Contains(err.Error(), "git.example.com does not resolve: check spec.forgejo.url") != misspelt {
@@ -535,7 +535,7 @@ func TestAServerIsOneHoweverItIsWritten(t *testing.T) {
 			if Same(one, other) != tc.want {
 				t.Errorf("the same: %t, want %t", !tc.want, tc.want)
 			}
-			policy := address.Policy{}
+			policy := addressfilter.Policy{}
 			if same := keyOf(one, "token", policy) == keyOf(other, "token", policy); same != tc.want {
 				t.Errorf("they share a session: %t, want %t", same, tc.want)
 			}

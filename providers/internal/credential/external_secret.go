@@ -17,8 +17,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var externalSecretKind = schema.GroupKind{Group: esv1.Group, Kind: "ExternalSecret"}
@@ -57,7 +57,7 @@ func externalSecret(c Context, m *meta.RESTMapping) *esv1.ExternalSecret {
 		DataFrom: []esv1.ExternalSecretDataFromRemoteRef{{Extract: &esv1.ExternalSecretDataRemoteRef{Key: ref.Key}}},
 	}}
 	es.SetGroupVersionKind(m.GroupVersionKind)
-	kit.Stamp(es, c.Identity)
+	framework.Stamp(es, c.Identity)
 	return es
 }
 
@@ -76,15 +76,15 @@ func (s Source) request(ctx context.Context, c Context, m *meta.RESTMapping) err
 		return err
 	}
 	if have != nil {
-		if err := s.Claims.Ours(ctx, have.Unstructured, c.Identity, kit.ContextClaim(c.Claim)); err != nil {
+		if err := s.Claims.Ours(ctx, have.Unstructured, c.Identity, framework.ContextClaim(c.Claim)); err != nil {
 			return Problem(steading.ReasonCredentialMissing, "%s", err)
 		}
 		// The API server adds defaults to what was applied.
-		if spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&want.Spec); err != nil || keep.Within(spec, have.Object["spec"]) {
+		if spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&want.Spec); err != nil || ensure.Within(spec, have.Object["spec"]) {
 			return errors.Wrap(err, "cannot encode the ExternalSecret")
 		}
 	}
-	return keep.Apply(ctx, s.Client, want, s.Provider)
+	return ensure.Apply(ctx, s.Client, want, s.Provider)
 }
 
 // externalSecret reads the Context's ExternalSecret. It returns nil if there is none.
@@ -132,7 +132,7 @@ func (s Source) fetched(ctx context.Context, c Context) error {
 		return nil
 	case corev1.ConditionFalse:
 		return Problem(steading.ReasonCredentialMissing, "the credential cannot be fetched from %s %s, key %s: %s", "SecretStore",
-			c.Credentials.ExternalSecret.StoreRef.Name, c.Credentials.ExternalSecret.Key, kit.CleanMessage(ready.Message))
+			c.Credentials.ExternalSecret.StoreRef.Name, c.Credentials.ExternalSecret.Key, framework.CleanMessage(ready.Message))
 	default:
 		return Problem(steading.ReasonCredentialPending, "the External Secrets operator has not answered to ExternalSecret %s yet; if that stays so it does not run", es.GetName())
 	}
@@ -153,7 +153,7 @@ func (s Source) Unrequest(ctx context.Context, c Context) error {
 		// The provider's RoleBinding is deleted with the namespace.
 		return nil
 	}
-	if err != nil || have == nil || kit.Ours(have, c.Identity, "") != nil {
+	if err != nil || have == nil || framework.Ours(have, c.Identity, "") != nil {
 		return err
 	}
 	return errors.Wrap(client.IgnoreNotFound(s.Client.Delete(ctx, have.Unstructured)), "cannot delete the ExternalSecret")

@@ -14,7 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -33,7 +33,7 @@ type Keeper struct {
 	Client client.Client
 	// Reader does not cache.
 	Reader client.Reader
-	Claims *kit.ClaimReporter
+	Claims *framework.ClaimReporter
 }
 
 // Kept returns the key of the Secret with the context's last working credential.
@@ -48,8 +48,8 @@ func (k Keeper) Read(ctx context.Context, c Context) (*corev1.Secret, error) {
 	if err := k.Reader.Get(ctx, c.Kept(), s); err != nil {
 		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read the kept credential, Secret %s", c.Kept())
 	}
-	err := k.Claims.Ours(ctx, s, c.Identity, kit.ContextClaim(c.Claim))
-	if c.Owner.GetDeletionTimestamp() != nil && errors.As(err, new(*kit.NotOursError)) {
+	err := k.Claims.Ours(ctx, s, c.Identity, framework.ContextClaim(c.Claim))
+	if c.Owner.GetDeletionTimestamp() != nil && errors.As(err, new(*framework.NotOursError)) {
 		return nil, nil //nolint:nilnil // The Secret belongs to another Context, so it counts as not found.
 	}
 	if err != nil {
@@ -69,7 +69,7 @@ func (k Keeper) Keep(ctx context.Context, c Context, before *corev1.Secret, of O
 		Annotations: map[string]string{AnnotationSource: of.Version, annotationSince: since(before, of).UTC().Format(time.RFC3339)},
 		Labels:      map[string]string{names.LabelContext: c.Claim.Name},
 	}}
-	kit.Stamp(s, c.Identity)
+	framework.Stamp(s, c.Identity)
 	// The Secret must not block the owner's deletion, because the owner needs the Secret until that deletion is complete.
 	if err := controllerutil.SetControllerReference(c.Owner, s, k.Client.Scheme(), controllerutil.WithBlockOwnerDeletion(false)); err != nil {
 		return errors.Wrap(err, "cannot keep the credential")

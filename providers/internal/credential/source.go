@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -54,7 +54,7 @@ type Source struct {
 	// Reader does not cache.
 	Reader client.Reader
 	Mapper meta.RESTMapper
-	Claims *kit.ClaimReporter
+	Claims *framework.ClaimReporter
 }
 
 // Prepare creates the ExternalSecret that the claim specifies, if any. It returns the objects to watch for a new credential.

@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/origin"
+	"github.com/steading-dev/steading/providers/internal/requestorigin"
 )
 
 const (
@@ -96,8 +96,8 @@ func forbidden(asked attributes, why error) error {
 // originOf returns the session or Account that a stream depends on, or Forbidden. RBAC cannot distinguish a replaced Account from its
 // replacement.
 func (g *guard) originOf(ctx context.Context, who user.Info, asked attributes, claimed string) (string, error) {
-	from, err := origin.Of(ctx, g.reader, who.GetName(), claimed, time.Now())
-	if errors.Is(err, origin.ErrRevoked) {
+	from, err := requestorigin.Of(ctx, g.reader, who.GetName(), claimed, time.Now())
+	if errors.Is(err, requestorigin.ErrRevoked) {
 		return "", forbidden(asked, err)
 	}
 	return from, err

@@ -26,9 +26,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/local"
-	"github.com/steading-dev/steading/test/authority"
 	"github.com/steading-dev/steading/test/harness"
 	"github.com/steading-dev/steading/test/harness/try"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 const (
@@ -99,7 +99,7 @@ func newWorld(t *testing.T) *world {
 
 func certificates(t *testing.T) string {
 	t.Helper()
-	ca, err := authority.New("packages")
+	ca, err := testca.New("packages")
 	must(t, err)
 	cert, err := ca.Server("relay", host)
 	must(t, err)

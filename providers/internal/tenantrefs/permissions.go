@@ -14,8 +14,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // The API server's authorizer takes a moment to see a new RoleBinding.
@@ -33,7 +33,7 @@ func Binding(provider, namespace, name, role string, id v1alpha1.Identity) *rbac
 			{Kind: rbacv1.ServiceAccountKind, Name: provider, Namespace: names.CrossplaneNamespace},
 		},
 	}
-	kit.Stamp(b, id)
+	framework.Stamp(b, id)
 	return b
 }
 
@@ -46,12 +46,12 @@ type Permissions struct {
 	Reader client.Reader
 	// Uncached probes whether a new binding has taken effect.
 	Uncached client.Reader
-	Claims   *kit.ClaimReporter
+	Claims   *framework.ClaimReporter
 }
 
 // Grant creates or repairs the binding, and waits until it takes effect.
-func (r Permissions) Grant(ctx context.Context, want *rbacv1.RoleBinding, id v1alpha1.Identity, claim kit.Claim) error {
-	changes, err := keep.Diff(ctx, r.Reader, want)
+func (r Permissions) Grant(ctx context.Context, want *rbacv1.RoleBinding, id v1alpha1.Identity, claim framework.Claim) error {
+	changes, err := ensure.Diff(ctx, r.Reader, want)
 	if err != nil || len(changes) == 0 {
 		return err
 	}
@@ -60,7 +60,7 @@ func (r Permissions) Grant(ctx context.Context, want *rbacv1.RoleBinding, id v1a
 			return err
 		}
 	}
-	if err := keep.Force(ctx, r.Client, r.Provider, changes...); err != nil {
+	if err := ensure.Force(ctx, r.Client, r.Provider, changes...); err != nil {
 		return err
 	}
 	if !AwaitPermission(ctx, r.Uncached, client.ObjectKeyFromObject(want), &corev1.Secret{}) {

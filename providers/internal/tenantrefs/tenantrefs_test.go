@@ -25,12 +25,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var (
 	id    = v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "uid-1"}
-	claim = kit.EnvironmentClaim(v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"})
+	claim = framework.EnvironmentClaim(v1alpha1.ClaimReference{Namespace: "tenant-acme", Name: "dev"})
 )
 
 func must(t *testing.T, err error) {
@@ -128,7 +128,7 @@ func newRights(t *testing.T, f interceptor.Funcs, objs ...client.Object) Permiss
 	}
 	objs = append(objs, &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}})
 	c := interceptor.NewClient(fake.NewClientBuilder().WithScheme(s).WithObjects(objs...).Build(), f)
-	return Permissions{Provider: "provider-runtime", Client: c, Reader: c, Uncached: c, Claims: kit.NewClaimReporter(c, c, record.NewFakeRecorder(1))}
+	return Permissions{Provider: "provider-runtime", Client: c, Reader: c, Uncached: c, Claims: framework.NewClaimReporter(c, c, record.NewFakeRecorder(1))}
 }
 
 func right() *rbacv1.RoleBinding {
@@ -158,7 +158,7 @@ func TestRightIsGivenOnceAndTakenBack(t *testing.T) {
 	}
 	have := &rbacv1.RoleBinding{}
 	must(t, r.Reader.Get(t.Context(), client.ObjectKeyFromObject(right()), have))
-	if have.RoleRef.Name != "steading:component-values-reader" || !kit.Stamped(have, id) {
+	if have.RoleRef.Name != "steading:component-values-reader" || !framework.Stamped(have, id) {
 		t.Errorf("have %+v", have)
 	}
 	for range 2 {

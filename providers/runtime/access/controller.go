@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/relay"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
@@ -29,13 +29,13 @@ const retry = 200 * time.Millisecond
 var errNoRelay = errors.New("this platform relays no connections: ask its operator to set the chart's value relay.enabled")
 
 // Setup adds the controller of AccessRequests and the relay to the manager.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, f relay.Flags) error {
+func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set, f relay.Flags) error {
 	r := &reconciler{
 		client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, claims: o.Claims,
 		clusterSet: clusterSet, endpoints: cluster.NewEndpoints(mgr, o), relays: f.Enabled(),
 	}
 	return errors.Join(
-		kit.Controller[*v1alpha1.AccessRequest]{Name: "accessrequest", Reconciler: r}.Setup(mgr, o),
+		framework.Controller[*v1alpha1.AccessRequest]{Name: "accessrequest", Reconciler: r}.Setup(mgr, o),
 		tunnel(r.endpoints).Setup(mgr, f, o.Log),
 	)
 }
@@ -50,7 +50,7 @@ type reconciler struct {
 	client     client.Client
 	uncached   client.Reader
 	clock      clock.PassiveClock
-	claims     *kit.ClaimReporter
+	claims     *framework.ClaimReporter
 	clusterSet *clusterclient.Set
 	endpoints  cluster.Endpoints
 	relays     bool

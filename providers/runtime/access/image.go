@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 )
@@ -67,7 +67,7 @@ func (r *reconciler) image(ctx context.Context, q *v1alpha1.AccessRequest) (*v1a
 
 // registry returns a client with the tenant's credential for pushes.
 func (r *reconciler) registry(ctx context.Context, home *v1alpha1.Home) (oci.Client, error) {
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, home)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.client, home)
 	c, ref := oci.Client{Insecure: config.InsecureRegistries}, home.Spec.ForProvider.Settings.Builds.PushSecretRef
 	if err != nil || ref == nil {
 		return c, err
@@ -100,7 +100,7 @@ func (r *reconciler) warnIfBuildsCanPush(ctx context.Context, home *v1alpha1.Hom
 	host, path, _ := strings.Cut(registry.Prefix, "/")
 	for _, login := range push.For(host, path) {
 		if pull.SharesPassword(oci.Credentials{host: login}) {
-			r.claims.Event(ctx, kit.TenantClaim(home.Spec.ForProvider.Claim), event.Warning(reasonBuildsCanPush, fmt.Errorf(
+			r.claims.Event(ctx, framework.TenantClaim(home.Spec.ForProvider.Claim), event.Warning(reasonBuildsCanPush, fmt.Errorf(
 				"the pull Secret %s has the password for pushes, so any build can overwrite the tenant's images: put a read-only credential into it, "+
 					"and replace the one for pushes", registry.PullSecretRef.Name)))
 			return

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func TestABuildersImagesAreOnlyItsPersons(t *testing.T) {
@@ -86,7 +86,7 @@ func TestAPullSecretThatCanPushGivesAWarning(t *testing.T) {
 	for password, want := range map[string]int{"read": 0, "write": 1} {
 		c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(config, &steading.Tenant{ObjectMeta: in("acme")}, secret("pull", password), secret("push", "write")).Build()
 		events := record.NewFakeRecorder(2)
-		registry, err := (&reconciler{client: c, uncached: c, claims: kit.NewClaimReporter(c, c, events)}).registry(t.Context(), home)
+		registry, err := (&reconciler{client: c, uncached: c, claims: framework.NewClaimReporter(c, c, events)}).registry(t.Context(), home)
 		if err != nil || len(registry.Credentials) == 0 || len(events.Events) != want {
 			t.Errorf("with the password %q for pulls: got %d events and %v, want %d events and a client that pushes", password, len(events.Events), err, want)
 		}

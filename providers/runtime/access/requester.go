@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // checkRequester rejects a member or viewer who does not have the permission that the request needs. An admission policy has verified the
@@ -38,10 +38,10 @@ func (r *reconciler) checkRequester(ctx context.Context, p *v1alpha1.Placement, 
 
 // checkMember returns an error if the requester is not a member, such as a viewer. A nil requester is an owner.
 func checkMember(tenant *steading.TenantSpec, name string, who *steading.Requester) error {
-	if who == nil || gating.Subjects(tenant.Members).Include(who.User, who.Groups) {
+	if who == nil || gateconfig.Subjects(tenant.Members).Include(who.User, who.Groups) {
 		return nil
 	}
-	if gating.Subjects(tenant.Viewers).Include(who.User, who.Groups) {
+	if gateconfig.Subjects(tenant.Viewers).Include(who.User, who.Groups) {
 		return fmt.Errorf("you are a viewer of tenant %s, and a viewer cannot read logs, enter environments or build images. Ask the operator to add "+
 			"you to its spec.members; the environment's user or an owner can then share the logs with kubectl steading share --logs", name)
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/internal/origin"
+	"github.com/steading-dev/steading/providers/internal/requestorigin"
 )
 
 // recordEntry validates the session of a member who requests a token, and records the environment in the session. When the session ends,
@@ -20,7 +20,7 @@ func (r *reconciler) recordEntry(ctx context.Context, id v1alpha1.Identity, q v1
 	if q.Requester == nil || q.Type != v1alpha1.AccessToken {
 		return nil
 	}
-	from, err := origin.Of(ctx, r.uncached, q.Requester.User, q.Session, r.clock.Now())
+	from, err := requestorigin.Of(ctx, r.uncached, q.Requester.User, q.Session, r.clock.Now())
 	if err != nil || from == "" || q.Session == "" {
 		return err
 	}

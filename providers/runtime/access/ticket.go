@@ -17,10 +17,10 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/gate/site"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/ticket"
-	"github.com/steading-dev/steading/providers/internal/origin"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/requestorigin"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
@@ -53,7 +53,7 @@ func (r *reconciler) issueTicket(ctx context.Context, id v1alpha1.Identity, q v1
 		return nil, err
 	}
 	if address != nil {
-		text = site.Link(address, text)
+		text = httpproto.Link(address, text)
 	}
 	issued.Ciphertext, err = encrypt(text, to)
 	return issued, err
@@ -67,21 +67,21 @@ func (r *reconciler) gateToken(ctx context.Context, id v1alpha1.Identity, q v1al
 		return nil, err
 	}
 	user, groups := q.Ticket.User, q.Ticket.Groups
-	owners := gating.Subjects(tenant.Owners)
+	owners := gateconfig.Subjects(tenant.Owners)
 	who := ticket.Visitor{User: user, Groups: owners.Among(groups), Guest: q.Requester == nil && !owners.Include(user, groups)}
 	if q.Requester != nil {
 		people, err := r.people(ctx, id)
 		if err != nil {
 			return nil, err
 		}
-		who.Groups = append(who.Groups, gating.Team(tenant.Team(), people.Invited()).Among(user, groups)...)
+		who.Groups = append(who.Groups, gateconfig.Team(tenant.Team(), people.Invited()).Among(user, groups)...)
 	}
 	seconds := int64(q.Ticket.Seconds)
 	if who.Guest {
 		seconds = min(seconds, tokenSeconds)
 	}
 	now := time.Now()
-	from, err := origin.Of(ctx, r.uncached, user, q.Session, now)
+	from, err := requestorigin.Of(ctx, r.uncached, user, q.Session, now)
 	if err != nil {
 		return nil, err
 	}

@@ -18,8 +18,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -68,7 +68,7 @@ func visitorToken(ctx context.Context, t *clusterclient.Cluster, id v1alpha1.Ide
 	if err := t.Client.Get(ctx, client.ObjectKey{Name: names.EnvironmentNamespace(id.Tenant, id.Environment)}, namespace); err != nil {
 		return nil, fmt.Errorf("cannot read the environment's namespace: %w", err)
 	}
-	if err := kit.Ours(namespace, id, ""); err != nil {
+	if err := framework.Ours(namespace, id, ""); err != nil {
 		return nil, err
 	}
 	named := metav1.ObjectMeta{Namespace: namespace.Name, Name: names.Visitor}
@@ -79,8 +79,8 @@ func visitorToken(ctx context.Context, t *clusterclient.Cluster, id v1alpha1.Ide
 		Subjects: []rbacv1.Subject{{Kind: rbacv1.ServiceAccountKind, Namespace: namespace.Name, Name: names.Visitor}},
 	}
 	for _, obj := range []client.Object{binding, account} {
-		kit.Stamp(obj, id)
-		if err := keep.Apply(ctx, t.Client, obj, names.ProviderRuntime); err != nil {
+		framework.Stamp(obj, id)
+		if err := ensure.Apply(ctx, t.Client, obj, names.ProviderRuntime); err != nil {
 			return nil, err
 		}
 	}

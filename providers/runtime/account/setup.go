@@ -27,12 +27,12 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
 // Setup adds the controllers of SignIns and Accounts to the manager.
-func Setup(mgr manager.Manager, o kit.Options) error {
+func Setup(mgr manager.Manager, o framework.Options) error {
 	config := rest.CopyConfig(mgr.GetConfig())
 	config.Impersonate = rest.ImpersonationConfig{UserName: "system:serviceaccount:" + names.SystemNamespace + ":" + names.Registrar}
 	registrar, err := client.New(config, client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper()})
@@ -43,15 +43,15 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 	itself := func(_ context.Context, a client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(a)}}
 	}
-	used := kit.Changed(func(before, now *v1alpha1.Account) bool {
+	used := framework.Changed(func(before, now *v1alpha1.Account) bool {
 		at := o.Clock.Now()
 		return len(now.Status.ServiceAccounts) > len(before.Status.ServiceAccounts) || validity.NextExpiry(before, at) != validity.NextExpiry(now, at) ||
 			slices.ContainsFunc(now.Status.ServiceAccounts, func(u v1alpha1.AccountUse) bool { return !validity.Accepts(now, u.Origin, at) })
 	})
 	return errors.Join(
-		kit.Controller[*v1alpha1.SignIn]{Name: "signin", Reconciler: reconcile.Func(r.reconcileSignIn)}.Setup(mgr, o),
-		kit.Controller[*v1alpha1.Account]{
-			Name: "account", Reconciler: reconcile.Func(r.sweep), Watches: []source.Source{kit.Watch(mgr, &v1alpha1.Account{}, itself, used)},
+		framework.Controller[*v1alpha1.SignIn]{Name: "signin", Reconciler: reconcile.Func(r.reconcileSignIn)}.Setup(mgr, o),
+		framework.Controller[*v1alpha1.Account]{
+			Name: "account", Reconciler: reconcile.Func(r.sweep), Watches: []source.Source{framework.Watch(mgr, &v1alpha1.Account{}, itself, used)},
 		}.Setup(mgr, o),
 		builder.ControllerManagedBy(mgr).Named("loginkey").
 			For(&v1alpha1.ClusterProviderConfig{}, builder.WithPredicates(predicate.GenerationChangedPredicate{})).

@@ -21,7 +21,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/signin"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // signInLife is how long a SignIn is retained. The login service waits half as long for the answer.
@@ -94,7 +94,7 @@ func (r *registry) namedGroups(ctx context.Context, who v1alpha1.SignInSpec) ([]
 		spec := &tenants.Items[i].Spec
 		all = append(append(all, spec.Owners...), spec.Team()...)
 	}
-	people := gating.Subjects(all)
+	people := gateconfig.Subjects(all)
 	if !people.Include(who.User, who.Groups) {
 		return nil, signin.RefusedError("no Tenant names you: ask the platform's operator to add the user " + who.User + ", or one of your groups")
 	}

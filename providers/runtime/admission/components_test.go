@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
 )
 
 func componentAsked(name string, values ...string) v1alpha1.ComponentRequest {

@@ -7,14 +7,14 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/internal/imagerepo"
 )
 
 // allowImage rejects an image that the operator does not allow.
 func (t *decider) allowImage(a Applicant, v *evaluation) *v1alpha1.Refusal {
 	if w := a.requestedWorkspace(); w.Image != "" {
 		if !allowed(w.Image, t.AllowedImages) {
-			name, _ := repository.Of(w.Image)
+			name, _ := imagerepo.Of(w.Image)
 			return refuse(steading.ReasonImageDenied,
 				"image %s is in none of the places that the operator allows (%s): choose another, or ask the operator to add it to allowedImages of the ClusterProviderConfig",
 				name, cmp.Or(strings.Join(t.AllowedImages, ", "), "none"))
@@ -26,7 +26,7 @@ func (t *decider) allowImage(a Applicant, v *evaluation) *v1alpha1.Refusal {
 
 // allowed reports whether an image is in one of these registries, paths or repositories.
 func allowed(image string, places []string) bool {
-	name, valid := repository.Of(image)
+	name, valid := imagerepo.Of(image)
 	return valid && slices.ContainsFunc(places, func(p string) bool {
 		return strings.HasPrefix(name+"/", strings.TrimSuffix(p, "/")+"/")
 	})

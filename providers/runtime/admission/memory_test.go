@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
 )
 
 func TestDefaultMemory(t *testing.T) {

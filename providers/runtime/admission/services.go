@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/internal/imagerepo"
 )
 
 // weights maps each share to its weight. A runtime with spec.runtime has the weight of a large service.
@@ -47,7 +47,7 @@ func (d *decider) services(a Applicant, _ *evaluation) *v1alpha1.Refusal {
 	var denied []string
 	for _, s := range a.requestedServices().Services {
 		if s.Name != names.SyncService && !allowed(s.Image, d.AllowedImages) {
-			name, _ := repository.Of(s.Image)
+			name, _ := imagerepo.Of(s.Image)
 			denied = append(denied, fmt.Sprintf("%s of service %s", cmp.Or(name, s.Image), s.Name))
 		}
 	}

@@ -22,8 +22,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/revocation"
@@ -33,11 +33,11 @@ const fieldManager = "steading-runtime"
 
 // external holds the state of one reconcile of a Boundary.
 type external struct {
-	kit.Requeue
-	o kit.Options
+	framework.Requeue
+	o framework.Options
 	// system reads steading-system, uncached.
 	system     client.Reader
-	dependents kit.Dependents
+	dependents framework.Dependents
 	hasTask    bool
 	// beside is the number of steps that the Task runs concurrently with its main step.
 	beside int
@@ -59,35 +59,35 @@ type external struct {
 	// Observe sets these for Apply and Delete.
 	namespace *corev1.Namespace
 	pull      *corev1.Secret
-	todo      []keep.Change
+	todo      []ensure.Change
 	waiting   bool
 	purging   bool
 }
 
 // Observe compares the namespace and its contents with the desired state. A missing namespace counts as Differs, because Missing would
 // cost every environment two more writes.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Boundary) (framework.State, error) {
 	mg.Status.Roster = cmp.Or(mg.Status.Roster, revocation.FirstRoster(mg.Spec.ForProvider))
 	e.observeKept(ctx, mg)
 	e.observeSidecars(ctx, mg)
 	if e.newAndUpToDate(ctx, mg) {
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	ns, err := e.find(ctx, mg.Spec.ForProvider.Namespace)
 	if crossplane.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg, ns, err)
 	}
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if ns == nil {
 		mg.Status.AtProvider = v1alpha1.BoundaryObservation{FirstReadyAt: mg.Status.AtProvider.FirstReadyAt}
 		mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
-		return kit.Differs, nil
+		return framework.Differs, nil
 	}
 	if refused, err := e.refused(ctx, mg, ns); refused || err != nil {
 		// The namespace is foreign or terminating. A watch reports when that changes.
-		return kit.Current, err
+		return framework.Current, err
 	}
 	e.namespace = ns
 	mg.Status.AtProvider.Namespace, mg.Status.AtProvider.Blockers = ns.Name, nil
@@ -103,14 +103,14 @@ const newNamespacePeriod = 2 * time.Minute
 func (e *external) newAndUpToDate(ctx context.Context, mg *v1alpha1.Boundary) bool {
 	p, q := mg.Spec.ForProvider, mg.Status.AtProvider.Quota
 	young := mg.Generation == 1 && !crossplane.WasDeleted(mg) && e.o.Clock.Since(mg.CreationTimestamp.Time) < newNamespacePeriod
-	if !young || e.hasTask || mg.Status.Sidecars != nil || p.PullSecretRef != nil || !kit.IsReady(mg) || q == nil || q.InUse != nil {
+	if !young || e.hasTask || mg.Status.Sidecars != nil || p.PullSecretRef != nil || !framework.IsReady(mg) || q == nil || q.InUse != nil {
 		return false
 	}
-	ns, found, _ := keep.Find(ctx, e.cache, namespace(p))
-	if !found || ns.DeletionTimestamp != nil || keep.Differs(e.wantedNamespace(p, ns), ns) {
+	ns, found, _ := ensure.Find(ctx, e.cache, namespace(p))
+	if !found || ns.DeletionTimestamp != nil || ensure.Differs(e.wantedNamespace(p, ns), ns) {
 		return false
 	}
-	changes, err := keep.Diff(ctx, e.cache, append(contents(p, nil, e.o.APIServerPorts), forOpenShift(p, ns)...)...)
+	changes, err := ensure.Diff(ctx, e.cache, append(contents(p, nil, e.o.APIServerPorts), forOpenShift(p, ns)...)...)
 	return err == nil && len(changes) == 0
 }
 
@@ -127,17 +127,17 @@ func (e *external) find(ctx context.Context, name string) (*corev1.Namespace, er
 // refused reports whether an existing namespace is unusable, and sets the reason on Ready.
 func (e *external) refused(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (bool, error) {
 	p := mg.Spec.ForProvider
-	err := e.o.Claims.Ours(ctx, ns, p.Identity, kit.EnvironmentClaim(p.Claim))
-	var foreign *kit.NotOursError
+	err := e.o.Claims.Ours(ctx, ns, p.Identity, framework.EnvironmentClaim(p.Claim))
+	var foreign *framework.NotOursError
 	switch {
 	case ns.DeletionTimestamp != nil && err == nil:
-		kit.MarkNotReady(mg, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, though not by Steading; it is made anew once it is gone", ns.Name))
+		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted, though not by Steading; it is made anew once it is gone", ns.Name))
 	case ns.DeletionTimestamp != nil && errors.As(err, &foreign) && foreign.Found != nil && sameEnvironment(*foreign.Found, p.Identity):
 		f := blockers.Find(ctx, ns, e.metadata, e.mapper, e.o.Clock.Now())
-		kit.MarkNotReady(mg, steading.ReasonNamespaceBlocked, predecessor(ns.Name, f))
+		framework.MarkNotReady(mg, steading.ReasonNamespaceBlocked, predecessor(ns.Name, f))
 		e.requeueFor(f)
 	case errors.As(err, &foreign):
-		kit.MarkNotReady(mg, steading.ReasonForeignNamespace, err.Error())
+		framework.MarkNotReady(mg, steading.ReasonForeignNamespace, err.Error())
 	default:
 		return false, err
 	}
@@ -157,29 +157,29 @@ func predecessor(namespace string, f blockers.Finding) string {
 	return msg
 }
 
-func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
+func (e *external) observeContents(ctx context.Context, mg *v1alpha1.Boundary) (framework.State, error) {
 	p := mg.Spec.ForProvider
 	pull, err := e.sourceOfPullSecret(ctx, p)
 	if err != nil {
-		kit.MarkNotReady(mg, xpv2.ReasonUnavailable, err.Error())
-		return kit.Unknown, err
+		framework.MarkNotReady(mg, xpv2.ReasonUnavailable, err.Error())
+		return framework.Unknown, err
 	}
 	e.pull = pull
 	if e.todo, err = e.diff(ctx, p); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if len(e.todo) > 0 || e.purging {
-		if !kit.IsReady(mg) {
+		if !framework.IsReady(mg) {
 			mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
 		}
-		return kit.Differs, nil
+		return framework.Differs, nil
 	}
 	from := e.cache
 	if c := mg.Status.AtProvider.Quota; c == nil || c.Generation != mg.GetGeneration() {
 		// If the caps changed and changed back, a stale cached quota would look current.
 		from = e.client
 	}
-	return kit.Current, e.markReady(ctx, mg, from)
+	return framework.Current, e.markReady(ctx, mg, from)
 }
 
 // markReady sets Ready once the quota controller has filled in the quota's status. Until then the quota rejects every object that it
@@ -196,14 +196,14 @@ func (e *external) markReady(ctx context.Context, mg *v1alpha1.Boundary, r clien
 	if counted && equality.Semantic.DeepEqual(q.Spec.Hard, lasting.Spec.Hard) {
 		mg.Status.AtProvider.Quota = &v1alpha1.CountedQuota{Generation: mg.GetGeneration(), InUse: usageOverQuota(q)}
 	}
-	if !counted && !kit.IsReady(mg) {
+	if !counted && !framework.IsReady(mg) {
 		mg.SetConditions(xpv2.Creating().WithObservedGeneration(mg.GetGeneration()))
 		return nil
 	}
-	if o := &mg.Status.AtProvider; o.FirstReadyAt == nil && !kit.IsReady(mg) {
-		o.FirstReadyAt = kit.Now(e.o.Clock)
+	if o := &mg.Status.AtProvider; o.FirstReadyAt == nil && !framework.IsReady(mg) {
+		o.FirstReadyAt = framework.Now(e.o.Clock)
 	}
-	kit.MarkReady(mg)
+	framework.MarkReady(mg)
 	return nil
 }
 
@@ -239,20 +239,20 @@ func (e *external) sourceOfPullSecret(ctx context.Context, p v1alpha1.BoundaryPa
 	return s, nil
 }
 
-func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]keep.Change, error) {
-	var todo []keep.Change
+func (e *external) diff(ctx context.Context, p v1alpha1.BoundaryParameters) ([]ensure.Change, error) {
+	var todo []ensure.Change
 	ns := e.wantedNamespace(p, e.namespace)
 	if e.namespace.Labels[names.LabelBehindLogin] != "" {
 		// Server-side apply cannot remove a label that was set when the namespace was created.
 		ns.Labels[names.LabelBehindLogin] = strconv.FormatBool(p.BehindLogin)
 	}
-	if keep.Differs(ns, e.namespace) {
+	if ensure.Differs(ns, e.namespace) {
 		ns.UID = e.namespace.UID // Do not modify a namespace that has replaced the observed one.
-		todo = append(todo, keep.Change{Want: ns, Have: e.namespace})
+		todo = append(todo, ensure.Change{Want: ns, Have: e.namespace})
 	}
 	for _, want := range append(contents(p, e.pull, e.o.APIServerPorts), forOpenShift(p, e.namespace)...) {
 		e.raiseQuota(want, p.Class)
-		changes, err := keep.Diff(ctx, e.readerOf(want), want)
+		changes, err := ensure.Diff(ctx, e.readerOf(want), want)
 		if err != nil {
 			return nil, err
 		}
@@ -271,7 +271,7 @@ func (e *external) readerOf(obj client.Object) client.Reader {
 }
 
 // surplus returns deletions for the owners' RoleBinding and the pull Secret if they are no longer wanted.
-func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) ([]keep.Change, error) {
+func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) ([]ensure.Change, error) {
 	var gone []client.Object
 	if len(p.Owners) == 0 {
 		gone = append(gone, ownersBinding(p))
@@ -279,14 +279,14 @@ func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) (
 	if p.PullSecretRef == nil {
 		gone = append(gone, pullSecret(p, &corev1.Secret{}))
 	}
-	var todo []keep.Change
+	var todo []ensure.Change
 	for _, obj := range gone {
-		have, found, err := keep.Find(ctx, e.readerOf(obj), obj)
+		have, found, err := ensure.Find(ctx, e.readerOf(obj), obj)
 		if err != nil {
 			return nil, err
 		}
 		if found {
-			todo = append(todo, keep.Change{Have: have})
+			todo = append(todo, ensure.Change{Have: have})
 		}
 	}
 	return todo, nil
@@ -295,7 +295,7 @@ func (e *external) surplus(ctx context.Context, p v1alpha1.BoundaryParameters) (
 // Apply creates the namespace and its contents, or repairs the drift that Observe found.
 func (e *external) Apply(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if e.namespace != nil {
-		return errors.Join(keep.Force(ctx, e.client, fieldManager, e.todo...), e.purge(ctx, mg))
+		return errors.Join(ensure.Force(ctx, e.client, fieldManager, e.todo...), e.purge(ctx, mg))
 	}
 	if err := e.create(ctx, mg.Spec.ForProvider); err != nil {
 		return err
@@ -316,7 +316,7 @@ func (e *external) create(ctx context.Context, p v1alpha1.BoundaryParameters) er
 	if err != nil {
 		return err
 	}
-	return keep.Force(ctx, e.client, fieldManager, keep.Missing(contents(p, pull, e.o.APIServerPorts)...)...)
+	return ensure.Force(ctx, e.client, fieldManager, ensure.Missing(contents(p, pull, e.o.APIServerPorts)...)...)
 }
 
 func (e *external) repair(ctx context.Context, p v1alpha1.BoundaryParameters) error {
@@ -324,7 +324,7 @@ func (e *external) repair(ctx context.Context, p v1alpha1.BoundaryParameters) er
 	if err != nil {
 		return err
 	}
-	return keep.Force(ctx, e.client, fieldManager, todo...)
+	return ensure.Force(ctx, e.client, fieldManager, todo...)
 }
 
 // Delete deletes the namespace once its Releases are gone.
@@ -340,7 +340,7 @@ func (e *external) Delete(ctx context.Context, mg *v1alpha1.Boundary) error {
 	err := e.remove(ctx, ns)
 	if err != nil {
 		// Observe retries when it finds this condition.
-		kit.MarkDeletionBlocked(mg, clusterclient.ReasonOf(err), err.Error())
+		framework.MarkDeletionBlocked(mg, clusterclient.ReasonOf(err), err.Error())
 	}
 	return err
 }

@@ -22,9 +22,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -37,7 +37,7 @@ func converge(t *testing.T, w *world, b *v1alpha1.Boundary) {
 		if err != nil {
 			t.Fatalf("Observe: %v", err)
 		}
-		if obs == kit.Current {
+		if obs == framework.Current {
 			return
 		}
 		if err = w.e.Apply(context.Background(), b); err != nil {
@@ -91,17 +91,17 @@ func TestWaitsForTheQuota(t *testing.T) {
 	w.uncounted = true
 	b := boundary()
 	converge(t, w, b)
-	if kit.IsReady(b) {
+	if framework.IsReady(b) {
 		t.Fatal("ready with a quota that refuses everything")
 	}
 	must(t, w.count(context.Background(), w))
 	converge(t, w, b)
-	if !kit.IsReady(b) {
+	if !framework.IsReady(b) {
 		t.Errorf("got %+v, want ready", b.Status.Conditions)
 	}
 	b.Spec.ForProvider.Caps.CPU = resource.MustParse("12")
 	converge(t, w, b)
-	if !kit.IsReady(b) {
+	if !framework.IsReady(b) {
 		t.Error("a new size takes no readiness away")
 	}
 }
@@ -205,7 +205,7 @@ func TestRepairsDrift(t *testing.T) {
 				}
 			}
 			obs, err := w.e.Observe(context.Background(), b)
-			if err != nil || obs == kit.Current {
+			if err != nil || obs == framework.Current {
 				t.Fatalf("%s: got %+v, %v, want it noticed", tc.reason, obs, err)
 			}
 			converge(t, w, b)
@@ -213,7 +213,7 @@ func TestRepairsDrift(t *testing.T) {
 			if err := w.Get(context.Background(), key, got); err != nil {
 				t.Fatal(err)
 			}
-			if keep.Differs(want, got) {
+			if ensure.Differs(want, got) {
 				t.Errorf("%s was not repaired: %s", tc.reason, cmp.Diff(want, got))
 			}
 		})
@@ -237,7 +237,7 @@ func TestTakesAwayWhatIsNotWantedAnyMore(t *testing.T) {
 
 func TestRefusesNamespaces(t *testing.T) {
 	other := func(i v1alpha1.Identity) func(*corev1.Namespace) {
-		return func(ns *corev1.Namespace) { kit.Stamp(ns, i) }
+		return func(ns *corev1.Namespace) { framework.Stamp(ns, i) }
 	}
 	old := v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "uid-old"}
 	cases := map[string]struct {
@@ -261,7 +261,7 @@ func TestRefusesNamespaces(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(kit.Current, obs); diff != "" {
+			if diff := cmp.Diff(framework.Current, obs); diff != "" {
 				t.Errorf("%s must be left alone: -want +got\n%s", tc.reason, diff)
 			}
 			ready := b.GetCondition(xpv2.TypeReady)
@@ -277,7 +277,7 @@ func TestRefusesNamespaces(t *testing.T) {
 
 func TestAdoptsWithLeave(t *testing.T) {
 	ns := standing(func(ns *corev1.Namespace) {
-		kit.Stamp(ns, v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "uid-old"})
+		framework.Stamp(ns, v1alpha1.Identity{Tenant: "acme", Environment: "dev", UID: "uid-old"})
 	})
 	w := newWorld(t, nil, ns, claim(func(c *steading.Environment) {
 		c.Annotations = map[string]string{names.AnnotationAdoptFrom: "uid-old"}
@@ -288,8 +288,8 @@ func TestAdoptsWithLeave(t *testing.T) {
 	if err := w.Get(context.Background(), client.ObjectKey{Name: "acme-dev"}, got); err != nil {
 		t.Fatal(err)
 	}
-	if !kit.Stamped(got, id) || !kit.IsReady(b) {
-		t.Errorf("got labels %v, ready %v; want the namespace taken over", got.Labels, kit.IsReady(b))
+	if !framework.Stamped(got, id) || !framework.IsReady(b) {
+		t.Errorf("got labels %v, ready %v; want the namespace taken over", got.Labels, framework.IsReady(b))
 	}
 }
 
@@ -346,7 +346,7 @@ func TestDeletionWaits(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted), standing(), release)
 	b := boundary(deleted)
 	obs, err := w.e.Observe(context.Background(), b)
-	if err != nil || obs == kit.Missing {
+	if err != nil || obs == framework.Missing {
 		t.Fatalf("got %+v, %v, want it to wait", obs, err)
 	}
 	got := &steading.Environment{}
@@ -366,7 +366,7 @@ func TestDeletionWaits(t *testing.T) {
 
 	must(t, w.Delete(context.Background(), release))
 	observed, err := w.e.Observe(context.Background(), b)
-	if err != nil || observed == kit.Missing {
+	if err != nil || observed == framework.Missing {
 		t.Fatalf("got %+v, %v", observed, err)
 	}
 	if err := w.e.Delete(context.Background(), b); err != nil {
@@ -375,7 +375,7 @@ func TestDeletionWaits(t *testing.T) {
 	if !slices.Contains(w.calls, "delete acme-dev") {
 		t.Errorf("got %v, want the namespace deleted", w.calls)
 	}
-	if obs, err = w.e.Observe(context.Background(), b); err != nil || obs != kit.Missing {
+	if obs, err = w.e.Observe(context.Background(), b); err != nil || obs != framework.Missing {
 		t.Errorf("got %+v, %v, want it gone once the namespace is", obs, err)
 	}
 }
@@ -383,7 +383,7 @@ func TestDeletionWaits(t *testing.T) {
 func TestDeletionLeavesWhatIsNotOurs(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}})
 	obs, err := w.e.Observe(context.Background(), boundary(deleted))
-	if err != nil || obs != kit.Missing {
+	if err != nil || obs != framework.Missing {
 		t.Errorf("got %+v, %v, want the Boundary gone and the namespace left", obs, err)
 	}
 }
@@ -426,7 +426,7 @@ func TestDeletionSaysWhatBlocks(t *testing.T) {
 			w.clock.Step(tc.after)
 			b := boundary(deleted)
 			obs, err := w.e.Observe(context.Background(), b)
-			if err != nil || obs == kit.Missing {
+			if err != nil || obs == framework.Missing {
 				t.Fatalf("got %+v, %v, want it to wait", obs, err)
 			}
 			if diff := cmp.Diff(tc.want, b.Status.AtProvider.Blockers); diff != "" {
@@ -465,7 +465,7 @@ func TestDeletionGoesOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	obs, err := w.e.Observe(context.Background(), b)
-	if err != nil || obs != kit.Missing {
+	if err != nil || obs != framework.Missing {
 		t.Fatalf("got %+v, %v, want it gone", obs, err)
 	}
 	got := &steading.Environment{}
@@ -486,7 +486,7 @@ func TestAStartSaysNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if state, err := e.Observe(t.Context(), b); state != kit.Unknown || err != nil {
+		if state, err := e.Observe(t.Context(), b); state != framework.Unknown || err != nil {
 			t.Errorf("deleted %v: %v", b.DeletionTimestamp, err)
 		}
 	}
@@ -496,7 +496,7 @@ func TestAStartSaysNothing(t *testing.T) {
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t, nil, claim(claimDeleted))
 	b := boundary(deleted)
-	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
+	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
 	if _, have := (unreached{w.e, err}).Observe(t.Context(), b); !errors.Is(have, err) {
 		t.Errorf("got %v", have)
 	}

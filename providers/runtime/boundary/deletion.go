@@ -13,39 +13,39 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // observeDeletion tracks the namespace's deletion. It returns Missing only if the namespace is confirmed gone, belongs to someone else, or
 // was abandoned.
-func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace, err error) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
-	claim := kit.EnvironmentClaim(p.Claim)
+	claim := framework.EnvironmentClaim(p.Claim)
 	if err != nil {
 		return e.unreachable(ctx, mg, err)
 	}
 	if ns == nil {
 		mg.Status.AtProvider.Blockers = nil
-		return kit.Missing, e.clearDeletionBlocked(ctx, mg)
+		return framework.Missing, e.clearDeletionBlocked(ctx, mg)
 	}
 	if err := e.o.Claims.Ours(ctx, ns, p.Identity, claim); err != nil {
-		if errors.As(err, new(*kit.NotOursError)) {
-			return kit.Missing, nil
+		if errors.As(err, new(*framework.NotOursError)) {
+			return framework.Missing, nil
 		}
-		return kit.Current, err
+		return framework.Current, err
 	}
 	e.namespace = ns
 	if mg.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
 		// Report the deletion on its first reconcile, because it may take long.
 		if err := e.o.Claims.Leaving(ctx, claim); err != nil {
-			return kit.Current, err
+			return framework.Current, err
 		}
 	}
 	if ns.DeletionTimestamp == nil {
 		if err := e.wait(ctx, mg); err != nil || e.waiting || mg.GetCondition(steading.ConditionDeletionBlocked).Status != corev1.ConditionTrue {
-			return kit.Current, err
+			return framework.Current, err
 		}
 		return e.removeAgain(ctx, mg, ns)
 	}
@@ -53,10 +53,10 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Boundary, n
 	mg.Status.AtProvider.Blockers = f.Lines
 	e.requeueFor(f)
 	if !f.Blocked {
-		return kit.Current, e.clearDeletionBlocked(ctx, mg)
+		return framework.Current, e.clearDeletionBlocked(ctx, mg)
 	}
 	e.RequeueAfter(e.o.Deletion.Next(ns.DeletionTimestamp.Time, e.o.Clock.Now()))
-	return kit.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonNamespaceBlocked, f.Message(ns.Name))
+	return framework.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonNamespaceBlocked, f.Message(ns.Name))
 }
 
 // wait sets e.waiting while the environment still has Releases.
@@ -82,12 +82,12 @@ func (e *external) wait(ctx context.Context, mg *v1alpha1.Boundary) error {
 }
 
 // removeAgain retries a failed deletion. A rejected request is treated like an unreachable cluster.
-func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (kit.State, error) {
+func (e *external) removeAgain(ctx context.Context, mg *v1alpha1.Boundary, ns *corev1.Namespace) (framework.State, error) {
 	if err := e.remove(ctx, ns); err != nil {
 		return e.unreachable(ctx, mg, err)
 	}
 	e.namespace = nil // Delete has nothing left to do.
-	return kit.Current, nil
+	return framework.Current, nil
 }
 
 // requeueFor requeues the Boundary, because a slow deletion becomes a blocked one without any watch event.
@@ -101,23 +101,23 @@ func (e *external) requeueFor(f blockers.Finding) {
 
 // clearDeletionBlocked clears DeletionBlocked and updates the claim.
 func (e *external) clearDeletionBlocked(ctx context.Context, mg *v1alpha1.Boundary) error {
-	if !kit.MarkDeletionUnblocked(mg) {
+	if !framework.MarkDeletionUnblocked(mg) {
 		return nil
 	}
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }
 
 // unreachable blocks the deletion until the cluster is reachable or an operator abandons it.
-func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Boundary, err error) (kit.State, error) {
+func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Boundary, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
-	claim := kit.EnvironmentClaim(p.Claim)
+	claim := framework.EnvironmentClaim(p.Claim)
 	abandoned, herr := clusterclient.ReportBlocked(ctx, e.o.Claims, mg, claim, p.Identity.UID, fmt.Sprintf("namespace %s cannot be deleted yet", p.Namespace), err)
 	switch {
 	case herr != nil:
-		return kit.Unknown, herr
+		return framework.Unknown, herr
 	case abandoned:
 		e.o.Claims.Event(ctx, claim, event.Warning("Abandoned", errors.Errorf("the cluster of context %s was given up; namespace %s and all in it may be left there", p.Context, p.Namespace)))
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
-	return kit.Unknown, err
+	return framework.Unknown, err
 }

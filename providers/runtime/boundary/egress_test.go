@@ -7,7 +7,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 func TestAnotherAPIServerPortReachesExistingNamespaces(t *testing.T) {
@@ -19,7 +19,7 @@ func TestAnotherAPIServerPortReachesExistingNamespaces(t *testing.T) {
 	if err := w.Get(t.Context(), client.ObjectKey{Namespace: "acme-dev", Name: egressPolicy}, got); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(address.Egress(16443), got.Spec.Egress); diff != "" {
+	if diff := cmp.Diff(addressfilter.Egress(16443), got.Spec.Egress); diff != "" {
 		t.Errorf("-want +got\n%s", diff)
 	}
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
 
@@ -33,12 +33,12 @@ func (e *external) readTask(ctx context.Context, cache client.Reader, mg *v1alph
 
 // tasks returns a source that enqueues a Boundary when its Task is created, finishes, needs more pods, or has a pod that the quota rejects.
 func tasks(mgr manager.Manager) source.Source {
-	ends := kit.Changed(func(before, now *v1alpha1.Task) bool {
+	ends := framework.Changed(func(before, now *v1alpha1.Task) bool {
 		return before.Status.AtProvider.Ended == nil && now.Status.AtProvider.Ended != nil ||
 			len(before.Spec.ForProvider.Beside) != len(now.Spec.ForProvider.Beside) ||
 			overQuota.MatchString(now.GetCondition(xpv2.TypeReady).Message)
 	})
-	return kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
+	return framework.Watch(mgr, &v1alpha1.Task{}, framework.ToEnvironment, predicate.Funcs{UpdateFunc: ends.UpdateFunc})
 }
 
 // raiseQuota raises the quota for injected sidecars, and by one pod for each step while a Task runs. The increase for Tasks is temporary,

@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 // Network policies are additive, so isolation has to replace the permissive rules.
@@ -19,10 +19,10 @@ func TestIsolationReplacesTheEgressRules(t *testing.T) {
 		network *steading.Network
 		want    []networkingv1.NetworkPolicyEgressRule
 	}{
-		{nil, address.Egress()},
-		{&steading.Network{Isolated: true, Allow: allow}, address.IsolatedEgress(allow)},
-		{&steading.Network{Isolated: true}, address.IsolatedEgress(nil)},
-		{&steading.Network{}, address.Egress()},
+		{nil, addressfilter.Egress()},
+		{&steading.Network{Isolated: true, Allow: allow}, addressfilter.IsolatedEgress(allow)},
+		{&steading.Network{Isolated: true}, addressfilter.IsolatedEgress(nil)},
+		{&steading.Network{}, addressfilter.Egress()},
 	} {
 		b.Spec.ForProvider.Network = step.network
 		converge(t, w, b)

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // These ClusterRoles are bound in an environment's namespace. They are installed with the provider, and by the Cluster controller on
@@ -51,12 +51,12 @@ func namespace(p v1alpha1.BoundaryParameters) *corev1.Namespace {
 	if p.BehindLogin {
 		ns.Labels[names.LabelBehindLogin] = "true"
 	}
-	kit.Stamp(ns, p.Identity)
+	framework.Stamp(ns, p.Identity)
 	return ns
 }
 
 // contents returns the namespace's objects in creation order: restrictions before permissions.
-func contents(p v1alpha1.BoundaryParameters, pull *corev1.Secret, ports address.APIServerPorts) []client.Object {
+func contents(p v1alpha1.BoundaryParameters, pull *corev1.Secret, ports addressfilter.APIServerPorts) []client.Object {
 	objs := []client.Object{quota(p), priority(p), limits(p), ingress(p), egress(p, ports), deployer(p), deployerBinding(p)}
 	if len(p.Owners) > 0 {
 		objs = append(objs, ownersBinding(p))
@@ -65,7 +65,7 @@ func contents(p v1alpha1.BoundaryParameters, pull *corev1.Secret, ports address.
 		objs = append(objs, pullSecret(p, pull))
 	}
 	for _, obj := range objs {
-		kit.Stamp(obj, p.Identity)
+		framework.Stamp(obj, p.Identity)
 	}
 	return objs
 }
@@ -144,10 +144,10 @@ func ingress(p v1alpha1.BoundaryParameters) *networkingv1.NetworkPolicy {
 }
 
 // egress allows all destinations except cloud metadata IP addresses. An isolated environment gets an allow list instead.
-func egress(p v1alpha1.BoundaryParameters, ports address.APIServerPorts) *networkingv1.NetworkPolicy {
-	rules := address.Egress(ports...)
+func egress(p v1alpha1.BoundaryParameters, ports addressfilter.APIServerPorts) *networkingv1.NetworkPolicy {
+	rules := addressfilter.Egress(ports...)
 	if p.Network != nil && p.Network.Isolated {
-		rules = address.IsolatedEgress(p.Network.Allow)
+		rules = addressfilter.IsolatedEgress(p.Network.Allow)
 	}
 	return &networkingv1.NetworkPolicy{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "networking.k8s.io/v1", Kind: "NetworkPolicy"},

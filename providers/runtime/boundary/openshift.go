@@ -6,7 +6,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -25,6 +25,6 @@ func forOpenShift(p v1alpha1.BoundaryParameters, ns *corev1.Namespace) []client.
 	}
 	accounts := rbacv1.Subject{APIGroup: rbacv1.GroupName, Kind: rbacv1.GroupKind, Name: "system:serviceaccounts:" + p.Namespace}
 	b := binding(p, nonRootBinding, nonRootRole, []rbacv1.Subject{accounts})
-	kit.Stamp(b, p.Identity)
+	framework.Stamp(b, p.Identity)
 	return []client.Object{b}
 }

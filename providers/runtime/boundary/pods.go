@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/internal/imagerepo"
 )
 
 // wantedNamespace returns the desired namespace, including the settings that the admission policies enforce on its pods: the class and the
@@ -22,7 +22,7 @@ func (e *external) wantedNamespace(p v1alpha1.BoundaryParameters, have *corev1.N
 	class.Mark(ns, have, p.Class)
 	class.MarkReserved(ns, have, p.Reserved)
 	images := p.AllowedImages
-	if unit, valid := repository.Of(e.unitImage); valid && len(images) > 0 {
+	if unit, valid := imagerepo.Of(e.unitImage); valid && len(images) > 0 {
 		images = append(slices.Clip(images), unit)
 	}
 	if len(images) > 0 || have != nil && have.Annotations[names.AnnotationAllowedImages] != "" {

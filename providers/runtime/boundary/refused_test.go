@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A forbidden namespace deletion is reported as a blocker until it is allowed or the cluster is abandoned.
@@ -34,10 +34,10 @@ func TestRefusedDeletionIsSaid(t *testing.T) {
 				t.Helper()
 				w.e.namespace = nil
 				obs, err := w.e.Observe(t.Context(), b)
-				if err == nil && obs != kit.Missing {
+				if err == nil && obs != framework.Missing {
 					err = w.e.Delete(t.Context(), b)
 				}
-				return obs != kit.Missing, err
+				return obs != framework.Missing, err
 			}
 			for range 2 {
 				if _, err := pass(); !kerrors.IsForbidden(err) {

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/kept"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
 // keptBy maps a retained PersistentVolumeClaim to the Boundary of its namespace.
@@ -21,14 +21,14 @@ func keptBy(_ string, claim client.Object) []reconcile.Request {
 	if claim.GetLabels()[names.LabelKept] == "" {
 		return nil
 	}
-	return kit.Requests(claim.GetNamespace())
+	return framework.Requests(claim.GetNamespace())
 }
 
 // observeKept lists the retained volumes from the cache. If the cache has not synced, the previous list stays in the status, so that the
 // namespace is not delayed.
 func (e *external) observeKept(ctx context.Context, mg *v1alpha1.Boundary) {
 	p := mg.Spec.ForProvider
-	all, err := kept.List(ctx, e.cache, e.system, p.Identity, p.Namespace)
+	all, err := retainedvolumes.List(ctx, e.cache, e.system, p.Identity, p.Namespace)
 	if err != nil {
 		e.o.Log.Debug("The kept volumes are not known", "boundary", mg.Name, "error", err)
 		return
@@ -50,5 +50,5 @@ func (e *external) purge(ctx context.Context, mg *v1alpha1.Boundary) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot make the deployer's client")
 	}
-	return kept.Purge(ctx, deployer, p.Namespace, mg.Status.AtProvider.KeptVolumes, p.Purge)
+	return retainedvolumes.Purge(ctx, deployer, p.Namespace, mg.Status.AtProvider.KeptVolumes, p.Purge)
 }

@@ -18,19 +18,19 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // Setup adds the controller of Boundaries. The caller adds clusterSet to the manager.
-func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusterclient.Set) error {
+func Setup(mgr ctrl.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
 	c := &connector{
 		o:          o,
 		system:     mgr.GetAPIReader(),
 		cache:      mgr.GetClient(),
 		clusterSet: clusterSet,
 	}
-	watches := []source.Source{kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Gone()), tasks(mgr)}
+	watches := []source.Source{framework.Watch(mgr, &v1alpha1.Release{}, framework.ToEnvironment, framework.Gone()), tasks(mgr)}
 	for _, made := range []client.Object{
 		&corev1.Namespace{}, &corev1.ResourceQuota{}, &corev1.LimitRange{}, &corev1.ServiceAccount{},
 		&networkingv1.NetworkPolicy{}, &rbacv1.RoleBinding{},
@@ -39,13 +39,13 @@ func Setup(mgr ctrl.Manager, o kit.Options, clusterSet *clusterclient.Set) error
 	}
 	watches = append(watches, clusterSet.Subscribe(&corev1.PersistentVolumeClaim{}, keptBy))
 	watches = append(watches, clusterSet.Subscribe(&corev1.Pod{}, showsSidecars), clusterSet.Subscribe(&appsv1.ReplicaSet{}, showsSidecars))
-	return kit.Managed[*v1alpha1.Boundary]{
+	return framework.Managed[*v1alpha1.Boundary]{
 		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
 	}.Setup(mgr, o)
 }
 
 func (c *connector) spared(ctx context.Context, mg *v1alpha1.Boundary) (bool, error) {
-	return kit.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
+	return framework.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
 }
 
 // boundaryOf maps a namespace, or one of Steading's objects in it, to the Boundary of the same name. It ignores the objects of charts.
@@ -53,11 +53,11 @@ func boundaryOf(_ string, obj client.Object) []reconcile.Request {
 	if obj.GetNamespace() != "" && !names.OfSteading(obj.GetName()) {
 		return nil
 	}
-	return kit.Requests(cmp.Or(obj.GetNamespace(), obj.GetName()))
+	return framework.Requests(cmp.Or(obj.GetNamespace(), obj.GetName()))
 }
 
 type connector struct {
-	o          kit.Options
+	o          framework.Options
 	system     client.Reader
 	cache      client.Reader
 	clusterSet *clusterclient.Set
@@ -65,8 +65,8 @@ type connector struct {
 
 // Connect returns a client for the Boundary's cluster. During deletion it leaves connection errors to Observe, which reports them as
 // blockers.
-func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (kit.External[*v1alpha1.Boundary], error) {
-	e := &external{o: c.o, system: c.system, dependents: kit.Dependents{
+func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Boundary) (framework.External[*v1alpha1.Boundary], error) {
+	e := &external{o: c.o, system: c.system, dependents: framework.Dependents{
 		Reader: c.system,
 		Kinds:  []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind)},
 	}}
@@ -88,9 +88,9 @@ type unreached struct {
 }
 
 // Observe waits for the cluster, or reports that it blocks the deletion.
-func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Boundary) (kit.State, error) {
+func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Boundary) (framework.State, error) {
 	if errors.Is(u.err, clusterclient.ErrNotYet) {
-		return kit.Unknown, nil
+		return framework.Unknown, nil
 	}
 	return u.unreachable(ctx, mg, u.err)
 }
@@ -99,4 +99,6 @@ func clusterOf(mg *v1alpha1.Boundary) string {
 	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-func claimOf(mg *v1alpha1.Boundary) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }
+func claimOf(mg *v1alpha1.Boundary) framework.Claim {
+	return framework.EnvironmentClaim(mg.Spec.ForProvider.Claim)
+}

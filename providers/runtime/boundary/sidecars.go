@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/pods"
 	"github.com/steading-dev/steading/providers/runtime/task"
 )
@@ -50,7 +50,7 @@ func showsSidecars(_ string, obj client.Object) []reconcile.Request {
 	pod, isPod := obj.(*corev1.Pod)
 	rs, isReplicaSet := obj.(*appsv1.ReplicaSet)
 	if isOwn(obj) && (isPod && len(injectedContainers(*pod)) > 0 || isReplicaSet && refusalOf(*rs) != "") {
-		return kit.Requests(obj.GetNamespace())
+		return framework.Requests(obj.GetNamespace())
 	}
 	return nil
 }
@@ -99,7 +99,7 @@ func (e *external) observeSidecars(ctx context.Context, mg *v1alpha1.Boundary) {
 	}
 	mg.Status.Sidecars, e.pods = &found, e.countPods(ctx, p)
 	if known == nil || !slices.Equal(known.Containers, found.Containers) || !limitsOf(*known).Equal(limitsOf(found)) {
-		e.o.Claims.Event(ctx, kit.EnvironmentClaim(p.Claim), sidecarEvent(found))
+		e.o.Claims.Event(ctx, framework.EnvironmentClaim(p.Claim), sidecarEvent(found))
 	}
 }
 

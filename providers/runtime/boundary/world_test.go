@@ -23,7 +23,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var (
@@ -90,12 +90,12 @@ func newWorld(t *testing.T, metadata []runtime.Object, objs ...client.Object) *w
 		t.Fatal(err)
 	}
 	w.e = &external{
-		o: kit.Options{
-			Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour},
-			Claims: kit.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
+		o: framework.Options{
+			Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour},
+			Claims: framework.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
 		},
 		system:     w,
-		dependents: kit.Dependents{Reader: w, Kinds: []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind)}},
+		dependents: framework.Dependents{Reader: w, Kinds: []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.ReleaseKind)}},
 		client:     w, cache: w,
 		metadata: fake.NewSimpleMetadataClient(ms, metadata...), mapper: versions{},
 	}

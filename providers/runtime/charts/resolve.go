@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/minresources"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
@@ -60,13 +60,13 @@ func (f *Finder) runtimeOf(ctx context.Context, tenant string, archive []byte, s
 		return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
 	}
 	for docker, to := range map[bool]*steading.Resources{false: &r.Floor, true: &r.DockerFloor} {
-		values, err := floor.Values(pods, docker)
+		values, err := minresources.Values(pods, docker)
 		if err != nil {
 			return Resolved{}, err
 		}
 		objects, err := f.objects(ctx, tenant, render.Job{Chart: archive, Values: values})
 		if err == nil {
-			*to, err = floor.Sum(objects)
+			*to, err = minresources.Sum(objects)
 		}
 		if err != nil {
 			return Resolved{}, errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version)
@@ -86,7 +86,7 @@ func (f *Finder) componentOf(ctx context.Context, tenant string, archive []byte,
 		return Resolved{}, err
 	}
 	if err == nil {
-		r.Needs, err = floor.OfComponent(objects)
+		r.Needs, err = minresources.OfComponent(objects)
 	}
 	if err != nil {
 		r.NeedsProblem = errors.Wrapf(err, "cannot tell what chart %s version %s needs", s.Repository, s.Version).Error()
@@ -95,7 +95,7 @@ func (f *Finder) componentOf(ctx context.Context, tenant string, archive []byte,
 }
 
 func (f *Finder) objects(ctx context.Context, tenant string, j render.Job) ([]*unstructured.Unstructured, error) {
-	j.Release, j.Namespace, j.Revision = floor.Release, floor.Namespace, 1
+	j.Release, j.Namespace, j.Revision = minresources.Release, minresources.Namespace, 1
 	rendered, err := f.Render.Render(ctx, tenant, j, nil)
 	if err != nil {
 		return nil, err

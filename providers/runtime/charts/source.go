@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/floor/needs"
+	"github.com/steading-dev/steading/providers/runtime/minresources/needs"
 )
 
 // A Source identifies a chart and how to access its registry.

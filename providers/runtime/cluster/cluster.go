@@ -16,16 +16,16 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // external holds the state of one reconcile of a Cluster.
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	*connector
-	policy address.Policy
+	policy addressfilter.Policy
 
 	// Observe sets these for Apply and Delete.
 	stored *storedOffer
@@ -39,36 +39,36 @@ type external struct {
 
 // Observe compares the stored endpoint with the claim's, using their monitors' results. Until a first credential is verified, it only
 // reports why the Cluster is not ready.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Cluster) (framework.State, error) {
 	var err error
 	if e.stored, err = e.readStored(ctx, mg); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if meta.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg)
 	}
 	if err := e.use(ctx, mg); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	of, err := e.offered(ctx, mg)
 	wrong, err := split(err)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	e.hold(ctx, mg, of)
 	if e.stored == nil {
 		return e.observeFirst(ctx, mg, of, wrong)
 	}
 	e.mark(mg)
-	if !kit.Stamped(e.stored.secret, mg.Spec.ForProvider.Identity) || e.stored.cluster == "" && e.seen.cluster != "" {
+	if !framework.Stamped(e.stored.secret, mg.Spec.ForProvider.Identity) || e.stored.cluster == "" && e.seen.cluster != "" {
 		// Store the Secret again: either it was adopted and needs this Cluster's identity, or the cluster's UID is missing from it.
 		e.stored.cluster = cmp.Or(e.stored.cluster, e.seen.cluster)
 		e.proof = &e.stored.offer
-		return kit.Differs, nil
+		return framework.Differs, nil
 	}
 	wrong, err = e.evaluateOffer(ctx, mg, of, wrong)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	return e.outcome(ctx, mg, wrong)
 }
@@ -134,10 +134,10 @@ func (e *external) hold(ctx context.Context, mg *v1alpha1.Cluster, of *offer) {
 }
 
 // observeFirst is Observe for a Cluster that has no stored credential yet.
-func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (kit.State, error) {
+func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *offer, wrong *UnreachedError) (framework.State, error) {
 	if of == nil {
 		e.notReached(ctx, mg, wrong)
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	s := e.try(mg, of)
 	switch {
@@ -145,13 +145,13 @@ func (e *external) observeFirst(ctx context.Context, mg *v1alpha1.Cluster, of *o
 		if mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionUnknown {
 			mg.SetConditions(xpv2.Creating().WithMessage("the cluster is being tried"))
 		}
-		return kit.Current, nil
+		return framework.Current, nil
 	case s.problem != nil:
 		e.notReached(ctx, mg, s.problem)
-		return kit.Current, nil //nolint:nilerr // The status reports it.
+		return framework.Current, nil //nolint:nilerr // The status reports it.
 	}
 	e.proof = of
-	return kit.Missing, nil
+	return framework.Missing, nil
 }
 
 // try returns the monitor's result for an offer, and records the cluster's UID in the offer.
@@ -203,15 +203,15 @@ func (e *external) refuseMove(ctx context.Context, mg *v1alpha1.Cluster, of *off
 }
 
 // outcome returns Observe's result for a Cluster that has a stored credential.
-func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *UnreachedError) (kit.State, error) {
+func (e *external) outcome(ctx context.Context, mg *v1alpha1.Cluster, wrong *UnreachedError) (framework.State, error) {
 	if wrong == nil {
-		return kit.CurrentIf(e.proof == nil && len(e.stale) == 0), nil
+		return framework.CurrentIf(e.proof == nil && len(e.stale) == 0), nil
 	}
 	err := fmt.Errorf("what the claim says now does not work, so the last good credential stays in use: %w", wrong)
 	if mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 		e.o.Claims.Event(ctx, claimOf(mg), event.Warning(event.Reason(wrong.Reason), err))
 	}
-	return kit.Unknown, err
+	return framework.Unknown, err
 }
 
 // describe copies the stored endpoint's last probe result, if any, into the status.
@@ -233,11 +233,11 @@ func (e *external) mark(mg *v1alpha1.Cluster) {
 	switch {
 	case !s.tried:
 	case s.problem != nil:
-		kit.MarkNotReady(mg, s.problem.Reason, s.problem.Message)
+		framework.MarkNotReady(mg, s.problem.Reason, s.problem.Message)
 	case over != nil:
-		kit.MarkNotReady(mg, over.ConditionReason(), over.Error())
+		framework.MarkNotReady(mg, over.ConditionReason(), over.Error())
 	default:
-		kit.MarkReady(mg)
+		framework.MarkReady(mg)
 	}
 }
 
@@ -249,7 +249,7 @@ func (e *external) excess(mg *v1alpha1.Cluster) *clusterclient.ExcessError {
 // notReached reports why no credential works yet. A new reason also becomes an event on the claim.
 func (e *external) notReached(ctx context.Context, mg *v1alpha1.Cluster, p *UnreachedError) {
 	before := mg.GetCondition(xpv2.TypeReady)
-	kit.MarkNotReady(mg, p.Reason, p.Message)
+	framework.MarkNotReady(mg, p.Reason, p.Message)
 	mg.Status.AtProvider.Reachable = false
 	if now := mg.GetCondition(xpv2.TypeReady); now.Reason != before.Reason || now.Message != before.Message {
 		e.o.Claims.Event(ctx, claimOf(mg), event.Warning(event.Reason(p.Reason), p))
@@ -284,7 +284,7 @@ func (e *external) reportGuard(mg *v1alpha1.Cluster) error {
 	o := &mg.Status.AtProvider
 	o.Guarded, o.GuardMessage = true, ""
 	if err := e.faults.policies; err != nil {
-		o.Guarded, o.GuardMessage = false, kit.CleanMessage(err.Error())
+		o.Guarded, o.GuardMessage = false, framework.CleanMessage(err.Error())
 	}
 	return errors.Wrap(e.faults.roles, "nothing can be deployed on the cluster")
 }

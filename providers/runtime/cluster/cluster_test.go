@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -32,7 +32,7 @@ func synced(err error) xpv2.Condition {
 }
 
 func ready(mg *v1alpha1.Cluster, err error) bool {
-	return err == nil && kit.IsReady(mg) && mg.Status.AtProvider.Guarded
+	return err == nil && framework.IsReady(mg) && mg.Status.AtProvider.Guarded
 }
 
 // not returns a predicate that is true if the Cluster is not ready for the given reason.
@@ -94,7 +94,7 @@ func TestTheLastGoodCredentialStays(t *testing.T) {
 	w := newWorld(t, tokenIn("edge-admin", goodToken))
 	w.until("ready", ready)
 	lastGood := func(mg *v1alpha1.Cluster, err error) bool {
-		return err != nil && strings.Contains(err.Error(), "the last good credential stays in use") && kit.IsReady(mg) && string(w.kept().Data["token"]) == goodToken
+		return err != nil && strings.Contains(err.Error(), "the last good credential stays in use") && framework.IsReady(mg) && string(w.kept().Data["token"]) == goodToken
 	}
 	w.put(tokenIn("edge-admin", "planted-secret"))
 	w.until("a wrong token", lastGood)
@@ -190,7 +190,7 @@ func TestAnotherClusterBehindTheURL(t *testing.T) {
 			}
 			w.server.cut()
 			mg := w.until("refused", func(mg *v1alpha1.Cluster, err error) bool {
-				return err != nil && strings.Contains(err.Error(), "another cluster answers at "+w.server.URL+" than the one that the context's environments are on: bound; ") && !kit.IsReady(mg)
+				return err != nil && strings.Contains(err.Error(), "another cluster answers at "+w.server.URL+" than the one that the context's environments are on: bound; ") && !framework.IsReady(mg)
 			})
 			if _, err := w.c.clusterSet.Get(t.Context(), "acme-edge"); err == nil || !strings.HasSuffix(err.Error(), mg.GetCondition(xpv2.TypeReady).Message) || string(w.kept().Data["token"]) != goodToken {
 				t.Errorf("what is placed on it says %v", err)
@@ -255,7 +255,7 @@ func TestAKeptCredentialIsAdoptedAfterARestore(t *testing.T) {
 	claim := &steading.Context{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "edge", Annotations: map[string]string{names.AnnotationAdoptFrom: string(edgeIdentity.UID)}}}
 	w.put(claim)
 	w.until("adopted", func(mg *v1alpha1.Cluster, _ error) bool {
-		return kit.IsReady(mg) && kit.Stamped(w.kept(), mg.Spec.ForProvider.Identity) && string(w.kept().Data["token"]) == goodToken
+		return framework.IsReady(mg) && framework.Stamped(w.kept(), mg.Spec.ForProvider.Identity) && string(w.kept().Data["token"]) == goodToken
 	})
 }
 
@@ -311,7 +311,7 @@ func TestAnUnguardedClusterIsUsed(t *testing.T) {
 				}
 			})
 			mg := w.until("ready", func(mg *v1alpha1.Cluster, err error) bool {
-				return err == nil && kit.IsReady(mg) && mg.Status.AtProvider.GuardMessage != ""
+				return err == nil && framework.IsReady(mg) && mg.Status.AtProvider.GuardMessage != ""
 			})
 			if o := mg.Status.AtProvider; o.Guarded || !strings.Contains(o.GuardMessage, tc.want) || w.server.objects.count() != 2 {
 				t.Errorf("%s Have %d roles, %+v", tc.reason, w.server.objects.count(), o)
@@ -351,7 +351,7 @@ func TestAClusterWithoutRolesSaysSo(t *testing.T) {
 	w.server.objects.refuse = true
 	w.until("an error", func(mg *v1alpha1.Cluster, err error) bool {
 		return err != nil && strings.Contains(err.Error(), `nothing can be deployed on the cluster: cannot install ClusterRole steading:environment-deployer: User "edge-admin" cannot post`) &&
-			kit.IsReady(mg) && !mg.Status.AtProvider.Guarded
+			framework.IsReady(mg) && !mg.Status.AtProvider.Guarded
 	})
 }
 
@@ -391,7 +391,7 @@ func TestGuardOfTwoContexts(t *testing.T) {
 		if err != nil || mg.Status.AtProvider.GuardMessage != "" {
 			t.Errorf("seen %v, %q", err, mg.Status.AtProvider.GuardMessage)
 		}
-		return kit.IsReady(mg) && mg.Status.AtProvider.Guarded
+		return framework.IsReady(mg) && mg.Status.AtProvider.Guarded
 	})
 	if w.server.objects.overtaken {
 		t.Error("nobody was faster")
@@ -484,7 +484,7 @@ func TestTheRightToReadIsGivenInOnePlace(t *testing.T) {
 	if err := w.kube.List(t.Context(), l); err != nil || len(l.Items) != 1 {
 		t.Fatalf("bindings %v, %v", l.Items, err)
 	}
-	if b := l.Items[0]; b.Namespace != "tenant-acme" || b.Name != "steading-context-edge" || b.RoleRef.Name != names.ContextCredentialReader || !kit.Stamped(&b, edgeIdentity) {
+	if b := l.Items[0]; b.Namespace != "tenant-acme" || b.Name != "steading-context-edge" || b.RoleRef.Name != names.ContextCredentialReader || !framework.Stamped(&b, edgeIdentity) {
 		t.Errorf("binding %+v", b)
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 func TestCredentialOf(t *testing.T) {
@@ -80,7 +80,7 @@ func TestNewEndpoint(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			_, err := NewEndpoint(tc.server, tc.ca, Credential{token: "x"}, address.Policy{})
+			_, err := NewEndpoint(tc.server, tc.ca, Credential{token: "x"}, addressfilter.Policy{})
 			notIn(t, fmt.Sprint(err), "planted-secret", strings.Split(string(key), "\n")[1])
 			switch {
 			case tc.want == "" && err != nil:

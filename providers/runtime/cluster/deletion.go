@@ -14,34 +14,34 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // observeDeletion is Observe during deletion. The stored credential stays in use, because the environments need it for their own
 // deletion.
-func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Cluster) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Cluster) (framework.State, error) {
 	if e.stored != nil {
 		if err := e.use(ctx, mg); err != nil {
-			return kit.Current, err
+			return framework.Current, err
 		}
 		e.observeRenewal(ctx, mg)
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	standing, err := e.dependents(ctx, mg)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	reads, err := e.mayRead(ctx, mg)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if len(standing.names) > 0 || reads {
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	e.releaseResources(ctx, mg)
-	return kit.Missing, nil
+	return framework.Missing, nil
 }
 
 // observeRenewal accepts a new working credential for the same cluster, since the deletion may be unable to finish with the old one.
@@ -97,7 +97,7 @@ func (e *external) repairGuard(ctx context.Context, mg *v1alpha1.Cluster) {
 // wait reports the remaining environments. The deletion counts as blocked if any of them is not being deleted.
 func (e *external) wait(ctx context.Context, mg *v1alpha1.Cluster, standing dependents) error {
 	if len(standing.staying) == 0 {
-		kit.MarkDeletionUnblocked(mg)
+		framework.MarkDeletionUnblocked(mg)
 		return e.o.Claims.WaitingFor(ctx, claimOf(mg), fmt.Sprintf("waiting for the deletion of the environments on it: %s", standing.leaving))
 	}
 	return e.blocked(ctx, mg, steading.ReasonWaitingForDependents, fmt.Sprintf(
@@ -135,7 +135,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
 	defer cancel()
 	// A credential that may not read the gate's objects cannot have installed the gate.
-	if err := gating.Uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
+	if err := gateconfig.Uninstall(ctx, g.client); err != nil && !kerrors.IsForbidden(err) {
 		return err
 	}
 	return g.remove(ctx)
@@ -144,7 +144,7 @@ func (e *external) removeGuard(ctx context.Context, mg *v1alpha1.Cluster) error 
 // abandoned reports whether an operator has abandoned the cluster. If not, it marks the deletion as blocked.
 func (e *external) abandoned(ctx context.Context, mg *v1alpha1.Cluster, why error) (bool, error) {
 	f := mg.Spec.ForProvider
-	given, err := e.o.Claims.Abandoned(ctx, kit.ContextClaim(f.Claim), f.Identity.UID)
+	given, err := e.o.Claims.Abandoned(ctx, framework.ContextClaim(f.Claim), f.Identity.UID)
 	if err != nil {
 		return false, err
 	}
@@ -194,7 +194,7 @@ func (e *external) mayRead(ctx context.Context, mg *v1alpha1.Cluster) (bool, err
 		return false, errors.Wrap(err, "cannot look for the right to read the context's credential")
 	}
 	// A binding that is already being deleted, as with its namespace, counts as gone.
-	return b.DeletionTimestamp == nil && kit.Ours(b, p.Identity, "") == nil, nil
+	return b.DeletionTimestamp == nil && framework.Ours(b, p.Identity, "") == nil, nil
 }
 
 // releaseResources releases the Cluster's monitors, watches and clients.
@@ -211,6 +211,6 @@ func (e *external) blocked(ctx context.Context, mg *v1alpha1.Cluster, reason xpv
 
 // clearDeletionBlocked clears DeletionBlocked and updates the claim.
 func (e *external) clearDeletionBlocked(ctx context.Context, mg *v1alpha1.Cluster) error {
-	kit.MarkDeletionUnblocked(mg)
+	framework.MarkDeletionUnblocked(mg)
 	return e.o.Claims.Deleting(ctx, claimOf(mg))
 }

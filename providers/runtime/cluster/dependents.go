@@ -10,15 +10,15 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // dependents are the managed resources of the environments on a Cluster.
 type dependents struct {
 	// names lists the resources by kind and name.
-	names kit.Standing
+	names framework.Standing
 	// staying and leaving name their environments; leaving ones are being deleted.
-	staying, leaving kit.Standing
+	staying, leaving framework.Standing
 }
 
 // dependents lists the Cluster's dependents, uncached.
@@ -35,7 +35,7 @@ func (e *external) dependents(ctx context.Context, mg *v1alpha1.Cluster) (depend
 		}
 	}
 	slices.Sort(found.names)
-	for _, s := range []*kit.Standing{&found.staying, &found.leaving} {
+	for _, s := range []*framework.Standing{&found.staying, &found.leaving} {
 		slices.Sort(*s)
 		*s = slices.Compact(*s)
 	}
@@ -102,5 +102,5 @@ func toContext(_ context.Context, o client.Object) []reconcile.Request {
 	if on == "" || tenant == "" {
 		return nil
 	}
-	return kit.Requests(names.Context(tenant, on))
+	return framework.Requests(names.Context(tenant, on))
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/providers/internal/cabundle"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -37,11 +37,11 @@ type Endpoint struct {
 	CA         []byte
 	Credential Credential
 	// Policy restricts the IP addresses that may be dialed.
-	Policy address.Policy
+	Policy addressfilter.Policy
 }
 
 // NewEndpoint validates the server and the CA and returns an Endpoint.
-func NewEndpoint(server string, ca []byte, c Credential, p address.Policy) (Endpoint, error) {
+func NewEndpoint(server string, ca []byte, c Credential, p addressfilter.Policy) (Endpoint, error) {
 	e := Endpoint{Server: seal.NormalServer(server), CA: ca, Credential: c, Policy: p}
 	u, err := url.Parse(e.Server)
 	switch {

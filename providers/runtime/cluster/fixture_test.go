@@ -27,25 +27,25 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/version"
 
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/test/testca"
 	"github.com/steading-dev/steading/test/timeout"
 )
 
 // loopback is a policy that allows loopback addresses, on which the test servers listen.
-var loopback = address.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}
+var loopback = addressfilter.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8"), netip.MustParsePrefix("::1/128")}}
 
 const goodToken = "good-token"
 
 // An issuer signs certificates for tests.
 type issuer struct {
-	*authority.Authority
+	*testca.Authority
 	pem []byte
 }
 
 func newAuthority(t *testing.T) *issuer {
 	t.Helper()
-	a, err := authority.New("authority")
+	a, err := testca.New("authority")
 	if err != nil {
 		t.Fatal(err)
 	}

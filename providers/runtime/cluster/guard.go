@@ -20,8 +20,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -129,7 +129,7 @@ func (g guard) next(ctx context.Context, want *unstructured.Unstructured) (*unst
 // created it, for example.
 func (g guard) foreign(have, want *unstructured.Unstructured) error {
 	for _, part := range []string{"spec", "rules"} {
-		if !keep.Within(want.Object[part], have.Object[part]) && !matchesEarlierRole(have, want) {
+		if !ensure.Within(want.Object[part], have.Object[part]) && !matchesEarlierRole(have, want) {
 			return errors.Errorf("%s %s exists on the cluster, was not made by Steading and says something else: delete or rename it there", want.GetKind(), want.GetName())
 		}
 	}
@@ -137,7 +137,7 @@ func (g guard) foreign(have, want *unstructured.Unstructured) error {
 }
 
 func same(have, next *unstructured.Unstructured) bool {
-	return keep.Within(next.Object["spec"], have.Object["spec"]) && keep.Within(next.Object["rules"], have.Object["rules"]) &&
+	return ensure.Within(next.Object["spec"], have.Object["spec"]) && ensure.Within(next.Object["rules"], have.Object["rules"]) &&
 		maps.Equal(have.GetLabels(), next.GetLabels()) && maps.Equal(have.GetAnnotations(), next.GetAnnotations())
 }
 
@@ -254,7 +254,7 @@ func merged(from ...map[string]string) map[string]string {
 // refused returns the API server's message if the request is forbidden or the kind is not served.
 func refused(err error) (string, bool) {
 	if kerrors.IsForbidden(err) || kerrors.IsNotFound(err) || meta.IsNoMatchError(err) {
-		return kit.CleanMessage(err.Error()), true
+		return framework.CleanMessage(err.Error()), true
 	}
 	return "", false
 }

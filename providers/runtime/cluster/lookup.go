@@ -15,14 +15,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/credential"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Endpoints looks up the stored endpoints of Contexts' clusters. It works on every replica.
 type Endpoints struct{ connector *connector }
 
 // NewEndpoints returns an Endpoints that reads what the Cluster controller has stored.
-func NewEndpoints(mgr manager.Manager, o kit.Options) Endpoints {
+func NewEndpoints(mgr manager.Manager, o framework.Options) Endpoints {
 	return Endpoints{&connector{
 		client: mgr.GetClient(), reader: mgr.GetAPIReader(), controlPlane: mgr.GetConfig().Host,
 		keeper: credential.Keeper{Reader: mgr.GetAPIReader(), Claims: o.Claims},

@@ -4,13 +4,13 @@ import (
 	"context"
 	"sync"
 
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // monitors holds the monitors of all Clusters. The manager stops them on shutdown.
 type monitors struct {
 	pace    probeIntervals
-	trigger kit.Trigger
+	trigger framework.Trigger
 
 	mu        sync.Mutex
 	ended     bool

@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -20,7 +20,7 @@ func (e *external) prepare(ctx context.Context, mg *v1alpha1.Cluster) error {
 		}
 	}
 	if p.Credentials.Age == "" {
-		if err := e.readAccess().Grant(ctx, reader(p), p.Identity, kit.ContextClaim(p.Claim)); err != nil {
+		if err := e.readAccess().Grant(ctx, reader(p), p.Identity, framework.ContextClaim(p.Claim)); err != nil {
 			return err
 		}
 	}

@@ -21,9 +21,9 @@ import (
 	"k8s.io/apimachinery/pkg/version"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/providers/internal/base64hint"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -155,7 +155,7 @@ func (e Endpoint) checkResponse(res *http.Response, body []byte) error {
 	case !speaks:
 		return problem(steading.ReasonWrongAnswer, "it answers with %s (%d), not as an API server of Kubernetes does: check spec.server", kindOf(res), code)
 	case code == http.StatusForbidden:
-		return problem(steading.ReasonCredentialRefused, "the API server does not let the %s ask who it is (403 Forbidden): %s", e.Credential, kit.CleanMessage(said.Message))
+		return problem(steading.ReasonCredentialRefused, "the API server does not let the %s ask who it is (403 Forbidden): %s", e.Credential, framework.CleanMessage(said.Message))
 	case code == http.StatusNotFound:
 		return problem(steading.ReasonWrongAnswer, "it has no SelfSubjectReview, so it is too old or no API server: check spec.server, or upgrade the cluster to Kubernetes 1.30 or newer")
 	case code >= 300:
@@ -185,7 +185,7 @@ func (e Endpoint) failed(err error) error {
 	var (
 		known     *UnreachedError
 		redirect  *clusterclient.RedirectError
-		refused   *address.RefusedError
+		refused   *addressfilter.RefusedError
 		remote    *net.OpError
 		record    tls.RecordHeaderError
 		dns       *net.DNSError
@@ -216,7 +216,7 @@ func (e Endpoint) failed(err error) error {
 	case errors.As(err, &wrapping):
 		err = wrapping.Err
 	}
-	return problem(steading.ReasonTargetUnreachable, "the API server does not answer: %s", kit.CleanMessage(err.Error()))
+	return problem(steading.ReasonTargetUnreachable, "the API server does not answer: %s", framework.CleanMessage(err.Error()))
 }
 
 // unverified explains why the server's certificate was rejected.
@@ -233,5 +233,5 @@ func unverified(err error) string {
 	case errors.As(err, new(x509.UnknownAuthorityError)):
 		return "the API server's certificate was not signed by spec.caBundle: set it to the cluster's CA; if it is right, somebody else answers at spec.server"
 	}
-	return "the API server's certificate cannot be verified by spec.caBundle: " + kit.CleanMessage(err.Error())
+	return "the API server's certificate cannot be verified by spec.caBundle: " + framework.CleanMessage(err.Error())
 }

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 // matchesEarlierRole reports whether a role on a cluster has the rules of an earlier release. That is acceptable because a credential may be
@@ -15,10 +15,10 @@ func matchesEarlierRole(have, want *unstructured.Unstructured) bool {
 	switch name := want.GetName(); {
 	case have == nil, name != names.EnvironmentDeployerRole && name != names.EnvironmentOwnerRole:
 		return false
-	case keep.Within(withoutAttach(want), have.Object["rules"]):
+	case ensure.Within(withoutAttach(want), have.Object["rules"]):
 		return true
 	default:
-		return keep.Within(firstRelease(withoutAttach(want)), have.Object["rules"])
+		return ensure.Within(firstRelease(withoutAttach(want)), have.Object["rules"])
 	}
 }
 
@@ -38,7 +38,7 @@ func withoutAttach(role *unstructured.Unstructured) []any {
 // listing logs.
 func firstRelease(rules []any) []any {
 	on := func(rule any, resource string) bool {
-		return keep.Within(map[string]any{"resources": []any{resource}}, rule)
+		return ensure.Within(map[string]any{"resources": []any{resource}}, rule)
 	}
 	for _, rule := range rules {
 		if fields, ok := rule.(map[string]any); ok && on(rule, "pods/log") {
@@ -46,5 +46,5 @@ func firstRelease(rules []any) []any {
 		}
 	}
 	writes := map[string]any{"verbs": []any{"create", "patch", "update"}}
-	return slices.DeleteFunc(rules, func(rule any) bool { return on(rule, "leases") || on(rule, "events") && keep.Within(writes, rule) })
+	return slices.DeleteFunc(rules, func(rule any) bool { return on(rule, "leases") || on(rule, "events") && ensure.Within(writes, rule) })
 }

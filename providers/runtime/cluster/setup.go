@@ -14,9 +14,9 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/providers/internal/credential"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -28,7 +28,7 @@ const (
 )
 
 // Setup adds the Cluster controller to the manager. It registers each cluster in clusterSet under [clusterclient.NameOf].
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) error {
+func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
 	watcher, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that watches credentials")
@@ -55,13 +55,13 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) er
 	}
 	watches := []source.Source{&held.trigger}
 	for _, of := range []client.Object{&v1alpha1.Placement{}, &v1alpha1.Boundary{}, &v1alpha1.Release{}, &v1alpha1.Edge{}} {
-		watches = append(watches, kit.Watch(mgr, of, toContext, kit.Gone()))
+		watches = append(watches, framework.Watch(mgr, of, toContext, framework.Gone()))
 	}
-	return kit.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
+	return framework.Managed[*v1alpha1.Cluster]{Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 type connector struct {
-	o          kit.Options
+	o          framework.Options
 	client     client.Client
 	reader     client.Reader // uncached
 	keeper     credential.Keeper
@@ -75,7 +75,7 @@ type connector struct {
 }
 
 // Connect reads the operator's policy of allowed IP addresses, and returns the client for one reconcile.
-func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Cluster) (kit.External[*v1alpha1.Cluster], error) {
+func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Cluster) (framework.External[*v1alpha1.Cluster], error) {
 	policy, err := c.policy(ctx, mg)
 	if err != nil {
 		return nil, err
@@ -83,16 +83,16 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Cluster) (kit.Exte
 	return &external{connector: c, policy: policy}, nil
 }
 
-func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (address.Policy, error) {
-	p := address.Policy{What: "context", Setting: "spec.server", AllowedBy: "spec.allowedTargets"}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
+func (c *connector) policy(ctx context.Context, mg *v1alpha1.Cluster) (addressfilter.Policy, error) {
+	p := addressfilter.Policy{What: "context", Setting: "spec.server", AllowedBy: "spec.allowedTargets"}
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
 	if client.IgnoreNotFound(err) != nil {
 		return p, err
 	}
-	if p.Allowed, err = address.ParseAllowed(p.AllowedBy, config.AllowedTargets); err != nil {
+	if p.Allowed, err = addressfilter.ParseAllowed(p.AllowedBy, config.AllowedTargets); err != nil {
 		return p, err
 	}
-	p.ControlPlane, err = address.Of(ctx, c.controlPlane)
+	p.ControlPlane, err = addressfilter.Of(ctx, c.controlPlane)
 	return p, err
 }
 
@@ -139,4 +139,6 @@ func clusterOf(mg *v1alpha1.Cluster) string {
 	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-func claimOf(mg *v1alpha1.Cluster) kit.Claim { return kit.ContextClaim(mg.Spec.ForProvider.Claim) }
+func claimOf(mg *v1alpha1.Cluster) framework.Claim {
+	return framework.ContextClaim(mg.Spec.ForProvider.Claim)
+}

@@ -8,7 +8,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 func TestATokenThatIsApplies(t *testing.T) {
@@ -44,7 +44,7 @@ func TestAnotherSpellingOfTheServerIsNoMove(t *testing.T) {
 		t.Fatal(err)
 	}
 	for server, moves := range map[string]bool{"https://edge.example": false, "HTTPS://Edge.Example:443/": false, "https://edge.example:6443": true} {
-		to, err := NewEndpoint(server, w.server.ca.pem, Credential{}, address.Policy{})
+		to, err := NewEndpoint(server, w.server.ca.pem, Credential{}, addressfilter.Policy{})
 		if err != nil || k.moves(&offer{endpoint: to}) != moves {
 			t.Errorf("%s: want a move: %t; %v", server, moves, err)
 		}

@@ -29,7 +29,7 @@ import (
 	"github.com/steading-dev/steading/apis/seal"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/credential"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -62,9 +62,9 @@ func newWorld(t *testing.T, objects ...client.Object) *world {
 	t.Cleanup(func() { held.drop("acme-edge") })
 	watches := tenantrefs.NewWatches(metadatafake.NewSimpleMetadataClient(s), func(string) {})
 	t.Cleanup(func() { watches.Of(context.Background(), "acme-edge") })
-	claims := kit.NewClaimReporter(w.kube, w.kube, w.events)
+	claims := framework.NewClaimReporter(w.kube, w.kube, w.events)
 	w.c = &connector{
-		o:      kit.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, Deletion: kit.Backoff{First: time.Hour}, Claims: claims},
+		o:      framework.Options{Log: logging.NewNopLogger(), Clock: clock.RealClock{}, Deletion: framework.Backoff{First: time.Hour}, Claims: claims},
 		client: w.kube, reader: w.kube, keeper: credential.Keeper{Type: secretType, Client: w.kube, Reader: w.kube, Claims: claims},
 		offers:   credential.Source{Provider: fieldOwner, Client: w.kube, Reader: w.kube, Mapper: w.mapper, Claims: claims},
 		monitors: held, informed: watches, clusterSet: clusterclient.New(), registered: &registry{keys: map[string]string{}},
@@ -158,11 +158,11 @@ func (w *world) pass(ctx context.Context) error {
 	switch {
 	case err != nil:
 		mg.SetConditions(synced(err))
-	case mg.DeletionTimestamp != nil && o == kit.Missing:
+	case mg.DeletionTimestamp != nil && o == framework.Missing:
 		return errGone
 	case mg.DeletionTimestamp != nil:
 		err = e.Delete(ctx, mg)
-	case o != kit.Current:
+	case o != framework.Current:
 		err = e.Apply(ctx, mg)
 	}
 	w.delay = e.Delay()

@@ -12,7 +12,7 @@ import (
 	"github.com/sony/gobreaker/v2"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 // A breaker blocks requests to a cluster after five consecutive failures, and then allows one every ten seconds. It blocks all of them
@@ -22,7 +22,7 @@ type breaker struct {
 	kind  Kind
 	state *gobreaker.TwoStepCircuitBreaker[struct{}]
 	// refused is set if the address policy rejected the last dial.
-	refused *atomic.Pointer[address.RefusedError]
+	refused *atomic.Pointer[addressfilter.RefusedError]
 	// cause is the outage reported through [Set.Explain], or nil.
 	cause *atomic.Pointer[Cause]
 	inner http.RoundTripper
@@ -36,7 +36,7 @@ const (
 var errBreakerOpen = errors.New("its API server did not answer five times in a row; it is asked again in ten seconds")
 
 func newBreaker(name string, kind Kind) *breaker {
-	return &breaker{name: name, kind: kind, refused: &atomic.Pointer[address.RefusedError]{}, cause: &atomic.Pointer[Cause]{}, state: gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
+	return &breaker{name: name, kind: kind, refused: &atomic.Pointer[addressfilter.RefusedError]{}, cause: &atomic.Pointer[Cause]{}, state: gobreaker.NewTwoStepCircuitBreaker[struct{}](gobreaker.Settings{
 		Timeout:     breakerPause,
 		ReadyToTrip: func(c gobreaker.Counts) bool { return c.ConsecutiveFailures >= breakerFailures },
 	})}
@@ -149,8 +149,8 @@ func (credentialRefusedError) ConditionReason() xpv2.ConditionReason {
 	return steading.ReasonCredentialRefused
 }
 
-func refusalIn(err error) *address.RefusedError {
-	var r *address.RefusedError
+func refusalIn(err error) *addressfilter.RefusedError {
+	var r *addressfilter.RefusedError
 	errors.As(err, &r)
 	return r
 }

@@ -15,7 +15,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // While a cluster is unreachable, an environment's managed resources must not overwrite each other's message on the claim.
@@ -37,7 +37,7 @@ func TestOneOfAllThatAreHeldUpSpeaks(t *testing.T) {
 		},
 	}).Build()
 	events := record.NewFakeRecorder(32)
-	claims := kit.NewClaimReporter(c, c, events)
+	claims := framework.NewClaimReporter(c, c, events)
 	parts := map[string]resource.Managed{
 		"release acme-devops cannot be uninstalled yet": &v1alpha1.Release{},
 		"release db cannot be uninstalled yet":          &v1alpha1.Release{},
@@ -47,7 +47,7 @@ func TestOneOfAllThatAreHeldUpSpeaks(t *testing.T) {
 		t.Helper()
 		for range 3 {
 			for what, mg := range parts {
-				if _, herr := ReportBlocked(t.Context(), claims, mg, kit.EnvironmentClaim(v1alpha1.ClaimReference{Namespace: e.Namespace, Name: e.Name}), "uid", what, err); herr != nil {
+				if _, herr := ReportBlocked(t.Context(), claims, mg, framework.EnvironmentClaim(v1alpha1.ClaimReference{Namespace: e.Namespace, Name: e.Name}), "uid", what, err); herr != nil {
 					t.Fatal(herr)
 				}
 				if said := mg.GetCondition(steading.ConditionDeletionBlocked).Message; said != what+": "+err.Error() {

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 type roundTrip func(*http.Request) (*http.Response, error)
@@ -301,18 +301,18 @@ func deploys(t *testing.T, s *httptest.Server, dial func(context.Context, string
 func TestDeployersAreKeptFromElsewhere(t *testing.T) {
 	for name, tc := range map[string]struct {
 		answer http.HandlerFunc
-		policy address.Policy
+		policy addressfilter.Policy
 		as     any
 	}{
 		"Redirect": {func(w http.ResponseWriter, r *http.Request) {
 			http.Redirect(w, r, "https://127.0.0.1:1", http.StatusFound)
 		},
-			address.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}, new(*RedirectError)},
-		"Address": {empty, address.Policy{}, new(*address.RefusedError)},
+			addressfilter.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}, new(*RedirectError)},
+		"Address": {empty, addressfilter.Policy{}, new(*addressfilter.RefusedError)},
 		"Bomb": {func(w http.ResponseWriter, r *http.Request) {
 			w.Header().Set("Content-Type", "application/json")
 			hostile["ABomb"].answer(w, r)
-		}, address.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}, new(*ExcessError)},
+		}, addressfilter.Policy{Allowed: []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}}, new(*ExcessError)},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Setenv("HTTPS_PROXY", "http://127.0.0.1:1")

@@ -13,7 +13,7 @@ import (
 	"github.com/coder/websocket"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/steading-dev/steading/providers/internal/complaint"
+	"github.com/steading-dev/steading/providers/internal/stderrcause"
 )
 
 const (
@@ -76,7 +76,7 @@ func run(ctx context.Context, transport http.RoundTripper, address string) (Outp
 
 // A transcript collects the [Output] of a command.
 type transcript struct {
-	stderr complaint.Writer
+	stderr stderrcause.Writer
 	tail   []byte
 	// cut is true once the beginning of the output has been dropped.
 	cut bool

@@ -15,7 +15,7 @@ import (
 	"k8s.io/client-go/rest"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 )
 
 // An unregistered cluster returns ErrNotYet during the grace period after a start.
@@ -97,12 +97,12 @@ func TestWhatMayNotBeWatchedIsSaid(t *testing.T) {
 func TestWhyAClusterIsNotReached(t *testing.T) {
 	allowed := []netip.Prefix{netip.MustParsePrefix("127.0.0.0/8")}
 	for name, tc := range map[string]struct {
-		policy address.Policy
+		policy addressfilter.Policy
 		want   xpv2.ConditionReason
 		says   string
 	}{
-		"Refused":  {address.Policy{What: "context", Setting: "spec.server", AllowedBy: "spec.allowedTargets"}, steading.ReasonAddressRefused, "127.0.0.1 is a loopback address"},
-		"NoAnswer": {address.Policy{Allowed: allowed}, steading.ReasonTargetUnreachable, "its API server does not answer"},
+		"Refused":  {addressfilter.Policy{What: "context", Setting: "spec.server", AllowedBy: "spec.allowedTargets"}, steading.ReasonAddressRefused, "127.0.0.1 is a loopback address"},
+		"NoAnswer": {addressfilter.Policy{Allowed: allowed}, steading.ReasonTargetUnreachable, "its API server does not answer"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ctx, cancel := context.WithCancel(t.Context())
@@ -123,7 +123,7 @@ func TestWhyAClusterIsNotReached(t *testing.T) {
 
 // A rejected IP address is reported while the breaker is open, and cleared by a success or a different error.
 func TestARefusalIsForgotten(t *testing.T) {
-	refused := address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
+	refused := addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
 	var err error
 	b := newBreaker("acme-edge", Context)
 	rt := b.wrap(roundTrip(func(*http.Request) (*http.Response, error) {

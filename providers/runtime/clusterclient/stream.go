@@ -10,7 +10,7 @@ import (
 
 	"github.com/coder/websocket"
 
-	"github.com/steading-dev/steading/providers/internal/complaint"
+	"github.com/steading-dev/steading/providers/internal/stderrcause"
 )
 
 const streamStdin = 0
@@ -54,7 +54,7 @@ func (s *stream) Close() error { return errors.Join(s.PipeReader.Close(), s.conn
 
 // copyOutput copies the command's stdout until the command exits. It returns nil if the command succeeded.
 func copyOutput(ctx context.Context, to io.Writer, conn *websocket.Conn) error {
-	var stderr complaint.Writer
+	var stderr stderrcause.Writer
 	for {
 		_, message, err := conn.Read(ctx)
 		switch {

@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/program"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/providermain"
 	"github.com/steading-dev/steading/providers/internal/relay"
 	"github.com/steading-dev/steading/providers/runtime/access"
 	"github.com/steading-dev/steading/providers/runtime/account"
@@ -28,16 +28,16 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/cluster"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
+	"github.com/steading-dev/steading/providers/runtime/dailyreport"
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/providers/runtime/home"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/inventory"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/phasemetric"
 	"github.com/steading-dev/steading/providers/runtime/placement"
 	"github.com/steading-dev/steading/providers/runtime/release"
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/reporter"
 	"github.com/steading-dev/steading/providers/runtime/revocation"
 	"github.com/steading-dev/steading/providers/runtime/task"
 	"github.com/steading-dev/steading/providers/runtime/update"
@@ -60,13 +60,13 @@ func main() {
 	render.ServeIfAsked()
 	// Helm quotes conflicting values in the standard log, and they may come from a Secret.
 	log.SetOutput(io.Discard)
-	f, r := program.Flags{}, flags{}
+	f, r := providermain.Flags{}, flags{}
 	k := kong.Parse(&f, kong.Embed(&r), kong.Name(name), kong.Description("Makes Steading's tenants and environments true."), kong.UsageOnError())
 	k.FatalIfErrorf(provider(r).Run(ctrl.SetupSignalHandler(), f, f.Logger(os.Stderr, name)), "%s", name)
 }
 
-func provider(r flags) program.Provider {
-	return program.Provider{
+func provider(r flags) providermain.Provider {
+	return providermain.Provider{
 		Name:         name,
 		GroupVersion: v1alpha1.GroupVersion,
 		Kinds:        []func(*runtime.Scheme) error{v1alpha1.AddToScheme, enginev1.AddToScheme, backupv1.AddToScheme, steading.AddToScheme},
@@ -80,11 +80,11 @@ func provider(r flags) program.Provider {
 
 			v1alpha1.UsageSampleKind: {v1alpha1.UsageDayKind},
 		},
-		Setup: func(mgr manager.Manager, o kit.Options) error { return setup(mgr, o, r) },
+		Setup: func(mgr manager.Manager, o framework.Options) error { return setup(mgr, o, r) },
 	}
 }
 
-func setup(mgr manager.Manager, o kit.Options, r flags) error {
+func setup(mgr manager.Manager, o framework.Options, r flags) error {
 	if err := home.Setup(mgr, o); err != nil {
 		return err
 	}
@@ -130,12 +130,12 @@ func setup(mgr manager.Manager, o kit.Options, r flags) error {
 	if err := update.Setup(mgr, o); err != nil {
 		return err
 	}
-	if err := errors.Join(days.Setup(mgr, o), podmetrics.Setup(mgr, o, clusterSet), reporter.Setup(mgr, o), inventory.Setup(mgr)); err != nil {
+	if err := errors.Join(days.Setup(mgr, o), podmetrics.Setup(mgr, o, clusterSet), dailyreport.Setup(mgr, o), inventory.Setup(mgr)); err != nil {
 		return err
 	}
 	releases := release.Options{Options: o, ClusterSet: clusterSet, Charts: pulled, Render: renderer, RollbackAfter: r.RollbackAfter}
 	if r.ReadImages {
-		releases.Images = imagefacts.NewReader()
+		releases.Images = imageconfig.NewReader()
 	}
 	return release.Setup(mgr, releases)
 }

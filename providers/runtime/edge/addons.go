@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // definitions maps the CRD names of external-dns and cert-manager to their kinds.
@@ -54,7 +54,7 @@ type addons struct {
 }
 
 // newAddons adds the watches to the manager.
-func newAddons(mgr manager.Manager, o kit.Options) (*addons, error) {
+func newAddons(mgr manager.Manager, o framework.Options) (*addons, error) {
 	mine := labels.SelectorFromSet(labels.Set{names.LabelManagedBy: names.ManagedBy})
 	secret := &metav1.PartialObjectMetadata{}
 	secret.SetGroupVersionKind(secretKind)

@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // defaultPort is the backend port unless the claim or the Service selects another.
@@ -63,7 +63,7 @@ func (e *external) observeBackends(ctx context.Context, p v1alpha1.EdgeParameter
 	if err := pl.deployer.List(ctx, all, client.InNamespace(p.Namespace)); err != nil {
 		return nil, errors.Wrapf(err, "cannot list the Services in namespace %s", p.Namespace)
 	}
-	all.Items = slices.DeleteFunc(all.Items, func(s corev1.Service) bool { return gating.IsBackend(s.Name) })
+	all.Items = slices.DeleteFunc(all.Items, func(s corev1.Service) bool { return gateconfig.IsBackend(s.Name) })
 	var (
 		backends []backend
 		policies []*networkingv1.NetworkPolicy
@@ -151,7 +151,7 @@ func noService(s v1alpha1.ExposedService, all []corev1.Service) error {
 func (e *external) installing(ctx context.Context, id v1alpha1.Identity) bool {
 	releases, _ := e.releases(ctx, id) // The cache fails only when the manager stops.
 	return slices.ContainsFunc(releases, func(r v1alpha1.Release) bool {
-		return r.Status.AtProvider.State == "" || r.Status.AtProvider.State == v1alpha1.ReleaseDeploying || kit.Behind(&r)
+		return r.Status.AtProvider.State == "" || r.Status.AtProvider.State == v1alpha1.ReleaseDeploying || framework.Behind(&r)
 	})
 }
 
@@ -175,7 +175,7 @@ func ingressPolicyFor(p v1alpha1.EdgeParameters, service string, pods map[string
 		},
 	}
 	if p.Gate.NeedsLogin() {
-		policy.Spec.Ingress[0].From = []networkingv1.NetworkPolicyPeer{gating.Peer()}
+		policy.Spec.Ingress[0].From = []networkingv1.NetworkPolicyPeer{gateconfig.Peer()}
 	}
 	stampInside(policy, p.Identity)
 	return policy
@@ -194,7 +194,7 @@ func observePolicies(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetN
 		switch have := left[want.Name]; {
 		case have == nil:
 			in.todo, in.awaited = append(in.todo, change{as: pl.deployer, want: want}), exposing
-		case keep.Differs(want, have):
+		case ensure.Differs(want, have):
 			in.todo = append(in.todo, change{as: pl.deployer, want: want, have: have})
 		}
 		delete(left, want.Name)

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func port(name string, number int32) corev1.ServicePort {
@@ -55,7 +55,7 @@ func TestHostsThatLeadNowhere(t *testing.T) {
 	if got := mg.Status.AtProvider.Exposed.Message; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	installing := &v1alpha1.Release{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev.wbe", Labels: kit.Labels(id)}}
+	installing := &v1alpha1.Release{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev.wbe", Labels: framework.Labels(id)}}
 	if err := w.Create(t.Context(), installing); err != nil {
 		t.Fatal(err)
 	}

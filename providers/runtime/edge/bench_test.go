@@ -30,8 +30,8 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/local"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/program"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/providermain"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/edge"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
@@ -108,7 +108,7 @@ func (b *bench) install(t *testing.T) {
 		t.Fatal(err)
 	}
 	tenant := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-acme"}}
-	kit.Stamp(tenant, v1alpha1.Identity{Tenant: "acme", UID: "uid-acme"})
+	framework.Stamp(tenant, v1alpha1.Identity{Tenant: "acme", UID: "uid-acme"})
 	b.create(t, tenant)
 	b.create(t, &v1alpha1.ClusterProviderConfig{
 		ObjectMeta: metav1.ObjectMeta{Name: names.DefaultProviderConfig},
@@ -130,13 +130,13 @@ func (b *bench) start(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	f := program.Flags{
+	f := providermain.Flags{
 		PollInterval: time.Hour, PollIntervalNotReady: time.Hour, DeletionBackoff: time.Hour, MaxDeletionBackoff: time.Hour,
 		MaxReconciles: 5, MaxReconcileRate: 100, MetricsAddress: "0", HealthAddress: "0",
 	}
-	mgr, err := program.Provider{
+	mgr, err := providermain.Provider{
 		Name: names.ProviderRuntime, GroupVersion: v1alpha1.GroupVersion, Kinds: []func(*runtime.Scheme) error{v1alpha1.AddToScheme},
-		Setup: func(mgr ctrl.Manager, o kit.Options) error {
+		Setup: func(mgr ctrl.Manager, o framework.Options) error {
 			o.Clock = b.clock
 			clusterSet := clusterclient.New()
 			return errors.Join(clusterSet.Add(steading.PlatformContext, clusterclient.Platform, cfg), mgr.Add(clusterSet), edge.Setup(mgr, o, clusterSet))
@@ -193,7 +193,7 @@ func (b *bench) environment(t *testing.T, name string) v1alpha1.Identity {
 	}
 	mcp := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns.Name, Name: "acme-mcp"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}}
 	for _, obj := range []client.Object{ns, deployer, binding, mcp} {
-		kit.Stamp(obj, id)
+		framework.Stamp(obj, id)
 		b.create(t, obj)
 	}
 	return id

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // findLoginBypass reports a route or network policy that bypasses sign-in. An admission policy rejects new ones, and those of charts are removed
@@ -33,7 +33,7 @@ func (e *external) findLoginBypass(ctx context.Context, p v1alpha1.EdgeParameter
 	for i := range policies.Items {
 		o := &policies.Items[i]
 		if slices.ContainsFunc(o.Spec.Ingress, func(r networkingv1.NetworkPolicyIngressRule) bool {
-			return gating.BypassesGate(p.Identity.Tenant, o.Name, r)
+			return gateconfig.BypassesGate(p.Identity.Tenant, o.Name, r)
 		}) {
 			doors = append(doors, o)
 		}
@@ -50,7 +50,7 @@ func (e *external) findLoginBypass(ctx context.Context, p v1alpha1.EdgeParameter
 		e.RequeueAfter(grace)
 		return exposing, nil
 	}
-	return problemf(steading.ReasonSideDoor, "%s leads past the login: delete it, or deploy the component that made it again", keep.Describe(doors[i])), nil
+	return problemf(steading.ReasonSideDoor, "%s leads past the login: delete it, or deploy the component that made it again", ensure.Describe(doors[i])), nil
 }
 
 // redeploying reports whether a Release is about to change its objects.

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var requestKind = schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "CertificateRequest"}
@@ -40,11 +40,11 @@ func (e *external) observeCertificate(ctx context.Context, mg *v1alpha1.Edge, se
 		return e.observeShared(ctx, p)
 	}
 	is := &certificateState{}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
-	kind, key := kit.ConfigRef(mg)
+	kind, key := framework.ConfigRef(mg)
 	settings := cmp.Or(config.Certificates, &v1alpha1.Certificates{})
 	byHTTP := settings.Challenge == v1alpha1.ChallengeHTTP01
 	is.asked = config.Certificates != nil && (!byHTTP || onPlatform(mg))
@@ -87,7 +87,7 @@ func (e *external) observeShared(ctx context.Context, p v1alpha1.EdgeParameters)
 
 // findSource finds the Secret that cert-manager wrote.
 func (e *external) findSource(ctx context.Context, p v1alpha1.EdgeParameters, is *certificateState) error {
-	s, exists, err := keep.Find(ctx, e.system, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.EdgeNamespace, Name: p.CertificateSecret}})
+	s, exists, err := ensure.Find(ctx, e.system, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: names.EdgeNamespace, Name: p.CertificateSecret}})
 	if err != nil || !exists {
 		return err
 	}
@@ -103,7 +103,7 @@ func (e *external) findSource(ctx context.Context, p v1alpha1.EdgeParameters, is
 }
 
 func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParameters, want *unstructured.Unstructured, is *certificateState) error {
-	have, exists, err := keep.Find(ctx, e.system, want)
+	have, exists, err := ensure.Find(ctx, e.system, want)
 	if err != nil {
 		return err
 	}
@@ -123,7 +123,7 @@ func (e *external) compareCertificate(ctx context.Context, p v1alpha1.EdgeParame
 		is.todo = append(is.todo, change{as: e.control, want: want})
 		is.problem = issuing
 		return nil
-	case keep.Differs(want, have):
+	case ensure.Differs(want, have):
 		is.todo = append(is.todo, change{as: e.control, want: want, have: have})
 		is.problem = issuing
 		return nil
@@ -154,7 +154,7 @@ func (e *external) certificateProblem(ctx context.Context, p v1alpha1.EdgeParame
 		return issuing, nil
 	}
 	if ready.status == "" && ongoing.status == "" {
-		return problemf(steading.ReasonIssuing, "cert-manager has not taken up %s yet: if this stays, it does not run", keep.Describe(have)), nil
+		return problemf(steading.ReasonIssuing, "cert-manager has not taken up %s yet: if this stays, it does not run", ensure.Describe(have)), nil
 	}
 	why, err := e.pending(ctx, p)
 	if err != nil {
@@ -173,7 +173,7 @@ func (e *external) pending(ctx context.Context, p v1alpha1.EdgeParameters) ([]st
 	requests := &unstructured.UnstructuredList{}
 	requests.SetGroupVersionKind(requestKind)
 	// cert-manager copies the certificate's labels.
-	if err := e.system.List(ctx, requests, client.InNamespace(names.EdgeNamespace), client.MatchingLabels(kit.Labels(p.Identity))); err != nil && !notServed(err) {
+	if err := e.system.List(ctx, requests, client.InNamespace(names.EdgeNamespace), client.MatchingLabels(framework.Labels(p.Identity))); err != nil && !notServed(err) {
 		return nil, errors.Wrap(err, "cannot read how far cert-manager came")
 	}
 	var latest *unstructured.Unstructured

@@ -14,8 +14,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -43,7 +43,7 @@ func (l *leftovers) add(as client.Client, obj client.Object) {
 
 // describe lists an object without scheduling its deletion.
 func (l *leftovers) describe(obj client.Object) {
-	word := keep.Describe(obj)
+	word := ensure.Describe(obj)
 	if fs := obj.GetFinalizers(); len(fs) > 0 {
 		word += " (finalizers: " + strings.Join(fs, ", ") + ")"
 	}
@@ -64,7 +64,7 @@ func (c *cleaner) find(ctx context.Context, r v1alpha1.EdgeRemainderSpec) *lefto
 	l := &leftovers{}
 	for _, err := range []error{c.findInside(ctx, r, l), c.findOutside(ctx, r, l)} {
 		if err != nil {
-			l.words = append(l.words, kit.CleanMessage(err.Error()))
+			l.words = append(l.words, framework.CleanMessage(err.Error()))
 		}
 	}
 	slices.Sort(l.words)
@@ -86,7 +86,7 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 	if pl.namespace == nil || pl.namespace.DeletionTimestamp != nil {
 		return nil
 	}
-	if id, _ := kit.IdentityOf(pl.namespace); id != r.Identity {
+	if id, _ := framework.IdentityOf(pl.namespace); id != r.Identity {
 		return nil // The namespace has a new owner.
 	}
 	if pl.deployer == nil {
@@ -99,7 +99,7 @@ func (c *cleaner) findInside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, 
 	}
 	if _, ok := pl.namespace.Annotations[names.AnnotationHostSuffix]; ok {
 		l.deletable = append(l.deletable, annotate(pl, ""))
-		l.words = append(l.words, fmt.Sprintf("annotation %s of %s", names.AnnotationHostSuffix, keep.Describe(pl.namespace)))
+		l.words = append(l.words, fmt.Sprintf("annotation %s of %s", names.AnnotationHostSuffix, ensure.Describe(pl.namespace)))
 	}
 	return nil
 }
@@ -108,7 +108,7 @@ var secretKind = corev1.SchemeGroupVersion.WithKind("Secret")
 
 // findOutside lists the leftovers on the control plane. The Secret is deleted after its Certificate, or cert-manager would reissue it.
 func (c *cleaner) findOutside(ctx context.Context, r v1alpha1.EdgeRemainderSpec, l *leftovers) error {
-	mine := client.MatchingLabels(kit.Labels(r.Identity))
+	mine := client.MatchingLabels(framework.Labels(r.Identity))
 	certificates := 0
 	for _, kind := range []schema.GroupVersionKind{dnsEndpointKind, certificateKind} {
 		var unread error

@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // hostIndex indexes Edges by host and domain.
@@ -181,14 +181,14 @@ func (r foreignRoute) takes(host string) bool {
 func foreignRoutes(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgeParameters) ([]foreignRoute, error) {
 	var out []foreignRoute
 	add := func(obj client.Object, hosts []string) {
-		id, stamped := kit.IdentityOf(obj)
+		id, stamped := framework.IdentityOf(obj)
 		if obj.GetNamespace() == p.Namespace || obj.GetNamespace() == names.GateNamespace && id == p.Identity || len(hosts) == 0 {
 			return
 		}
 		if obj.GetNamespace() == names.EdgeNamespace { // cert-manager routes the path of an HTTP-01 challenge there.
 			return
 		}
-		r := foreignRoute{hosts: hosts, by: keep.Describe(obj) + ", which was not made by Steading"}
+		r := foreignRoute{hosts: hosts, by: ensure.Describe(obj) + ", which was not made by Steading"}
 		if stamped {
 			r.by, r.environments = "environment "+id.Tenant+"/"+id.Environment, true
 		}

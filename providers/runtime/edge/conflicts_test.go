@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const host = "mcp.acme-dev.services.example.com"
@@ -31,7 +31,7 @@ func rival(age time.Duration, uid types.UID, hosts ...string) *v1alpha1.Edge {
 func ingressOf(namespace, host string, by *v1alpha1.Identity) *networkingv1.Ingress {
 	i := &networkingv1.Ingress{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "thing"}, Spec: networkingv1.IngressSpec{Rules: []networkingv1.IngressRule{{Host: host}}}}
 	if by != nil {
-		kit.Stamp(i, *by)
+		framework.Stamp(i, *by)
 	}
 	return i
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -21,25 +21,25 @@ const timeout = time.Minute
 
 // observeDeletion returns Differs while objects remain and the deadline has not passed. After the deadline it sweeps once more, in case the
 // provider was down, and hands any leftovers to an EdgeRemainder.
-func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Edge) (framework.State, error) {
 	l := e.cleaner().find(ctx, remainderOf(mg))
 	if len(l.words) > 0 && e.timeLeft(mg) > 0 {
-		return kit.Differs, nil
+		return framework.Differs, nil
 	}
 	if len(l.words) > 0 {
 		_, err := e.reach(ctx, clusterOf(mg), mg.Spec.ForProvider.Namespace)
 		if errors.Is(err, clusterclient.ErrNotYet) {
-			return kit.Unknown, nil
+			return framework.Unknown, nil
 		}
 		if l, err = e.cleaner().sweep(ctx, remainderOf(mg)); err != nil {
-			l.words = append(l.words, kit.CleanMessage(err.Error()))
+			l.words = append(l.words, framework.CleanMessage(err.Error()))
 		}
 	}
 	if len(l.words) > 0 {
-		return kit.Missing, e.createRemainder(ctx, mg, l)
+		return framework.Missing, e.createRemainder(ctx, mg, l)
 	}
 	cleanups.WithLabelValues("clean").Inc()
-	return kit.Missing, nil
+	return framework.Missing, nil
 }
 
 func (e *external) timeLeft(mg *v1alpha1.Edge) time.Duration {
@@ -84,7 +84,7 @@ func (e *external) createRemainder(ctx context.Context, mg *v1alpha1.Edge, l *le
 		return errors.Wrapf(err, "cannot leave what is left to EdgeRemainder %s", r.Name)
 	}
 	cleanups.WithLabelValues("remainder").Inc()
-	e.o.Claims.Event(ctx, kit.EnvironmentClaim(p.Claim), xpevent.Event{
+	e.o.Claims.Event(ctx, framework.EnvironmentClaim(p.Claim), xpevent.Event{
 		Type: xpevent.TypeWarning, Reason: v1alpha1.EdgeRemainderKind,
 		Message: fmt.Sprintf("what exposed the environment could not be cleaned up within %s; EdgeRemainder %s keeps trying: %s", timeout, r.Name, l),
 	})

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // stands returns a fixture with an exposed Edge whose certificate is issued.
@@ -41,7 +41,7 @@ func (w *world) pass(mg *v1alpha1.Edge) bool {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	if obs == kit.Missing {
+	if obs == framework.Missing {
 		return true
 	}
 	if err := w.e.Delete(context.Background(), mg); err != nil {
@@ -177,7 +177,7 @@ func TestDeletion(t *testing.T) {
 			reason: "what carries another identity, or none, stays",
 			world: func(w *world) {
 				w.put(dnsEndpointKind, names.EdgeNamespace, "acme-dev2", func(o client.Object, _ map[string]any) {
-					kit.Stamp(o, v1alpha1.Identity{Tenant: "acme", Environment: "dev2", UID: "uid-3"})
+					framework.Stamp(o, v1alpha1.Identity{Tenant: "acme", Environment: "dev2", UID: "uid-3"})
 				})
 				w.put(secretKind, names.EdgeNamespace, "account-key", func(client.Object, map[string]any) {})
 			},
@@ -250,7 +250,7 @@ func TestDeletionSeenLate(t *testing.T) {
 	w, mg := stands(t)
 	deletedAt(now.Add(-time.Hour))(mg)
 	w.notYet = true
-	if state, err := w.e.Observe(t.Context(), mg); state != kit.Unknown || err != nil {
+	if state, err := w.e.Observe(t.Context(), mg); state != framework.Unknown || err != nil {
 		t.Errorf("before its Context was looked at: %v", err)
 	}
 	w.notYet = false
@@ -266,7 +266,7 @@ func TestDeletionSeenLate(t *testing.T) {
 func newTidier(w *world) *remainderReconciler {
 	return &remainderReconciler{
 		cleaner: cleaner{control: w, system: w, reach: w.reach}, cache: w, clock: w.clock, log: logging.NewNopLogger(),
-		claims: kit.NewClaimReporter(w, w, w.events),
+		claims: framework.NewClaimReporter(w, w, w.events),
 	}
 }
 

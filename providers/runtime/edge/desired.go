@@ -16,7 +16,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // These kinds are handled as unstructured objects, to avoid importing their projects.
@@ -50,7 +50,7 @@ func newObject(kind schema.GroupVersionKind, namespace, name string) *unstructur
 
 // stampInside adds the environment's identity to an object that the deployer writes.
 func stampInside(obj client.Object, id v1alpha1.Identity) {
-	kit.Stamp(obj, id)
+	framework.Stamp(obj, id)
 	l := obj.GetLabels()
 	l[names.LabelManagedBy] = managedInside
 	obj.SetLabels(l)
@@ -84,7 +84,7 @@ func dnsEndpoint(p v1alpha1.EdgeParameters, services []v1alpha1.ExposedService) 
 	}
 	u := newObject(dnsEndpointKind, names.EdgeNamespace, name(p))
 	u.Object["spec"] = map[string]any{"endpoints": endpoints}
-	kit.Stamp(u, p.Identity)
+	framework.Stamp(u, p.Identity)
 	return u
 }
 
@@ -105,7 +105,7 @@ func certificate(p v1alpha1.EdgeParameters, settings *v1alpha1.Certificates, ser
 		kind = "ClusterIssuer"
 	}
 	u := newObject(certificateKind, names.EdgeNamespace, name(p))
-	kit.Stamp(u, p.Identity)
+	framework.Stamp(u, p.Identity)
 	u.Object["spec"] = map[string]any{
 		"secretName": p.CertificateSecret,
 		"dnsNames":   sorted(hosts),

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -25,8 +25,8 @@ type installer interface {
 
 // external holds the state of one reconcile of an Edge.
 type external struct {
-	kit.Requeue
-	o       kit.Options
+	framework.Requeue
+	o       framework.Options
 	control client.Client
 	system  client.Reader // uncached
 	cache   client.Reader
@@ -38,44 +38,44 @@ type external struct {
 }
 
 // Observe checks the control plane and the environment's cluster, and sets the results in the status. Missing objects count as Differs.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (framework.State, error) {
 	if crossplane.WasDeleted(mg) {
 		return e.observeDeletion(ctx, mg)
 	}
 	p := mg.Spec.ForProvider
 	pl, err := e.reach(ctx, clusterOf(mg), p.Namespace)
 	if stderrors.Is(err, clusterclient.ErrNotYet) {
-		return kit.Unknown, nil
+		return framework.Unknown, nil
 	}
 	unreached, err := asProblem(err)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if unreached != nil {
 		pl = nil
 	}
 	rivals, err := e.rivals(ctx, mg)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	taken := refuseDomain(mg, rivals)
 	services, refused, err := e.admit(ctx, mg, pl, rivals)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	records, unnamed, err := e.observeRecords(ctx, mg, services)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	is, err := e.observeCertificate(ctx, mg, services, taken)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	in := unchanged(mg, services)
 	in.problem = unreached
 	if pl != nil {
 		if in, err = e.observeInside(ctx, mg, pl, services, is.source); err != nil {
-			return kit.Unknown, err
+			return framework.Unknown, err
 		}
 	}
 	certified := is.problem
@@ -84,7 +84,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 	}
 	if certified == nil && p.Exposure.Ingress.GatewayRef != nil && pl != nil {
 		if certified, err = observeGateway(ctx, p, pl); err != nil {
-			return kit.Unknown, err
+			return framework.Unknown, err
 		}
 	}
 	e.report(ctx, mg, v1alpha1.EdgeObservation{
@@ -97,12 +97,12 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Edge) (kit.State, e
 		LastVisit:   in.visit,
 	}, is.asked)
 	e.todo = append(append(records, is.todo...), in.todo...)
-	return kit.CurrentIf(len(e.todo) == 0), nil
+	return framework.CurrentIf(len(e.todo) == 0), nil
 }
 
 // ours returns an error unless the object belongs to the environment.
 func (e *external) ours(ctx context.Context, obj client.Object, p v1alpha1.EdgeParameters) error {
-	return e.o.Claims.Ours(ctx, obj, p.Identity, kit.EnvironmentClaim(p.Claim))
+	return e.o.Claims.Ours(ctx, obj, p.Identity, framework.EnvironmentClaim(p.Claim))
 }
 
 // Apply writes the changes that Observe planned.

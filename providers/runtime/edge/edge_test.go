@@ -17,8 +17,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func kindUnknown() apimeta.NoKindMatchError {
@@ -30,7 +30,7 @@ func TestExposes(t *testing.T) {
 	mg := edge()
 	w.converge(mg)
 	wantVerdicts(t, mg, "Exposed", "Issuing")
-	if kit.IsReady(mg) {
+	if framework.IsReady(mg) {
 		t.Error("an Edge without the certificate that is asked for is ready")
 	}
 	if _, tls, _ := unstructured.NestedSlice(w.get(ingressKind, "acme-dev", "acme-edge").Object, "spec", "tls"); tls {
@@ -40,7 +40,7 @@ func TestExposes(t *testing.T) {
 	w.issue(mg)
 	w.converge(mg)
 	wantVerdicts(t, mg, "Exposed", "Issued")
-	if !kit.IsReady(mg) || mg.GetCondition(xpv2.TypeReady).ObservedGeneration != 2 {
+	if !framework.IsReady(mg) || mg.GetCondition(xpv2.TypeReady).ObservedGeneration != 2 {
 		t.Errorf("not ready: %+v", mg.GetCondition(xpv2.TypeReady))
 	}
 	want := []string{"Normal Exposed services are exposed", "Normal Issued the certificate is issued"}
@@ -103,7 +103,7 @@ func TestExposes(t *testing.T) {
 			if diff := cmp.Diff(tc.want, got.Object["spec"]); diff != "" {
 				t.Errorf("%s: -want +got\n%s", tc.reason, diff)
 			}
-			if found, ok := kit.IdentityOf(got); !ok || found != id {
+			if found, ok := framework.IdentityOf(got); !ok || found != id {
 				t.Errorf("it carries the identity %+v", found)
 			}
 		})
@@ -136,7 +136,7 @@ func TestRests(t *testing.T) {
 	w.told()
 	for range 3 {
 		obs, err := w.e.Observe(context.Background(), mg)
-		if err != nil || obs != kit.Current {
+		if err != nil || obs != framework.Current {
 			t.Fatalf("got %+v, %v", obs, err)
 		}
 	}
@@ -262,7 +262,7 @@ func TestVerdicts(t *testing.T) {
 		"Refused": {
 			reason: "nobody asked the environment's cluster, whose address is refused",
 			edge:   edge(), world: func(w *world) {
-				w.unreachable, w.because = true, address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
+				w.unreachable, w.because = true, addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))
 			},
 			exposed: "AddressRefused", certificate: "Issuing", says: "127.0.0.1 is a loopback address",
 		},
@@ -343,8 +343,8 @@ func TestVerdicts(t *testing.T) {
 					t.Errorf("%s: %s", tc.reason, w)
 				}
 			}
-			if want := o.Exposed.OK && (o.Certificate.OK || tc.certificate == "NoCertificate"); kit.IsReady(tc.edge) != want {
-				t.Errorf("%s: ready is %v, want %v", tc.reason, kit.IsReady(tc.edge), want)
+			if want := o.Exposed.OK && (o.Certificate.OK || tc.certificate == "NoCertificate"); framework.IsReady(tc.edge) != want {
+				t.Errorf("%s: ready is %v, want %v", tc.reason, framework.IsReady(tc.edge), want)
 			}
 		})
 	}
@@ -356,7 +356,7 @@ func TestAStartSaysNothingNew(t *testing.T) {
 	w.converge(e)
 	before := e.Status.DeepCopy()
 	w.notYet, w.writes = true, nil
-	if state, err := w.e.Observe(t.Context(), e); state != kit.Unknown || err != nil {
+	if state, err := w.e.Observe(t.Context(), e); state != framework.Unknown || err != nil {
 		t.Errorf("have %v", err)
 	}
 	if diff := cmp.Diff(*before, e.Status); diff != "" || len(w.writes) > 0 {

@@ -12,9 +12,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // gateStart is how long a new gate may take to get ready, including the pull of its image.
@@ -50,20 +50,20 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	if g.task.Spec.ForProvider.Identity != p.Identity {
 		g.task = v1alpha1.Task{}
 	}
-	if p.Gate == nil && gating.Restore(&g.task) == "" {
+	if p.Gate == nil && gateconfig.Restore(&g.task) == "" {
 		return g, nil
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, err
 	}
 	if g.wanted = p.Gate != nil || config.Gate != nil; config.Gate == nil {
-		kind, key := kit.ConfigRef(mg)
+		kind, key := framework.ConfigRef(mg)
 		g.problem = problemf(steading.ReasonGateMissing,
 			"a login and waking need the gate, which is turned off: the operator sets spec.gate of %s %s", kind, key.Name)
 		return g, nil
 	}
-	image := gating.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
+	image := gateconfig.Image{Name: cmp.Or(config.Gate.Image, names.GateImage(config.RuntimeChart.Repository, config.RuntimeChart.Version))}
 	// A tenant's cluster gets no credential of the platform, because its administrator could read it.
 	if ref := config.PullSecretRef; ref != nil && p.Context == steading.PlatformContext {
 		image, err = image.WithCredential(ctx, e.system, ref.Name)
@@ -71,14 +71,14 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 			return nil, err
 		}
 	}
-	gate, err := gating.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
+	gate, err := gateconfig.Inspect(ctx, pl.provider, image, e.o.APIServerPorts)
 	if err == nil && !gate.Ready && len(gate.Changes) > 0 {
 		// Use a dry run, so that a missing permission is reported in the status.
 		if tried := installing(client.NewDryRunClient(pl.provider), gate.Changes[0]).apply(ctx); kerrors.IsForbidden(tried) {
 			err = tried
 		}
 	}
-	if kerrors.IsForbidden(err) || stderrors.As(err, new(*kit.NotOursError)) {
+	if kerrors.IsForbidden(err) || stderrors.As(err, new(*framework.NotOursError)) {
 		g.problem = problemf(steading.ReasonGateMissing, "cannot install the gate on the cluster of context %s: %s", p.Context, err)
 		return g, nil
 	}
@@ -104,7 +104,7 @@ func (e *external) observeGate(ctx context.Context, mg *v1alpha1.Edge, pl *targe
 	return g, nil
 }
 
-func installing(as client.Client, c keep.Change) change {
+func installing(as client.Client, c ensure.Change) change {
 	return change{as: as, want: c.Want, have: c.Have, shared: true}
 }
 
@@ -120,10 +120,10 @@ func atGate(p v1alpha1.EdgeParameters, pl *targetNamespace) (v1alpha1.EdgeParame
 func toGate(services []backend) []backend {
 	out := make([]backend, len(services))
 	for i, s := range services {
-		out[i] = backend{ExposedService: s.ExposedService, number: gating.PortHTTP}
+		out[i] = backend{ExposedService: s.ExposedService, number: gateconfig.PortHTTP}
 		out[i].Service = names.Gate
-		if a := s.port.AppProtocol; a != nil && *a == gating.H2C {
-			out[i].number = gating.PortH2C
+		if a := s.port.AppProtocol; a != nil && *a == gateconfig.H2C {
+			out[i].number = gateconfig.PortH2C
 		}
 	}
 	return out

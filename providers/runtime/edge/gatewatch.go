@@ -11,8 +11,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 func usesGate(e *v1alpha1.Edge) bool {
@@ -21,7 +21,7 @@ func usesGate(e *v1alpha1.Edge) bool {
 
 // gated enqueues the Edge of an object's environment, if it uses the gate.
 func (w enqueuer) gated(ctx context.Context, obj client.Object) []reconcile.Request {
-	return slices.DeleteFunc(kit.ToEnvironment(ctx, obj), func(r reconcile.Request) bool {
+	return slices.DeleteFunc(framework.ToEnvironment(ctx, obj), func(r reconcile.Request) bool {
 		e := &v1alpha1.Edge{}
 		return w.cache.Get(ctx, r.NamespacedName, e) != nil || !usesGate(e)
 	})
@@ -37,12 +37,12 @@ func (w enqueuer) gate(cluster string, _ client.Object) []reconcile.Request {
 }
 
 func (w enqueuer) table(_ string, obj client.Object) []reconcile.Request {
-	return kit.Requests(obj.GetName())
+	return framework.Requests(obj.GetName())
 }
 
 // powerChanged selects the Placement changes that affect the gate's configuration.
 func powerChanged() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Placement) bool {
+	return framework.Changed(func(before, now *v1alpha1.Placement) bool {
 		was, is := before.Status.AtProvider, now.Status.AtProvider
 		return before.Spec.ForProvider.Request.Stopped != now.Spec.ForProvider.Request.Stopped ||
 			!equality.Semantic.DeepEqual(was.Schedule, is.Schedule) || !equality.Semantic.DeepEqual(was.Tenant, is.Tenant)
@@ -51,7 +51,7 @@ func powerChanged() predicate.Predicate {
 
 // progressChanged selects the Release changes that affect the gate's configuration, in addition to those of [servicesMayChange].
 func progressChanged() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Release) bool {
+	return framework.Changed(func(before, now *v1alpha1.Release) bool {
 		was, is := before.Status.AtProvider, now.Status.AtProvider
 		return before.Generation != now.Generation || was.Reason != is.Reason || !equality.Semantic.DeepEqual(was.Deployed, is.Deployed)
 	})
@@ -59,7 +59,7 @@ func progressChanged() predicate.Predicate {
 
 // holdChanged selects the changes of a Task at which a pause or a restore begins or ends.
 func holdChanged() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Task) bool {
-		return gating.Restore(before) != gating.Restore(now) || !before.Status.AtProvider.PausedAt.Equal(now.Status.AtProvider.PausedAt)
+	return framework.Changed(func(before, now *v1alpha1.Task) bool {
+		return gateconfig.Restore(before) != gateconfig.Restore(now) || !before.Status.AtProvider.PausedAt.Equal(now.Status.AtProvider.PausedAt)
 	})
 }

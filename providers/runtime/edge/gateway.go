@@ -12,7 +12,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 var gatewayKind = httpRouteKind.GroupVersion().WithKind("Gateway")
@@ -48,7 +48,7 @@ type secretReference struct {
 // not read their Secrets.
 func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace) (*problem, error) {
 	ref := p.Exposure.Ingress.GatewayRef
-	u, _, err := keep.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
+	u, _, err := ensure.Find(ctx, pl.provider, newObject(gatewayKind, ref.Namespace, ref.Name))
 	if kerrors.IsForbidden(err) {
 		return problemf(steading.ReasonNoCertificate, "cannot tell whether Gateway %s/%s has a certificate for the hosts: allow the context's credential to get it", ref.Namespace, ref.Name), nil
 	}
@@ -57,7 +57,7 @@ func observeGateway(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNa
 	}
 	g := listeners{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, &g); err != nil {
-		return nil, errors.Wrapf(err, "cannot read the listeners of %s", keep.Describe(u))
+		return nil, errors.Wrapf(err, "cannot read the listeners of %s", ensure.Describe(u))
 	}
 	for _, s := range p.Services {
 		i := slices.IndexFunc(g.Spec.Listeners, func(l listener) bool { return l.certifies(p, s.Host) })

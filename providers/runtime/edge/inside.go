@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // An namespaceState is the observed state of an Edge in the environment's namespace.
@@ -133,7 +133,7 @@ func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, p
 		shape = &corev1.Secret{}
 	}
 	want := secretCopy(p, shape)
-	have, exists, err := keep.Find(ctx, pl.deployer, want)
+	have, exists, err := ensure.Find(ctx, pl.deployer, want)
 	if err != nil {
 		return err
 	}
@@ -151,7 +151,7 @@ func (e *external) observeCopy(ctx context.Context, p v1alpha1.EdgeParameters, p
 	case have.Type != want.Type:
 		// A Secret's type is immutable.
 		in.todo = append(in.todo, change{as: pl.deployer, have: have})
-	case keep.Differs(want, have):
+	case ensure.Differs(want, have):
 		in.todo, in.copied = append(in.todo, change{as: pl.deployer, want: want, have: have}), true
 	default:
 		in.copied = true
@@ -178,7 +178,7 @@ func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters,
 	in.hosts = nil
 	for _, want := range wanted {
 		applyIngressSettings(want, p.Exposure.Ingress)
-		stays[keep.Describe(want)] = true
+		stays[ensure.Describe(want)] = true
 		pr, err := e.observeRoute(ctx, p, pl, want, in)
 		if err != nil {
 			return err
@@ -192,7 +192,7 @@ func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters,
 		}
 	}
 	for i := range standing.items {
-		if o := &standing.items[i]; !stays[keep.Describe(o)] {
+		if o := &standing.items[i]; !stays[ensure.Describe(o)] {
 			in.todo = append(in.todo, change{as: pl.deployer, have: o})
 		}
 	}
@@ -200,7 +200,7 @@ func (e *external) observeRoutes(ctx context.Context, p v1alpha1.EdgeParameters,
 }
 
 func (e *external) observeRoute(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetNamespace, want *unstructured.Unstructured, in *namespaceState) (*problem, error) {
-	have, exists, err := keep.Find(ctx, pl.deployer, want)
+	have, exists, err := ensure.Find(ctx, pl.deployer, want)
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +211,7 @@ func (e *external) observeRoute(ctx context.Context, p v1alpha1.EdgeParameters, 
 	if err := e.ours(ctx, have, p); err != nil {
 		return asProblem(err)
 	}
-	if dropped := dropGiven(have, want); dropped || keep.Differs(want, have) {
+	if dropped := dropGiven(have, want); dropped || ensure.Differs(want, have) {
 		in.todo = append(in.todo, change{as: pl.deployer, want: want, have: have})
 		if !slices.Equal(routedBy(want), routedBy(have)) {
 			return exposing, nil
@@ -239,12 +239,12 @@ func accepted(route *unstructured.Unstructured, gateway steading.GatewayReferenc
 		seen = true
 		for _, c := range conditionsOf(m) {
 			if (c.kind == "Accepted" || c.kind == "ResolvedRefs") && c.status == "False" {
-				return problemf(steading.ReasonRouteRefused, "Gateway %s/%s says of %s: %s: %s", gateway.Namespace, gateway.Name, keep.Describe(route), c.reason, c.message)
+				return problemf(steading.ReasonRouteRefused, "Gateway %s/%s says of %s: %s: %s", gateway.Namespace, gateway.Name, ensure.Describe(route), c.reason, c.message)
 			}
 		}
 	}
 	if !seen {
-		return problemf(steading.ReasonExposing, "Gateway %s/%s has not accepted %s yet: does it exist, and does it allow routes from this namespace?", gateway.Namespace, gateway.Name, keep.Describe(route))
+		return problemf(steading.ReasonExposing, "Gateway %s/%s has not accepted %s yet: does it exist, and does it allow routes from this namespace?", gateway.Namespace, gateway.Name, ensure.Describe(route))
 	}
 	return nil
 }
@@ -291,7 +291,7 @@ func routesOf(ctx context.Context, pl *targetNamespace, p v1alpha1.EdgeParameter
 
 // madeInside selects the objects that an Edge created in an environment's namespace.
 func madeInside(id v1alpha1.Identity) client.MatchingLabels {
-	l := kit.Labels(id)
+	l := framework.Labels(id)
 	l[names.LabelManagedBy] = managedInside
 	return l
 }

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 // A change is a planned write, with the client that performs it.
@@ -36,7 +36,7 @@ func (c change) apply(ctx context.Context) error {
 func (c change) write(ctx context.Context) error {
 	switch {
 	case c.patch != nil:
-		return errors.Wrapf(c.as.Patch(ctx, c.have, c.patch), "cannot change %s", keep.Describe(c.have))
+		return errors.Wrapf(c.as.Patch(ctx, c.have, c.patch), "cannot change %s", ensure.Describe(c.have))
 	case c.want == nil:
 		return remove(ctx, c.as, c.have)
 	case c.have == nil:
@@ -44,9 +44,9 @@ func (c change) write(ctx context.Context) error {
 		if apimeta.IsNoMatchError(err) {
 			return nil // The CRD exists and will be served shortly.
 		}
-		return errors.Wrapf(err, "cannot create %s", keep.Describe(c.want))
+		return errors.Wrapf(err, "cannot create %s", ensure.Describe(c.want))
 	default:
-		return errors.Wrapf(c.as.Update(ctx, keep.Merge(c.want, c.have)), "cannot update %s", keep.Describe(c.want))
+		return errors.Wrapf(c.as.Update(ctx, ensure.Merge(c.want, c.have)), "cannot update %s", ensure.Describe(c.want))
 	}
 }
 
@@ -54,9 +54,9 @@ func (c change) write(ctx context.Context) error {
 // its challenges and their DNS records.
 func remove(ctx context.Context, as client.Client, obj client.Object) error {
 	if obj.GetObjectKind().GroupVersionKind() == certificateKind {
-		return keep.Delete(ctx, as, obj, client.PropagationPolicy(metav1.DeletePropagationForeground))
+		return ensure.Delete(ctx, as, obj, client.PropagationPolicy(metav1.DeletePropagationForeground))
 	}
-	return keep.Delete(ctx, as, obj)
+	return ensure.Delete(ctx, as, obj)
 }
 
 // notServed reports whether a list failed because the API server does not serve the kind.

@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 // annotationPolicy on a DNSEndpoint is the operator's dnsPolicy. A cleanup needs it when the provider config may be gone.
@@ -25,12 +25,12 @@ func park(want, have *unstructured.Unstructured) {
 	all := slices.Clone(wanted)
 	for _, e := range endpointsOf(have) {
 		record, ok := e.(map[string]any)
-		if !ok || slices.ContainsFunc(wanted, func(w any) bool { return keep.Within(map[string]any{"dnsName": record["dnsName"]}, w) }) {
+		if !ok || slices.ContainsFunc(wanted, func(w any) bool { return ensure.Within(map[string]any{"dnsName": record["dnsName"]}, w) }) {
 			continue
 		}
 		parked := maps.Clone(record)
 		parked["targets"] = []any{parkingTargets[record["recordType"]]}
-		if !keep.Within(parked, record) || !observedByExternalDNS(have) {
+		if !ensure.Within(parked, record) || !observedByExternalDNS(have) {
 			all = append(all, parked)
 		}
 	}
@@ -40,7 +40,7 @@ func park(want, have *unstructured.Unstructured) {
 // findParked adds a DNSEndpoint that is deleted only after its names are parked.
 func (c *cleaner) findParked(ctx context.Context, o client.Object, l *leftovers) error {
 	want := newObject(dnsEndpointKind, o.GetNamespace(), o.GetName())
-	have, exists, err := keep.Find(ctx, c.system, want)
+	have, exists, err := ensure.Find(ctx, c.system, want)
 	if !exists {
 		return err
 	}
@@ -48,8 +48,8 @@ func (c *cleaner) findParked(ctx context.Context, o client.Object, l *leftovers)
 		l.add(c.control, o)
 		return nil
 	}
-	l.words = append(l.words, keep.Describe(o)+", until external-dns has made its names lead nowhere")
-	if keep.Differs(want, have) {
+	l.words = append(l.words, ensure.Describe(o)+", until external-dns has made its names lead nowhere")
+	if ensure.Differs(want, have) {
 		l.deletable = append(l.deletable, change{as: c.control, want: want, have: have})
 	}
 	return nil

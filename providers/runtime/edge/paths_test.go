@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 func TestAPathLeadsToItsServiceWithAndWithoutTheGate(t *testing.T) {
@@ -42,7 +42,7 @@ func TestAPathLeadsToItsServiceWithAndWithoutTheGate(t *testing.T) {
 	all, addresses := &corev1.ServiceList{}, map[string]string{}
 	w.must(w.List(t.Context(), all, client.InNamespace("acme-dev")))
 	for i, s := range all.Items {
-		if gating.IsBackend(s.Name) {
+		if gateconfig.IsBackend(s.Name) {
 			s.Spec.ClusterIP = fmt.Sprint("192.0.2.", i)
 			addresses[s.Spec.Selector["app"]] = s.Spec.ClusterIP + ":80"
 			w.must(w.Update(t.Context(), &s))

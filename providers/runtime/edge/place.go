@@ -10,7 +10,7 @@ import (
 	"k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -38,7 +38,7 @@ func newNamespaceLookup(clusterSet *clusterclient.Set) namespaceLookup {
 			return nil, err
 		}
 		p := &targetNamespace{provider: t.Client, refresh: t.Refresh, watchGate: t.WatchGate}
-		ns, exists, err := keep.Find(ctx, t.Client, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+		ns, exists, err := ensure.Find(ctx, t.Client, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 		if err != nil || !exists {
 			return p, err
 		}

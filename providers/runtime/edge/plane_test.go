@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/fakes/edgeoperators"
 	"github.com/steading-dev/steading/test/harness"
 )
@@ -56,7 +56,7 @@ func (b *bench) testAddonsCome(t *testing.T) {
 	b.wait(t, e, "Exposed", "OperatorMissing")
 	b.define(t, edgeoperators.CertificateModule)
 	b.wait(t, e, "Exposed", "Issued")
-	if !kit.IsReady(e) {
+	if !framework.IsReady(e) {
 		t.Errorf("it is not ready: %+v", e.Status)
 	}
 	if got, want := b.dns.Records(host("first")), []string{"A 203.0.113.7", "AAAA 2001:db8::7"}; !slices.Equal(got, want) {
@@ -215,7 +215,7 @@ func (b *bench) wantBack(t *testing.T, obj client.Object) {
 func (b *bench) testHostTaken(t *testing.T) {
 	b.create(t, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "squat"}})
 	other := &networkingv1.Ingress{ObjectMeta: metav1.ObjectMeta{Namespace: "squat", Name: "squat"}, Spec: networkingv1.IngressSpec{Rules: []networkingv1.IngressRule{{Host: host("taken")}}}}
-	kit.Stamp(other, v1alpha1.Identity{Tenant: "globex", Environment: "web", UID: "uid-globex"})
+	framework.Stamp(other, v1alpha1.Identity{Tenant: "globex", Environment: "web", UID: "uid-globex"})
 	b.create(t, other)
 	e := b.edge(t, "taken")
 	b.wait(t, e, "HostTaken", "Issued")

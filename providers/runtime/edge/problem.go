@@ -14,7 +14,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -66,13 +66,13 @@ func (p *problem) verdict(good xpv2.ConditionReason) v1alpha1.Verdict {
 	if p == nil {
 		return v1alpha1.Verdict{OK: true, Reason: string(good)}
 	}
-	return v1alpha1.Verdict{Reason: string(p.reason), Message: kit.CleanMessage(p.message)}
+	return v1alpha1.Verdict{Reason: string(p.reason), Message: framework.CleanMessage(p.message)}
 }
 
 // asProblem converts errors that the claim's owner should see into problems: a foreign object or an unreachable cluster. It returns
 // other errors for a retry.
 func asProblem(err error) (*problem, error) {
-	var foreign *kit.NotOursError
+	var foreign *framework.NotOursError
 	var unreachable *clusterclient.UnreachableError
 	var failed *url.Error
 	var network net.Error
@@ -115,11 +115,11 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Edge, now v1alpha1.E
 	}
 	switch {
 	case !now.Exposed.OK:
-		kit.MarkNotReady(mg, xpv2.ConditionReason(now.Exposed.Reason), now.Exposed.Message)
+		framework.MarkNotReady(mg, xpv2.ConditionReason(now.Exposed.Reason), now.Exposed.Message)
 	case !now.Certificate.OK && certificates:
-		kit.MarkNotReady(mg, xpv2.ConditionReason(now.Certificate.Reason), now.Certificate.Message)
+		framework.MarkNotReady(mg, xpv2.ConditionReason(now.Certificate.Reason), now.Certificate.Message)
 	default:
-		kit.MarkReady(mg)
+		framework.MarkReady(mg)
 	}
 }
 

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // dnsGrace is how long external-dns may take for a change. Its default interval is one minute.
@@ -38,7 +38,7 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 			"external-dns is not installed on the control plane (kind DNSEndpoint of externaldns.k8s.io is not served), so the hosts have no names: the operator installs it, with its source crd, or sets ingress.wildcardRecord"), nil
 	}
 	want := dnsEndpoint(p, services)
-	have, exists, err := keep.Find(ctx, e.system, want)
+	have, exists, err := ensure.Find(ctx, e.system, want)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -48,7 +48,7 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 			return nil, pr, err
 		}
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.control, mg)
 	if client.IgnoreNotFound(err) != nil {
 		return nil, nil, err
 	}
@@ -65,21 +65,21 @@ func (e *external) observeRecords(ctx context.Context, mg *v1alpha1.Edge, servic
 		return nil, nil, nil
 	case !exists:
 		return []change{{as: e.control, want: want}}, exposing, nil
-	case keep.Differs(want, have):
+	case ensure.Differs(want, have):
 		return []change{{as: e.control, want: want, have: have}}, exposing, nil
 	}
 	if !observedByExternalDNS(have) {
 		if e.before(lastChange(have).Add(dnsGrace)) {
 			return nil, exposing, nil
 		}
-		return nil, problemf(steading.ReasonExposing, "external-dns has not taken up %s yet: if this stays, it does not run, or does not watch namespace %s with its source crd", keep.Describe(have), names.EdgeNamespace), nil
+		return nil, problemf(steading.ReasonExposing, "external-dns has not taken up %s yet: if this stays, it does not run, or does not watch namespace %s with its source crd", ensure.Describe(have), names.EdgeNamespace), nil
 	}
 	return nil, nil, nil
 }
 
 // dropOutside plans to delete the Edge's objects of one kind on the control plane.
 func (e *external) dropOutside(ctx context.Context, p v1alpha1.EdgeParameters, kind schema.GroupVersionKind) (todo []change, err error) {
-	err = list(ctx, e.system, kind, names.EdgeNamespace, kit.Labels(p.Identity), func(o client.Object) {
+	err = list(ctx, e.system, kind, names.EdgeNamespace, framework.Labels(p.Identity), func(o client.Object) {
 		if o.GetDeletionTimestamp() == nil {
 			todo = append(todo, change{as: e.control, have: o})
 		}

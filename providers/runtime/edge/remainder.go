@@ -16,17 +16,17 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A remainderReconciler reconciles EdgeRemainders. It retries their cleanup without a deadline.
 type remainderReconciler struct {
 	cleaner cleaner
 	cache   client.Reader
-	claims  *kit.ClaimReporter
+	claims  *framework.ClaimReporter
 	clock   clock.PassiveClock
-	backoff kit.Backoff
+	backoff framework.Backoff
 	log     logging.Logger
 }
 
@@ -52,7 +52,7 @@ func (t *remainderReconciler) Reconcile(ctx context.Context, req reconcile.Reque
 		t.log.Debug("Cannot delete all that is left of an edge", "remainder", r.Name, "error", failed)
 	}
 	if failed == nil && len(l.words) == 0 {
-		t.claims.Event(ctx, kit.EnvironmentClaim(r.Spec.Claim), xpevent.Event{
+		t.claims.Event(ctx, framework.EnvironmentClaim(r.Spec.Claim), xpevent.Event{
 			Type: xpevent.TypeNormal, Reason: v1alpha1.EdgeRemainderKind, Message: "what exposed the environment is cleaned up",
 		})
 		return reconcile.Result{}, t.finish(ctx, r, true, "cleaned")
@@ -73,7 +73,7 @@ func (t *remainderReconciler) superseded(ctx context.Context, r *v1alpha1.EdgeRe
 // cleanerFor returns the remainder's cleaner, which skips a cluster that was abandoned or whose Context is gone.
 func (t *remainderReconciler) cleanerFor(ctx context.Context, r *v1alpha1.EdgeRemainder) (*cleaner, error) {
 	c := t.cleaner
-	abandoned, err := t.claims.Abandoned(ctx, kit.EnvironmentClaim(r.Spec.Claim), r.Spec.Identity.UID)
+	abandoned, err := t.claims.Abandoned(ctx, framework.EnvironmentClaim(r.Spec.Claim), r.Spec.Identity.UID)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +86,7 @@ func (t *remainderReconciler) cleanerFor(ctx context.Context, r *v1alpha1.EdgeRe
 	}
 	cluster := &metav1.PartialObjectMetadata{}
 	cluster.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind(v1alpha1.ClusterKind))
-	_, exists, err := keep.Find(ctx, c.system, withName(cluster, names.Context(r.Spec.Identity.Tenant, r.Spec.Context)))
+	_, exists, err := ensure.Find(ctx, c.system, withName(cluster, names.Context(r.Spec.Identity.Tenant, r.Spec.Context)))
 	if !exists {
 		c.reach = nil
 	}
@@ -103,7 +103,7 @@ func withName(m *metav1.PartialObjectMetadata, name string) *metav1.PartialObjec
 func (t *remainderReconciler) report(ctx context.Context, r *v1alpha1.EdgeRemainder, l *leftovers, failed error) error {
 	left := l.words
 	if failed != nil {
-		left = append(left, kit.CleanMessage(failed.Error()))
+		left = append(left, framework.CleanMessage(failed.Error()))
 	}
 	if slices.Equal(left, r.Status.Left) {
 		return nil

@@ -17,12 +17,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 // Setup adds the controllers of Edges and of their remainders. The caller adds clusterSet to the manager.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) error {
+func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set) error {
 	if err := mgr.GetFieldIndexer().IndexField(context.Background(), &v1alpha1.Edge{}, hostIndex, indexed); err != nil {
 		return errors.Wrap(err, "cannot index edges by their hosts")
 	}
@@ -36,18 +36,18 @@ func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set) er
 	return setupRemainders(mgr, o, clusterSet, addonWatch)
 }
 
-func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
+func setupEdges(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
 	// connect does not contact the environment's cluster, so that Observe can report an outage in the status.
-	connect := func(context.Context, *v1alpha1.Edge) (kit.External[*v1alpha1.Edge], error) {
+	connect := func(context.Context, *v1alpha1.Edge) (framework.External[*v1alpha1.Edge], error) {
 		return &external{o: o, control: mgr.GetClient(), system: mgr.GetAPIReader(), cache: mgr.GetCache(), addons: addonWatch, reach: newNamespaceLookup(clusterSet)}, nil
 	}
 	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{
-		kit.Watch(mgr, &v1alpha1.Edge{}, w.rivals, hostsChanged()),
-		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, servicesMayChange()),
-		kit.Watch(mgr, &v1alpha1.Placement{}, w.gated, powerChanged()),
-		kit.Watch(mgr, &v1alpha1.Release{}, w.gated, progressChanged()),
-		kit.Watch(mgr, &v1alpha1.Task{}, kit.ToEnvironment, predicate.Or(kit.Gone(), holdChanged())),
+		framework.Watch(mgr, &v1alpha1.Edge{}, w.rivals, hostsChanged()),
+		framework.Watch(mgr, &v1alpha1.Release{}, framework.ToEnvironment, servicesMayChange()),
+		framework.Watch(mgr, &v1alpha1.Placement{}, w.gated, powerChanged()),
+		framework.Watch(mgr, &v1alpha1.Release{}, w.gated, progressChanged()),
+		framework.Watch(mgr, &v1alpha1.Task{}, framework.ToEnvironment, predicate.Or(framework.Gone(), holdChanged())),
 		clusterSet.Subscribe(clusterclient.GateTable(), w.table),
 		clusterSet.Subscribe(clusterclient.GateDeployment(), w.gate),
 		addonWatch.Subscribe(w.addons),
@@ -59,10 +59,10 @@ func setupEdges(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Se
 	}
 	// Poll unready Edges slowly. They may wait indefinitely for objects that are watched anyway, and each poll loads two clusters.
 	o.Poll.NotReady = max(o.Poll.NotReady, time.Minute)
-	return kit.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
+	return framework.Managed[*v1alpha1.Edge]{Claim: claimOf, Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
-func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
+func setupRemainders(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set, addonWatch *addons) error {
 	const name = "edgeremainder"
 	t := &remainderReconciler{
 		cleaner: cleaner{control: mgr.GetClient(), system: mgr.GetAPIReader(), reach: newNamespaceLookup(clusterSet)},
@@ -74,7 +74,7 @@ func setupRemainders(mgr manager.Manager, o kit.Options, clusterSet *clusterclie
 	}
 	w := enqueuer{cache: mgr.GetCache()}
 	watches := []source.Source{addonWatch.Subscribe(w.remaindersOfObject), clusterSet.Subscribe(&corev1.Namespace{}, w.remaindersOfNamespace)}
-	return kit.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
+	return framework.Controller[*v1alpha1.EdgeRemainder]{Name: name, Watches: watches, Reconciler: t}.Setup(mgr, o)
 }
 
 // hostsChanged selects the events that may release or claim a host.
@@ -98,7 +98,7 @@ func servicesMayChange() predicate.Predicate {
 				return false
 			}
 			was, is := before.Status.AtProvider, after.Status.AtProvider
-			return was.State != is.State || was.Revision != is.Revision || kit.Behind(before) && !kit.Behind(after)
+			return was.State != is.State || was.Revision != is.Revision || framework.Behind(before) && !framework.Behind(after)
 		},
 	}
 }
@@ -109,7 +109,7 @@ type enqueuer struct{ cache client.Reader }
 func requests(edges []v1alpha1.Edge) []reconcile.Request {
 	out := make([]reconcile.Request, 0, len(edges))
 	for i := range edges {
-		out = append(out, kit.Requests(edges[i].Name)...)
+		out = append(out, framework.Requests(edges[i].Name)...)
 	}
 	return out
 }
@@ -135,7 +135,7 @@ func (w enqueuer) rivals(ctx context.Context, obj client.Object) []reconcile.Req
 	var out []reconcile.Request
 	for i := range edges {
 		if edges[i].Name != obj.GetName() {
-			out = append(out, kit.Requests(edges[i].Name)...)
+			out = append(out, framework.Requests(edges[i].Name)...)
 		}
 	}
 	return out
@@ -143,7 +143,7 @@ func (w enqueuer) rivals(ctx context.Context, obj client.Object) []reconcile.Req
 
 func (w enqueuer) addons(ctx context.Context, obj client.Object) []reconcile.Request {
 	if name, ok := environmentOf(obj); ok {
-		return kit.Requests(name)
+		return framework.Requests(name)
 	}
 	return w.all(ctx, obj)
 }
@@ -152,21 +152,21 @@ func (w enqueuer) namespace(cluster string, obj client.Object) []reconcile.Reque
 	if obj.GetName() == names.GateNamespace {
 		return w.gate(cluster, obj)
 	}
-	return kit.Requests(obj.GetName())
+	return framework.Requests(obj.GetName())
 }
 
 func (w enqueuer) account(_ string, obj client.Object) []reconcile.Request {
 	if obj.GetName() != names.Deployer {
 		return nil
 	}
-	return kit.Requests(obj.GetNamespace())
+	return framework.Requests(obj.GetNamespace())
 }
 
 func (w enqueuer) route(_ string, obj client.Object) []reconcile.Request {
 	if obj.GetNamespace() == names.GateNamespace {
-		return kit.ToEnvironment(context.Background(), obj)
+		return framework.ToEnvironment(context.Background(), obj)
 	}
-	return kit.Requests(obj.GetNamespace())
+	return framework.Requests(obj.GetNamespace())
 }
 
 // ingress enqueues the Edge of an Ingress's namespace, and the Edges that request its hosts.
@@ -206,7 +206,7 @@ func (w enqueuer) remaindersOf(ctx context.Context, which func(*v1alpha1.EdgeRem
 	var out []reconcile.Request
 	for i := range l.Items {
 		if which(&l.Items[i]) {
-			out = append(out, kit.Requests(l.Items[i].Name)...)
+			out = append(out, framework.Requests(l.Items[i].Name)...)
 		}
 	}
 	return out
@@ -216,4 +216,6 @@ func clusterOf(mg *v1alpha1.Edge) string {
 	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-func claimOf(mg *v1alpha1.Edge) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }
+func claimOf(mg *v1alpha1.Edge) framework.Claim {
+	return framework.EnvironmentClaim(mg.Spec.ForProvider.Claim)
+}

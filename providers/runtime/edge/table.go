@@ -19,9 +19,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
@@ -50,7 +50,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *targ
 	if err != nil {
 		return errors.Wrap(err, "cannot encode the gate's route")
 	}
-	have, exists, err := keep.Find(ctx, pl.provider, want)
+	have, exists, err := ensure.Find(ctx, pl.provider, want)
 	if err != nil {
 		return err
 	}
@@ -59,19 +59,19 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *targ
 	switch {
 	case !exists:
 		in.todo = append(in.todo, change{as: pl.provider, want: want})
-	case keep.Differs(want, have):
+	case ensure.Differs(want, have):
 		// A patch cannot conflict with the gate's annotations.
-		patched := keep.Merge(want, have)
-		gating.ForgetHeld(patched.GetAnnotations(), r.Restore)
+		patched := ensure.Merge(want, have)
+		gateconfig.ForgetHeld(patched.GetAnnotations(), r.Restore)
 		in.todo = append(in.todo, change{as: pl.provider, have: patched, patch: client.MergeFrom(have)})
 	}
 	if in.todo = append(in.todo, backends...); len(backends) > 0 {
 		in.awaited = exposing
 	}
-	in.closed = gating.Held(have.Annotations, r.Restore, g.pods)
+	in.closed = gateconfig.Held(have.Annotations, r.Restore, g.pods)
 	mark := strings.TrimSpace(have.Annotations[route.AnnotationWake] + " " + have.Annotations[route.AnnotationUsed])
 	if mark = strings.ToValidUTF8(mark[:min(len(mark), longestMark)], ""); mark != "" && (in.visit == nil || in.visit.Mark != mark) {
-		in.visit = &v1alpha1.Visit{Mark: mark, SeenAt: *kit.Now(e.o.Clock)}
+		in.visit = &v1alpha1.Visit{Mark: mark, SeenAt: *framework.Now(e.o.Clock)}
 	}
 	return nil
 }
@@ -79,7 +79,7 @@ func (e *external) observeTable(ctx context.Context, mg *v1alpha1.Edge, pl *targ
 // describe builds the gate's route configuration, except for its hosts.
 func (e *external) describe(ctx context.Context, mg *v1alpha1.Edge, g *gateUsage, services []backend) (route.Route, error) {
 	p := mg.Spec.ForProvider
-	env := gating.Environment{Gate: p.Gate, Invited: p.Invited, Task: g.task}
+	env := gateconfig.Environment{Gate: p.Gate, Invited: p.Invited, Task: g.task}
 	if err := e.cache.Get(ctx, client.ObjectKeyFromObject(mg), &env.Placement); client.IgnoreNotFound(err) != nil {
 		return route.Route{}, errors.Wrap(err, "cannot read the environment's Placement")
 	}
@@ -110,7 +110,7 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 	left := map[string]*unstructured.Unstructured{}
 	for i := range own.Items {
 		// Select by name instead of identity, so that an adopted environment takes them over.
-		if name := own.Items[i].GetName(); gating.IsBackend(name) {
+		if name := own.Items[i].GetName(); gateconfig.IsBackend(name) {
 			left[name] = &own.Items[i]
 		}
 	}
@@ -119,7 +119,7 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 		if s.found == nil {
 			continue
 		}
-		want, err := gating.Backend(s.key(), s.found, s.port)
+		want, err := gateconfig.Backend(s.key(), s.found, s.port)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -131,11 +131,11 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 			continue
 		}
 		// Differs allows extra labels in a selector, but they would exclude the Service's current pods.
-		if selector, _, _ := unstructured.NestedMap(have.Object, "spec", "selector"); keep.Differs(want, have) || len(selector) != len(s.found.Spec.Selector) {
+		if selector, _, _ := unstructured.NestedMap(have.Object, "spec", "selector"); ensure.Differs(want, have) || len(selector) != len(s.found.Spec.Selector) {
 			todo = append(todo, change{as: pl.deployer, want: want, have: have})
 		}
 		if ip, _, _ := unstructured.NestedString(have.Object, "spec", "clusterIP"); net.ParseIP(ip) != nil {
-			addresses[s.key()] = []string{net.JoinHostPort(ip, strconv.Itoa(gating.PortHTTP))}
+			addresses[s.key()] = []string{net.JoinHostPort(ip, strconv.Itoa(gateconfig.PortHTTP))}
 		}
 	}
 	for _, have := range left {
@@ -151,11 +151,11 @@ func observeHosts(ctx context.Context, p v1alpha1.EdgeParameters, pl *targetName
 // findAtGate lists the objects that an Edge created for the gate. The table ConfigMap is deleted last, because the other objects are only
 // searched for while it exists.
 func findAtGate(ctx context.Context, r v1alpha1.EdgeRemainderSpec, pl *targetNamespace, l *leftovers) error {
-	have, exists, err := keep.Find(ctx, pl.provider, table(r.Namespace))
+	have, exists, err := ensure.Find(ctx, pl.provider, table(r.Namespace))
 	if kerrors.IsForbidden(err) {
 		return nil // A credential without this permission created nothing there.
 	}
-	if id, _ := kit.IdentityOf(have); err != nil || !exists || id != r.Identity {
+	if id, _ := framework.IdentityOf(have); err != nil || !exists || id != r.Identity {
 		return err
 	}
 	before, mine := len(l.words), madeInside(r.Identity)

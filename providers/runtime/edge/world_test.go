@@ -25,8 +25,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -72,9 +72,9 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 		WithStatusSubresource(&v1alpha1.EdgeRemainder{}).
 		WithIndex(&v1alpha1.Edge{}, hostIndex, indexed).
 		WithInterceptorFuncs(w.intercept()).Build()
-	o := kit.Options{
-		Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour},
-		Claims: kit.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
+	o := framework.Options{
+		Log: logging.NewNopLogger(), Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour},
+		Claims: framework.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
 	}
 	w.e = &external{o: o, control: w, system: w, cache: w, addons: w, reach: w.reach}
 	return w
@@ -82,7 +82,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 
 // intercept records writes, and treats absent kinds as not served.
 func (w *world) intercept() interceptor.Funcs {
-	note := func(verb string, obj client.Object) { w.writes = append(w.writes, verb+" "+keep.Describe(obj)) }
+	note := func(verb string, obj client.Object) { w.writes = append(w.writes, verb+" "+ensure.Describe(obj)) }
 	unknown := func(obj runtime.Object) error {
 		k := obj.GetObjectKind().GroupVersionKind()
 		for a := range w.absent {
@@ -136,12 +136,12 @@ func (w *world) reach(ctx context.Context, name, namespace string) (*targetNames
 		return nil, &clusterclient.UnreachableError{Context: name, Err: cmp.Or(w.because, errors.New("its API server does not answer"))}
 	}
 	p := &targetNamespace{provider: w, refresh: func() {}, watchGate: func() {}}
-	ns, exists, err := keep.Find(ctx, w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
+	ns, exists, err := ensure.Find(ctx, w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}})
 	if err != nil || !exists {
 		return p, err
 	}
 	p.namespace = ns
-	_, exists, err = keep.Find(ctx, w, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: names.Deployer}})
+	_, exists, err = ensure.Find(ctx, w, &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: names.Deployer}})
 	if exists {
 		p.deployer = w
 	}
@@ -156,10 +156,10 @@ func (w *world) converge(mg *v1alpha1.Edge) {
 		if err != nil {
 			w.t.Fatalf("Observe: %v", err)
 		}
-		if obs == kit.Missing {
+		if obs == framework.Missing {
 			w.t.Fatal("an Edge that lives does not exist")
 		}
-		if obs == kit.Current {
+		if obs == framework.Current {
 			return
 		}
 		if err := w.e.Apply(context.Background(), mg); err != nil {
@@ -189,7 +189,7 @@ func issued(mg *v1alpha1.Edge) *corev1.Secret {
 		Type:       corev1.SecretTypeTLS,
 		Data:       map[string][]byte{"tls.crt": []byte("certificate"), "tls.key": []byte("key"), "ca.crt": []byte("authority")},
 	}
-	kit.Stamp(s, mg.Spec.ForProvider.Identity)
+	framework.Stamp(s, mg.Spec.ForProvider.Identity)
 	return s
 }
 
@@ -282,7 +282,7 @@ func deletedAt(at time.Time) func(*v1alpha1.Edge) {
 // environment returns an Edge's prerequisites.
 func environment() []client.Object {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev", UID: "ns-1"}}
-	kit.Stamp(ns, id)
+	framework.Stamp(ns, id)
 	return []client.Object{
 		ns,
 		&corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: names.Deployer}},

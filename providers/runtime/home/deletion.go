@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 )
 
@@ -28,20 +28,20 @@ var claimKinds = []string{steading.EnvironmentKind, steading.ContextKind, steadi
 var servedElsewhere = []string{steading.ContextKind, steading.RunnerPoolKind}
 
 // observeDeletion is Observe during deletion. It returns Missing once nothing is left to wait for or to delete.
-func (e *external) observeDeletion(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, h *v1alpha1.Home) (framework.State, error) {
 	if doomed, err := e.deletesNamespace(ctx, h); doomed || err != nil {
-		return kit.Current, err
+		return framework.Current, err
 	}
 	if standing, err := e.remainingDependents(ctx, h); len(standing) > 0 || err != nil {
-		return kit.Current, err
+		return framework.Current, err
 	}
 	if rights, err := e.remainingRBAC(ctx, h); len(rights) > 0 || err != nil {
-		return kit.Current, err
+		return framework.Current, err
 	}
 	if e.inUse(h) {
-		return kit.Current, nil
+		return framework.Current, nil
 	}
-	return kit.Missing, nil
+	return framework.Missing, nil
 }
 
 // Delete waits for the tenant's resources, revokes the owners' permissions, and deletes or retains the namespace. It takes several
@@ -97,7 +97,7 @@ func (e *external) deletesNamespace(ctx context.Context, h *v1alpha1.Home) (bool
 		return false, nil
 	}
 	err := e.claims.Ours(ctx, e.ns, h.Spec.ForProvider.Identity, claimOf(h))
-	if errors.As(err, new(*kit.NotOursError)) {
+	if errors.As(err, new(*framework.NotOursError)) {
 		return false, nil
 	}
 	return err == nil, err
@@ -105,7 +105,7 @@ func (e *external) deletesNamespace(ctx context.Context, h *v1alpha1.Home) (bool
 
 // remainingDependents lists the managed resources and claims that must be gone first. Workloads are covered by their Placements, which outlast
 // them.
-func (e *external) remainingDependents(ctx context.Context, h *v1alpha1.Home) (kit.Standing, error) {
+func (e *external) remainingDependents(ctx context.Context, h *v1alpha1.Home) (framework.Standing, error) {
 	s, err := e.dependents.Standing(ctx, names.LabelTenant, h.Spec.ForProvider.Identity.Tenant)
 	if err != nil {
 		return nil, err
@@ -126,7 +126,7 @@ func (e *external) remainingDependents(ctx context.Context, h *v1alpha1.Home) (k
 
 // deleteClaims deletes the tenant's claims, and returns those that are protected. The namespace outlives the claims, because their
 // deletion still reads from it and writes events to it.
-func (e *external) deleteClaims(ctx context.Context) (protected kit.Standing, _ error) {
+func (e *external) deleteClaims(ctx context.Context) (protected framework.Standing, _ error) {
 	for _, kind := range claimKinds {
 		claims, err := e.claimsOf(ctx, kind, e.ns.Name)
 		if err != nil {
@@ -159,10 +159,10 @@ func (e *external) claimsOf(ctx context.Context, kind, namespace string) ([]meta
 }
 
 // waitFor reports the remaining dependents. With policy Retain the claim shows as blocked, because only the owners will delete them.
-func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing kit.Standing) error {
+func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing framework.Standing) error {
 	message := fmt.Sprintf("waiting for the deletion of %s", standing)
 	if deletes(h) {
-		kit.MarkDeletionBlocked(h, steading.ReasonWaitingForDependents, message)
+		framework.MarkDeletionBlocked(h, steading.ReasonWaitingForDependents, message)
 		return e.claims.WaitingFor(ctx, claimOf(h), message)
 	}
 	return e.blocked(ctx, h, steading.ReasonWaitingForDependents, message+
@@ -172,7 +172,7 @@ func (e *external) waitFor(ctx context.Context, h *v1alpha1.Home, standing kit.S
 // deleteNamespace deletes the namespace and reports any blockers.
 func (e *external) deleteNamespace(ctx context.Context, h *v1alpha1.Home) error {
 	if e.ns.DeletionTimestamp == nil {
-		if err := keep.Delete(ctx, e.client, e.ns); err != nil {
+		if err := ensure.Delete(ctx, e.client, e.ns); err != nil {
 			return err
 		}
 		return e.clearDeletionBlocked(ctx, h)
@@ -192,14 +192,14 @@ func (e *external) blocked(ctx context.Context, h *v1alpha1.Home, reason xpv2.Co
 }
 
 func (e *external) clearDeletionBlocked(ctx context.Context, h *v1alpha1.Home) error {
-	kit.MarkDeletionUnblocked(h)
+	framework.MarkDeletionUnblocked(h)
 	return e.claims.Deleting(ctx, claimOf(h))
 }
 
 // inUse reports whether a namespace that is to be retained still has the annotation that prevents its deletion.
 func (e *external) inUse(h *v1alpha1.Home) bool {
 	return !deletes(h) && e.ns != nil && metav1.HasAnnotation(e.ns.ObjectMeta, names.AnnotationInUse) &&
-		kit.Ours(e.ns, h.Spec.ForProvider.Identity, "") == nil
+		framework.Ours(e.ns, h.Spec.ForProvider.Identity, "") == nil
 }
 
 // release removes the in-use annotation, so that operators can delete the retained namespace.
@@ -222,7 +222,7 @@ func (e *external) retained(ctx context.Context, h *v1alpha1.Home) {
 }
 
 // remainingRBAC returns deletions for the objects of rbacObjectsOf that still exist.
-func (e *external) remainingRBAC(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
+func (e *external) remainingRBAC(ctx context.Context, h *v1alpha1.Home) ([]ensure.Change, error) {
 	former, err := e.formerTeam(ctx, h)
 	if err != nil {
 		return nil, err
@@ -232,15 +232,15 @@ func (e *external) remainingRBAC(ctx context.Context, h *v1alpha1.Home) ([]keep.
 }
 
 // deletionsOf returns deletions for the RBAC objects that exist and belong to the Home.
-func deletionsOf(ctx context.Context, from client.Reader, h *v1alpha1.Home, rights []client.Object) ([]keep.Change, error) {
-	var left []keep.Change
+func deletionsOf(ctx context.Context, from client.Reader, h *v1alpha1.Home, rights []client.Object) ([]ensure.Change, error) {
+	var left []ensure.Change
 	for _, right := range rights {
-		have, found, err := keep.Find(ctx, from, right)
+		have, found, err := ensure.Find(ctx, from, right)
 		if err != nil {
 			return nil, err
 		}
-		if found && kit.Ours(have, h.Spec.ForProvider.Identity, "") == nil {
-			left = append(left, keep.Change{Have: have})
+		if found && framework.Ours(have, h.Spec.ForProvider.Identity, "") == nil {
+			left = append(left, ensure.Change{Have: have})
 		}
 	}
 	return left, nil
@@ -251,5 +251,5 @@ func (e *external) withdraw(ctx context.Context, h *v1alpha1.Home) error {
 	if err != nil {
 		return err
 	}
-	return keep.Force(ctx, e.client, fieldOwner, left...)
+	return ensure.Force(ctx, e.client, fieldOwner, left...)
 }

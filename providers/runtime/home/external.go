@@ -17,8 +17,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/blockers"
 )
 
@@ -31,9 +31,9 @@ const recount = 5 * time.Second
 type connector struct {
 	client     client.Client
 	reader     client.Reader // uncached
-	claims     *kit.ClaimReporter
-	dependents kit.Dependents
-	backoff    kit.Backoff
+	claims     *framework.ClaimReporter
+	dependents framework.Dependents
+	backoff    framework.Backoff
 	clock      clock.PassiveClock
 	// metadata and mapper list the objects that remain in a terminating namespace.
 	metadata metadata.Interface
@@ -41,80 +41,80 @@ type connector struct {
 }
 
 // Connect needs no credential, because a Home lives on the control plane.
-func (c *connector) Connect(context.Context, *v1alpha1.Home) (kit.External[*v1alpha1.Home], error) {
+func (c *connector) Connect(context.Context, *v1alpha1.Home) (framework.External[*v1alpha1.Home], error) {
 	return &external{connector: c}, nil
 }
 
 // external holds the state of one reconcile of a Home.
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	*connector
 	ns   *corev1.Namespace // nil if it does not exist
-	todo []keep.Change     // planned by Observe
+	todo []ensure.Change   // planned by Observe
 
 	unadmitted unadmitted
 }
 
 // Observe compares the namespace and its objects with the desired state.
-func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, h *v1alpha1.Home) (framework.State, error) {
 	if err := e.readNamespace(ctx, h.Spec.ForProvider.Namespace); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if meta.WasDeleted(h) {
 		return e.observeDeletion(ctx, h)
 	}
 	if e.ns == nil {
 		h.Status.AtProvider.Namespace = ""
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	if err := e.claims.Ours(ctx, e.ns, h.Spec.ForProvider.Identity, claimOf(h)); err != nil {
-		kit.MarkNotReady(h, steading.ReasonForeignNamespace, err.Error())
-		return kit.Unknown, err
+		framework.MarkNotReady(h, steading.ReasonForeignNamespace, err.Error())
+		return framework.Unknown, err
 	}
 	if e.ns.DeletionTimestamp != nil {
-		kit.MarkNotReady(h, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted by someone else; it is made anew once it is gone", e.ns.Name))
-		return kit.Current, nil
+		framework.MarkNotReady(h, steading.ReasonNamespaceBlocked, fmt.Sprintf("namespace %s is being deleted by someone else; it is made anew once it is gone", e.ns.Name))
+		return framework.Current, nil
 	}
 	return e.observeParts(ctx, h)
 }
 
-func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (kit.State, error) {
+func (e *external) observeParts(ctx context.Context, h *v1alpha1.Home) (framework.State, error) {
 	var err error
 	e.unadmitted, err = e.countUnadmitted(ctx, h)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
-	e.todo, err = keep.Diff(ctx, e.reader, partsOf(h, e.unadmitted)...)
+	e.todo, err = ensure.Diff(ctx, e.reader, partsOf(h, e.unadmitted)...)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	former, err := e.formerTeam(ctx, h)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	e.todo = append(e.todo, former...)
 	h.Status.AtProvider.Namespace = e.ns.Name
-	if len(e.todo) > 0 || keep.Differs(namespaceOf(h, e.unadmitted), e.ns) {
-		return kit.Differs, nil
+	if len(e.todo) > 0 || ensure.Differs(namespaceOf(h, e.unadmitted), e.ns) {
+		return framework.Differs, nil
 	}
 	e.todo, err = e.markReady(ctx, h)
-	return kit.CurrentIf(len(e.todo) == 0), err
+	return framework.CurrentIf(len(e.todo) == 0), err
 }
 
 // markReady sets Ready once the quota counts every kind that it limits. If that takes too long, it returns changes that recreate the quota.
-func (e *external) markReady(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
-	q, _, err := keep.Find(ctx, e.reader, quotaOf(h, e.unadmitted))
+func (e *external) markReady(ctx context.Context, h *v1alpha1.Home) ([]ensure.Change, error) {
+	q, _, err := ensure.Find(ctx, e.reader, quotaOf(h, e.unadmitted))
 	if err != nil {
 		return nil, err
 	}
 	if counts(q) {
-		kit.MarkReady(h)
+		framework.MarkReady(h)
 		return nil, nil
 	}
-	kit.MarkNotReady(h, xpv2.ReasonCreating, "quota "+names.Quota+" does not count claims yet; until it does the API server refuses them")
+	framework.MarkNotReady(h, xpv2.ReasonCreating, "quota "+names.Quota+" does not count claims yet; until it does the API server refuses them")
 	e.RequeueAfter(recount)
 	if made := q.CreationTimestamp; !made.IsZero() && e.clock.Since(made.Time) >= recount {
-		return []keep.Change{{Have: q}, {Want: quotaOf(h, e.unadmitted)}}, nil
+		return []ensure.Change{{Have: q}, {Want: quotaOf(h, e.unadmitted)}}, nil
 	}
 	return nil, nil
 }
@@ -134,18 +134,18 @@ func (e *external) readNamespace(ctx context.Context, name string) error {
 
 // Apply creates or repairs the namespace and its objects. It fails if somebody else created the namespace since Observe.
 func (e *external) Apply(ctx context.Context, h *v1alpha1.Home) error {
-	ns := keep.Change{Want: namespaceOf(h, e.unadmitted)}
+	ns := ensure.Change{Want: namespaceOf(h, e.unadmitted)}
 	if e.ns == nil {
-		e.todo = keep.Missing(partsOf(h, e.unadmitted)...)
+		e.todo = ensure.Missing(partsOf(h, e.unadmitted)...)
 	} else {
 		ns.Have = e.ns
 	}
-	if e.ns == nil || keep.Differs(ns.Want, ns.Have) {
+	if e.ns == nil || ensure.Differs(ns.Want, ns.Have) {
 		if err := ns.Write(ctx, e.client); err != nil {
 			return err
 		}
 	}
-	if err := keep.Force(ctx, e.client, fieldOwner, e.todo...); err != nil {
+	if err := ensure.Force(ctx, e.client, fieldOwner, e.todo...); err != nil {
 		return err
 	}
 	h.Status.AtProvider.Namespace = ns.Want.GetName()

@@ -29,8 +29,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 var epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -58,8 +58,8 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 	w := &world{t: t, kube: kube, clock: clocktesting.NewFakeClock(epoch), events: events}
 	w.c = &connector{
 		client: kube, reader: kube, clock: w.clock,
-		claims:     kit.NewClaimReporter(kube, kube, events),
-		dependents: kit.Dependents{Reader: kube, Kinds: dependentKinds, ByClaim: true},
+		claims:     framework.NewClaimReporter(kube, kube, events),
+		dependents: framework.Dependents{Reader: kube, Kinds: dependentKinds, ByClaim: true},
 		metadata:   metadatafake.NewSimpleMetadataClient(metadatafake.NewTestScheme()), mapper: meta.NewDefaultRESTMapper(nil),
 	}
 	w.home = &v1alpha1.Home{
@@ -88,11 +88,11 @@ func (w *world) look() (bool, error) {
 	switch {
 	case err != nil:
 		return false, err
-	case w.home.DeletionTimestamp != nil && o == kit.Missing:
+	case w.home.DeletionTimestamp != nil && o == framework.Missing:
 		return true, nil
 	case w.home.DeletionTimestamp != nil:
 		err = e.Delete(ctx, w.home)
-	case o != kit.Current:
+	case o != framework.Current:
 		err = e.Apply(ctx, w.home)
 	default:
 		return true, nil
@@ -228,7 +228,7 @@ func TestAHomeIsMade(t *testing.T) {
 	}
 	w.count().settle()
 	ns := w.namespace()
-	if ns == nil || !kit.Stamped(ns, w.home.Spec.ForProvider.Identity) || ns.Labels["pod-security.kubernetes.io/enforce"] != "restricted" {
+	if ns == nil || !framework.Stamped(ns, w.home.Spec.ForProvider.Identity) || ns.Labels["pod-security.kubernetes.io/enforce"] != "restricted" {
 		t.Fatalf("namespace %+v", ns)
 	}
 	subjects := []rbacv1.Subject{
@@ -262,7 +262,7 @@ func TestAHomeIsMade(t *testing.T) {
 	if p := (&networkingv1.NetworkPolicy{}); !w.get(p, "tenant-acme", denyAll) || len(p.Spec.PolicyTypes) != 2 || len(p.Spec.Ingress)+len(p.Spec.Egress) != 0 {
 		t.Errorf("network policy %+v", p.Spec)
 	}
-	if w.home.Status.AtProvider.Namespace != "tenant-acme" || !kit.IsReady(w.home) {
+	if w.home.Status.AtProvider.Namespace != "tenant-acme" || !framework.IsReady(w.home) {
 		t.Errorf("status %+v", w.home.Status)
 	}
 }
@@ -276,13 +276,13 @@ func TestAHomeIsNotReadyWhileAnyKindIsUncounted(t *testing.T) {
 			partly := counted.DeepCopy()
 			delete(partly.Status.Used, kind) // Simulate an upgrade that adds the kind.
 			w.update(partly)
-			if kit.IsReady(w.settle().home) {
+			if framework.IsReady(w.settle().home) {
 				t.Error("the Home is ready, although the API server rejects the kind")
 			}
 			if !startsToCount().Update(event.UpdateEvent{ObjectOld: partly, ObjectNew: counted}) {
 				t.Error("the first count of the kind triggers no reconcile")
 			}
-			if !kit.IsReady(w.count().settle().home) {
+			if !framework.IsReady(w.count().settle().home) {
 				t.Errorf("after the count: %+v", w.home.Status.Conditions)
 			}
 		})
@@ -309,7 +309,7 @@ func TestAQuotaThatIsNeverCountedIsMadeAnew(t *testing.T) {
 	if !w.get(after, "tenant-acme", names.Quota) || after.Annotations["made"] != "" {
 		t.Errorf("the quota was not made anew: %+v", after.ObjectMeta)
 	}
-	if w.count().settle(); !kit.IsReady(w.home) {
+	if w.count().settle(); !framework.IsReady(w.home) {
 		t.Errorf("conditions %+v", w.home.Status.Conditions)
 	}
 }
@@ -363,7 +363,7 @@ func TestDriftIsRepaired(t *testing.T) {
 			if done, err := w.look(); !done || err != nil {
 				t.Errorf("%s: one update is not enough: %v", tc.reason, err)
 			}
-			if stale, err := keep.Diff(t.Context(), w.c.reader, partsOf(w.home, nil)...); err != nil || len(stale) > 0 || keep.Differs(namespaceOf(w.home, nil), w.namespace()) {
+			if stale, err := ensure.Diff(t.Context(), w.c.reader, partsOf(w.home, nil)...); err != nil || len(stale) > 0 || ensure.Differs(namespaceOf(w.home, nil), w.namespace()) {
 				t.Errorf("%s: stale %+v, %v", tc.reason, stale, err)
 			}
 		})
@@ -373,7 +373,7 @@ func TestDriftIsRepaired(t *testing.T) {
 func TestAdoptionIsRefused(t *testing.T) {
 	of := func(id v1alpha1.Identity) *corev1.Namespace {
 		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-acme"}}
-		kit.Stamp(ns, id)
+		framework.Stamp(ns, id)
 		return ns
 	}
 	adopting := claim()
@@ -412,13 +412,13 @@ func TestAdoptionIsRefused(t *testing.T) {
 			before := w.namespace().ResourceVersion
 			if tc.want == "" {
 				w.settle()
-				if !kit.Stamped(w.namespace(), w.home.Spec.ForProvider.Identity) {
+				if !framework.Stamped(w.namespace(), w.home.Spec.ForProvider.Identity) {
 					t.Errorf("%s: labels %v", tc.reason, w.namespace().Labels)
 				}
 				return
 			}
 			_, err := w.look()
-			if err == nil || err.Error() != tc.want || !errors.As(err, new(*kit.NotOursError)) {
+			if err == nil || err.Error() != tc.want || !errors.As(err, new(*framework.NotOursError)) {
 				t.Fatalf("%s: error %v", tc.reason, err)
 			}
 			if w.namespace().ResourceVersion != before {
@@ -438,14 +438,14 @@ func TestAdoptionIsRefused(t *testing.T) {
 func TestANamespaceMadeInBetweenIsNotAdopted(t *testing.T) {
 	w := newWorld(t)
 	e := &external{connector: w.c}
-	if o, err := e.Observe(context.Background(), w.home); err != nil || o != kit.Missing {
+	if o, err := e.Observe(context.Background(), w.home); err != nil || o != framework.Missing {
 		t.Fatalf("%+v, %v", o, err)
 	}
 	w.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "tenant-acme"}})
 	if err := e.Apply(context.Background(), w.home); err == nil {
 		t.Error("no error")
 	}
-	if kit.Stamped(w.namespace(), w.home.Spec.ForProvider.Identity) {
+	if framework.Stamped(w.namespace(), w.home.Spec.ForProvider.Identity) {
 		t.Error("adopted")
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // backstop is the quota's headroom over the tenant's environment limit. Admission should reject a claim before the quota does, because it
@@ -45,7 +45,7 @@ func partsOf(h *v1alpha1.Home, u unadmitted) []client.Object {
 	team, _ := teamOf(h)
 	parts = slices.Concat(parts, team, systemPartsOf(h))
 	for _, part := range parts {
-		kit.Stamp(part, p.Identity)
+		framework.Stamp(part, p.Identity)
 	}
 	return parts
 }
@@ -132,7 +132,7 @@ func quotaOf(h *v1alpha1.Home, u unadmitted) *corev1.ResourceQuota {
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: names.Quota},
 		Spec:       corev1.ResourceQuotaSpec{Hard: hard},
 	}
-	kit.Stamp(q, p.Identity)
+	framework.Stamp(q, p.Identity)
 	return q
 }
 
@@ -167,7 +167,7 @@ func namespaceOf(h *v1alpha1.Home, u unadmitted) *corev1.Namespace {
 		Name: h.Spec.ForProvider.Namespace, Labels: podSecurity,
 		Annotations: map[string]string{names.AnnotationInUse: "true", names.AnnotationOverdrawn: u.overdrawn()},
 	}}
-	kit.Stamp(ns, h.Spec.ForProvider.Identity)
+	framework.Stamp(ns, h.Spec.ForProvider.Identity)
 	return ns
 }
 

@@ -19,8 +19,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Outside lists the kinds that a Home creates and that are also cached for environments, whose RoleBindings give access to referenced
@@ -46,7 +46,7 @@ var dependentKinds = []schema.GroupVersionKind{
 }
 
 // Setup adds the controller of Homes to the manager.
-func Setup(mgr manager.Manager, o kit.Options) error {
+func Setup(mgr manager.Manager, o framework.Options) error {
 	m, err := metadata.NewForConfig(mgr.GetConfig())
 	if err != nil {
 		return errors.Wrap(err, "cannot make a client that names what is left in namespaces")
@@ -55,7 +55,7 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 		client:     mgr.GetClient(),
 		reader:     mgr.GetAPIReader(),
 		claims:     o.Claims,
-		dependents: kit.Dependents{Reader: mgr.GetAPIReader(), Kinds: dependentKinds, ByClaim: true},
+		dependents: framework.Dependents{Reader: mgr.GetAPIReader(), Kinds: dependentKinds, ByClaim: true},
 		backoff:    o.Deletion,
 		clock:      o.Clock,
 		metadata:   m,
@@ -63,16 +63,16 @@ func Setup(mgr manager.Manager, o kit.Options) error {
 	}
 	var watches []source.Source
 	for _, kind := range servedElsewhere {
-		watches = append(watches, kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(kind)), homeOfClaim, kit.Gone()))
+		watches = append(watches, framework.Watch(mgr, framework.Metadata(steading.GroupVersion.WithKind(kind)), homeOfClaim, framework.Gone()))
 	}
 	for _, obj := range slices.Concat(Outside(), OfTenants()) {
-		watches = append(watches, kit.Watch(mgr, obj, kit.ToTenant, ofTenant(), predicate.Or(keep.Drifted(), startsToCount(), ofTeam())))
+		watches = append(watches, framework.Watch(mgr, obj, framework.ToTenant, ofTenant(), predicate.Or(ensure.Drifted(), startsToCount(), ofTeam())))
 	}
 	for _, obj := range dependents() {
-		watches = append(watches, kit.Watch(mgr, obj, kit.ToTenant, kit.Gone()))
+		watches = append(watches, framework.Watch(mgr, obj, framework.ToTenant, framework.Gone()))
 	}
-	watches = append(watches, kit.Watch(mgr, &v1alpha1.Placement{}, kit.ToTenant, unadmittedChanged()))
-	return kit.Managed[*v1alpha1.Home]{Claim: claimOf, Connect: c.Connect, Watches: watches}.Setup(mgr, o)
+	watches = append(watches, framework.Watch(mgr, &v1alpha1.Placement{}, framework.ToTenant, unadmittedChanged()))
+	return framework.Managed[*v1alpha1.Home]{Claim: claimOf, Connect: c.Connect, Watches: watches}.Setup(mgr, o)
 }
 
 // ofTenant selects objects that belong to a tenant but to none of its environments.
@@ -85,7 +85,7 @@ func ofTenant() predicate.Predicate {
 
 // startsToCount selects the update with which a quota begins to count claims.
 func startsToCount() predicate.Predicate {
-	return kit.Changed(func(before, now *corev1.ResourceQuota) bool { return counts(now) && !counts(before) })
+	return framework.Changed(func(before, now *corev1.ResourceQuota) bool { return counts(now) && !counts(before) })
 }
 
 // homeOfClaim maps a claim to the Home of its namespace.
@@ -94,7 +94,9 @@ func homeOfClaim(_ context.Context, o client.Object) []reconcile.Request {
 	if !ok {
 		return nil
 	}
-	return kit.Requests(names.Home(tenant))
+	return framework.Requests(names.Home(tenant))
 }
 
-func claimOf(h *v1alpha1.Home) kit.Claim { return kit.TenantClaim(h.Spec.ForProvider.Claim) }
+func claimOf(h *v1alpha1.Home) framework.Claim {
+	return framework.TenantClaim(h.Spec.ForProvider.Claim)
+}

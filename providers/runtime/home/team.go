@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 // teamOf returns the RoleBindings of members and viewers. Those without subjects are returned in empty, and should not exist.
@@ -33,7 +33,7 @@ func teamOf(h *v1alpha1.Home) (wanted, empty []client.Object) {
 
 // formerTeam returns deletions for the RoleBindings whose last subject was removed. It reads from the cache, so that a tenant without
 // members or viewers causes no API request.
-func (e *external) formerTeam(ctx context.Context, h *v1alpha1.Home) ([]keep.Change, error) {
+func (e *external) formerTeam(ctx context.Context, h *v1alpha1.Home) ([]ensure.Change, error) {
 	_, empty := teamOf(h)
 	return deletionsOf(ctx, e.client, h, empty)
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // mostUnadmitted is the maximum that unadmitted claims add to the quota. An owner could otherwise raise the quota indefinitely, by
@@ -48,7 +48,7 @@ func unadmittedPerson(p *v1alpha1.Placement) string {
 }
 
 func unadmittedChanged() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Placement) bool { return unadmittedPerson(before) != unadmittedPerson(now) })
+	return framework.Changed(func(before, now *v1alpha1.Placement) bool { return unadmittedPerson(before) != unadmittedPerson(now) })
 }
 
 // extraQuota returns the amount by which the unadmitted claims raise the quota.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/internal/imagerepo"
 )
 
 // allowImages sets the images that a tenant's pods may run: those that the operator allows, and the platform's own. Some of the platform's
@@ -27,7 +27,7 @@ func (p *reconciliation) allowImages(now, before *v1alpha1.TenantSettings) {
 		own = append(own, p.state.Builder.Image)
 	}
 	for _, image := range append(own, p.chartImages...) {
-		if name, valid := repository.Of(image); valid {
+		if name, valid := imagerepo.Of(image); valid {
 			all = append(all, name)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class/offer"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -57,7 +57,7 @@ func (p *reconciliation) offersFor(a admission.Applicant) map[string]admission.O
 		case err == nil:
 			all[name] = admission.Offer{Effects: effects}
 		case !errors.Is(err, errLookupPending) && !errors.Is(err, clusterclient.ErrNotYet):
-			all[name] = admission.Offer{Lacks: kit.CleanMessage(err.Error())}
+			all[name] = admission.Offer{Lacks: framework.CleanMessage(err.Error())}
 		}
 	}
 	return all

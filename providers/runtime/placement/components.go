@@ -7,10 +7,10 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/minresources"
 )
 
 // maxValues limits a component's inline values, in bytes. Larger ones belong in valuesFrom.
@@ -54,10 +54,10 @@ func (p *reconciliation) candidate(r v1alpha1.ComponentRequest, pin *v1alpha1.Ch
 			}
 			continue
 		case errors.As(err, new(*charts.IncompatibleError)):
-			c.Refuse(steading.ReasonComponentRefused, "%s", kit.CleanMessage(err.Error()))
+			c.Refuse(steading.ReasonComponentRefused, "%s", framework.CleanMessage(err.Error()))
 			return c
 		case err != nil:
-			c.Refuse(steading.ReasonChartNotResolved, "%s", kit.CleanMessage(err.Error()))
+			c.Refuse(steading.ReasonChartNotResolved, "%s", framework.CleanMessage(err.Error()))
 			return c
 		}
 		pinChart(&c, p.tenant, s, chart)
@@ -104,8 +104,8 @@ func pinChart(c *admission.Candidate, tenant string, s charts.Source, chart char
 		c.Needs = &chart.Needs
 	case !c.Request.MoreValues:
 		// The result is shared among tenants, so replace its placeholder release name.
-		problem := strings.ReplaceAll(chart.NeedsProblem, floor.Release, names.ComponentRelease(tenant, c.Request.Name))
-		c.Refuse(steading.ReasonComponentRefused, "%s", kit.CleanMessage(problem))
+		problem := strings.ReplaceAll(chart.NeedsProblem, minresources.Release, names.ComponentRelease(tenant, c.Request.Name))
+		c.Refuse(steading.ReasonComponentRefused, "%s", framework.CleanMessage(problem))
 		return
 	}
 	c.Chart = &v1alpha1.Chart{Repository: s.Repository, Version: s.Version, Digest: chart.Digest}

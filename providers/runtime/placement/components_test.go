@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
-	"github.com/steading-dev/steading/providers/runtime/floor"
+	"github.com/steading-dev/steading/providers/runtime/minresources"
 )
 
 // registries is a fake that returns a chart or an error for each repository.
@@ -39,7 +39,7 @@ func TestComponentIsTakenFromTheFirstRepositoryThatHasIt(t *testing.T) {
 	broken := db
 	broken.MoreValues = true
 	found := charts.Resolved{Digest: "sha256:found"}
-	unclear := charts.Resolved{Digest: "sha256:found", NeedsProblem: "cannot tell what Deployment " + floor.Release + " needs"}
+	unclear := charts.Resolved{Digest: "sha256:found", NeedsProblem: "cannot tell what Deployment " + minresources.Release + " needs"}
 	cases := map[string]struct {
 		reason  string
 		asked   v1alpha1.ComponentRequest

@@ -21,7 +21,7 @@ import (
 
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // engines watches EngineNodes and Workloads once provider-engine is installed, which may be later or never.
@@ -50,7 +50,7 @@ func (e *engines) watch(mgr manager.Manager, log logging.Logger) source.Source {
 }
 
 func (e *engines) start(ctx context.Context, mgr manager.Manager, q queue) error {
-	definition := kit.Metadata(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
+	definition := framework.Metadata(schema.GroupVersionKind{Group: "apiextensions.k8s.io", Version: "v1", Kind: "CustomResourceDefinition"})
 	if err := mgr.GetCache().Get(ctx, client.ObjectKey{Name: "workloads." + enginev1.Group}, definition); err != nil {
 		return err
 	}
@@ -63,8 +63,8 @@ func (e *engines) start(ctx context.Context, mgr manager.Manager, q queue) error
 	e.cached.Store(true)
 	composed := predicate.NewPredicateFuncs(func(o client.Object) bool { return o.GetNamespace() == names.SystemNamespace })
 	return errors.Join(
-		kit.Watch(mgr, &enginev1.EngineNode{}, kit.ToTenant, composed).Start(ctx, q),
-		kit.Watch(mgr, &enginev1.Workload{}, kit.ToTenant, composed).Start(ctx, q),
+		framework.Watch(mgr, &enginev1.EngineNode{}, framework.ToTenant, composed).Start(ctx, q),
+		framework.Watch(mgr, &enginev1.Workload{}, framework.ToTenant, composed).Start(ctx, q),
 	)
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A stale cache must not cause quota to be granted twice.
@@ -32,7 +32,7 @@ func TestDecidesOnWhatTheServerHas(t *testing.T) {
 			return nil
 		},
 	})
-	w.r = newReconciler(late, w.kube, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}})
+	w.r = newReconciler(late, w.kube, framework.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour}})
 	w.r.charts = w.charts
 	w.reconcile()
 	if r := w.placement("next").Status.AtProvider.Refusal; r == nil || r.Reason != string(steading.ReasonEnvironmentLimit) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
@@ -70,7 +70,7 @@ func (p *reconciliation) image(a admission.Applicant) (_ *steading.ChosenImage, 
 	}
 	image, err := p.images.Resolve(p.tenant, q)
 	if err != nil && !errors.Is(err, errLookupPending) {
-		return nil, kit.CleanMessage(err.Error())
+		return nil, framework.CleanMessage(err.Error())
 	}
 	return image, ""
 }

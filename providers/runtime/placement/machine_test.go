@@ -7,7 +7,7 @@ import (
 
 	enginev1 "github.com/steading-dev/steading/apis/engine/v1alpha1"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func TestAWorkloadHoldsItsBudget(t *testing.T) {
@@ -24,7 +24,7 @@ func TestAWorkloadHoldsItsBudget(t *testing.T) {
 	running := &enginev1.Workload{ObjectMeta: metaOf("acme-dev", "dev")}
 	running.Spec.ForProvider.Environment = &enginev1.WorkloadEnvironment{Identity: pl.Spec.ForProvider.Identity, Caps: *lower}
 	running.Status.AtProvider.Resources = &enginev1.Resources{CPU: lower.CPU, Memory: small().Memory}
-	kit.MarkNotReady(running, enginev1.ReasonUpdating, "")
+	framework.MarkNotReady(running, enginev1.ReasonUpdating, "")
 	w.create(running).reconcile()
 	if w.ledger().Entries[0].Reserved == nil {
 		t.Error("the old size is free while the container has it")

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/usage"
@@ -42,14 +42,14 @@ type Reconciler struct {
 	reader        client.Reader // uncached
 	log           logging.Logger
 	clock         clock.WithTicker
-	poll          kit.Poll
+	poll          framework.Poll
 	charts        lookupCache[charts.Source, charts.Resolved]
 	images        lookupCache[imageQuery, *steading.ChosenImage]
 	offers        lookupCache[offerQuery, v1alpha1.RuntimeClassEffects]
 	architectures lookupCache[string, []string]
 	floor         func(docker bool) steading.Resources
 	usage         usage.Log
-	dependents    kit.Dependents
+	dependents    framework.Dependents
 	reports       *reports
 	engines       *engines
 }
@@ -132,7 +132,7 @@ type reconciliation struct {
 	// gone and standing are keyed by index into placements. gone marks the Placements whose environment no longer exists. standing lists
 	// the resources that the other deleted Placements wait for.
 	gone      map[int]bool
-	standing  map[int]kit.Standing
+	standing  map[int]framework.Standing
 	state     admission.State
 	decisions []admission.Decision
 	// next is the time of the next scheduled change, or zero.
@@ -142,7 +142,7 @@ type reconciliation struct {
 // read loads the tenant's Ledger, Placements, Clusters and Home, uncached. The Ledger is read first, so an entry without a listed
 // Placement always means a deleted one, never a new one.
 func (r *Reconciler) read(ctx context.Context, tenant string) (*reconciliation, error) {
-	p := &reconciliation{Reconciler: r, tenant: tenant, gone: map[int]bool{}, standing: map[int]kit.Standing{}}
+	p := &reconciliation{Reconciler: r, tenant: tenant, gone: map[int]bool{}, standing: map[int]framework.Standing{}}
 	key := client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Home(tenant)}
 
 	ledger := &v1alpha1.Ledger{}

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -73,7 +73,7 @@ func TestRefusalKeepsTheGrant(t *testing.T) {
 
 	w.ask("dev", version("1.4.2"), sized(small()))
 	w.reconcile()
-	if p := w.placement("dev"); p.Status.AtProvider.Refusal != nil || !kit.IsReady(p) {
+	if p := w.placement("dev"); p.Status.AtProvider.Refusal != nil || !framework.IsReady(p) {
 		t.Errorf("asking for what it has is refused: %+v", p.Status)
 	}
 }
@@ -282,7 +282,7 @@ func TestAnUndecidedPlacementIsToldNothing(t *testing.T) {
 	}
 	w.charts.err = nil
 	w.reconcile()
-	if !kit.IsReady(w.placement("dev")) {
+	if !framework.IsReady(w.placement("dev")) {
 		t.Error("it is not decided once the chart is known")
 	}
 }
@@ -291,7 +291,7 @@ func TestADryRunGrantsNothing(t *testing.T) {
 	w := newWorld(t, homeOf(), placementOf("dev", dryRun))
 	w.reconcile()
 	p := w.placement("dev")
-	if len(w.ledger().Entries) != 0 || p.Status.AtProvider.Grant != nil || len(p.Status.AtProvider.Plan) != 5 || !kit.IsReady(p) {
+	if len(w.ledger().Entries) != 0 || p.Status.AtProvider.Grant != nil || len(p.Status.AtProvider.Plan) != 5 || !framework.IsReady(p) {
 		t.Errorf("ledger %+v, status %+v", w.ledger().Entries, p.Status)
 	}
 	w.ask("dev", func(r *v1alpha1.Request) { r.DryRun = false })

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
@@ -83,7 +83,7 @@ func current(r *v1alpha1.Release) bool {
 
 // stoppedOrIdle selects a Release that has stopped or become idle.
 func stoppedOrIdle() predicate.Predicate {
-	p := kit.Changed(func(before, now *v1alpha1.Release) bool {
+	p := framework.Changed(func(before, now *v1alpha1.Release) bool {
 		return down(now) && !down(before) || resting(now) && !resting(before) || idle(now) && !idle(before)
 	})
 	p.CreateFunc = func(event.CreateEvent) bool { return false }

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/usage"
@@ -38,10 +38,10 @@ func keepChart(s charts.Source) time.Duration {
 
 // Setup adds the controller of Placements to the manager.
 func Setup(
-	mgr manager.Manager, o kit.Options, clusters *clusterclient.Set,
+	mgr manager.Manager, o framework.Options, clusters *clusterclient.Set,
 	findChart LookupFunc[charts.Source, charts.Resolved], chooseImage ImageFunc,
 ) error {
-	trigger := &kit.Trigger{}
+	trigger := &framework.Trigger{}
 	chartResolver := newResolver(findChart, keepChart, trigger.Enqueue, o.Clock)
 	keepImage := func(imageQuery) time.Duration { return keepBriefly }
 	imageResolver := newResolver(chooseImage.lookup(mgr.GetAPIReader()), keepImage, trigger.Enqueue, o.Clock)
@@ -56,17 +56,17 @@ func Setup(
 	watches := []source.Source{
 		trigger,
 		r.engines.watch(mgr, o.Log),
-		kit.Watch(mgr, &v1alpha1.Home{}, kit.ToTenant, predicate.Or(resource.DesiredStateChanged(), namespaceChanged())),
-		kit.Watch(mgr, &v1alpha1.Cluster{}, kit.ToTenant, contextChanged()),
-		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToTenant, predicate.Or(kit.Gone(), visited())),
-		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToTenant, predicate.Or(kit.Gone(), quotaCounted())),
-		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToTenant, predicate.Or(kit.Gone(), stoppedOrIdle())),
-		kit.Watch(mgr, &v1alpha1.UsageEvent{}, kit.ToTenant, created()),
+		framework.Watch(mgr, &v1alpha1.Home{}, framework.ToTenant, predicate.Or(resource.DesiredStateChanged(), namespaceChanged())),
+		framework.Watch(mgr, &v1alpha1.Cluster{}, framework.ToTenant, contextChanged()),
+		framework.Watch(mgr, &v1alpha1.Edge{}, framework.ToTenant, predicate.Or(framework.Gone(), visited())),
+		framework.Watch(mgr, &v1alpha1.Boundary{}, framework.ToTenant, predicate.Or(framework.Gone(), quotaCounted())),
+		framework.Watch(mgr, &v1alpha1.Release{}, framework.ToTenant, predicate.Or(framework.Gone(), stoppedOrIdle())),
+		framework.Watch(mgr, &v1alpha1.UsageEvent{}, framework.ToTenant, created()),
 	}
-	return kit.Controller[*v1alpha1.Placement]{Name: name, Claim: claim, ByTenant: true, Watches: watches, Reconciler: r}.Setup(mgr, o)
+	return framework.Controller[*v1alpha1.Placement]{Name: name, Claim: claim, ByTenant: true, Watches: watches, Reconciler: r}.Setup(mgr, o)
 }
 
-func newReconciler(c client.Client, uncached client.Reader, o kit.Options) *Reconciler {
+func newReconciler(c client.Client, uncached client.Reader, o framework.Options) *Reconciler {
 	return &Reconciler{
 		client:     c,
 		reader:     uncached,
@@ -75,7 +75,7 @@ func newReconciler(c client.Client, uncached client.Reader, o kit.Options) *Reco
 		poll:       o.Poll,
 		floor:      v1alpha1.RuntimeFloor,
 		usage:      usage.Log{Client: c, Reader: uncached},
-		dependents: kit.Dependents{Reader: uncached, Kinds: dependentKinds},
+		dependents: framework.Dependents{Reader: uncached, Kinds: dependentKinds},
 		reports:    newReports(o.Clock),
 		engines:    &engines{},
 	}
@@ -83,12 +83,12 @@ func newReconciler(c client.Client, uncached client.Reader, o kit.Options) *Reco
 
 // namespaceChanged selects a Home that gained or lost its namespace.
 func namespaceChanged() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Home) bool { return hasNamespace(before) != hasNamespace(now) })
+	return framework.Changed(func(before, now *v1alpha1.Home) bool { return hasNamespace(before) != hasNamespace(now) })
 }
 
 // quotaCounted selects a Boundary whose quota status changed.
 func quotaCounted() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Boundary) bool {
+	return framework.Changed(func(before, now *v1alpha1.Boundary) bool {
 		return !equality.Semantic.DeepEqual(before.Status.AtProvider.Quota, now.Status.AtProvider.Quota)
 	})
 }
@@ -101,4 +101,6 @@ func created() predicate.Predicate {
 	}
 }
 
-func claim(p *v1alpha1.Placement) kit.Claim { return kit.EnvironmentClaim(p.Spec.ForProvider.Claim) }
+func claim(p *v1alpha1.Placement) framework.Claim {
+	return framework.EnvironmentClaim(p.Spec.ForProvider.Claim)
+}

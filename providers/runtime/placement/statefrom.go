@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
@@ -81,7 +81,7 @@ func foreign(h *v1alpha1.Home) bool {
 
 // readConfig reads the provider config that the tenant's Home names.
 func (p *reconciliation) readConfig(ctx context.Context) error {
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, p.client, cmp.Or(p.home, &v1alpha1.Home{}))
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, p.client, cmp.Or(p.home, &v1alpha1.Home{}))
 	if err == nil {
 		p.config, p.state.MachineFloor, p.state.Classes = &config, config.MachineFloor, config.Classes
 		p.state.AllowedImages = append(p.state.AllowedImages, config.AllowedImages...)
@@ -105,7 +105,7 @@ func (p *reconciliation) chart() {
 		return
 	}
 	if err != nil {
-		p.state.ChartProblem = kit.CleanMessage(err.Error())
+		p.state.ChartProblem = framework.CleanMessage(err.Error())
 		return
 	}
 	p.state.Chart = &v1alpha1.Chart{Repository: source.Repository, Version: source.Version, Digest: chart.Digest}

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 )
 
@@ -81,7 +81,7 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 		o.Schedule = d.Schedule
 	}
 	if d.Granted != nil && d.Granted.Grant.Context != "" && (o.Grant == nil || o.Grant.Context == "") {
-		o.PlacedAt = kit.Now(p.clock)
+		o.PlacedAt = framework.Now(p.clock)
 	}
 	o.Grant = nil
 	if d.Granted != nil {
@@ -105,14 +105,14 @@ func (p *reconciliation) mark(pl *v1alpha1.Placement, d admission.Decision) {
 	pl.Status.ObservedGeneration = pl.Generation
 	pl.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(pl.Generation))
 	if d.Refusal != nil {
-		kit.MarkNotReady(pl, xpv2.ConditionReason(d.Refusal.Reason), d.Refusal.Message)
+		framework.MarkNotReady(pl, xpv2.ConditionReason(d.Refusal.Reason), d.Refusal.Message)
 		return
 	}
-	kit.MarkReady(pl)
+	framework.MarkReady(pl)
 }
 
 // markDeleting reports in a deleted Placement's conditions which resources it waits for.
-func markDeleting(pl *v1alpha1.Placement, s kit.Standing) {
+func markDeleting(pl *v1alpha1.Placement, s framework.Standing) {
 	message := "waiting for the deletion of " + s.String()
 	if len(s) == 1 && strings.HasPrefix(s[0], v1alpha1.BoundaryKind+" ") {
 		message += ", which is the namespace with its pods and volumes"

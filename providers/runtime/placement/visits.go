@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // gatedEdges lists the tenant's Edges that use the gate, by composite UID. They are the cache's own objects and must not be modified.
@@ -29,7 +29,7 @@ func (p *reconciliation) gatedEdges(ctx context.Context) (map[types.UID]*v1alpha
 
 // visited selects an Edge whose gate has reported a request, or whose gate settings have changed.
 func visited() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Edge) bool {
+	return framework.Changed(func(before, now *v1alpha1.Edge) bool {
 		return !equality.Semantic.DeepEqual(before.Status.AtProvider.LastVisit, now.Status.AtProvider.LastVisit) ||
 			!equality.Semantic.DeepEqual(before.Spec.ForProvider.Gate, now.Spec.ForProvider.Gate)
 	})

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/admission"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
@@ -22,7 +22,7 @@ func reconciled(w *enginev1.Workload) bool {
 }
 
 // serves reports whether a Workload is ready at its current generation.
-func serves(w *enginev1.Workload) bool { return reconciled(w) && kit.IsReady(w) }
+func serves(w *enginev1.Workload) bool { return reconciled(w) && framework.IsReady(w) }
 
 // halted reports whether a Workload has stopped as its spec requests.
 func halted(w *enginev1.Workload) bool {
@@ -79,7 +79,7 @@ func (p *reconciliation) recordServed(ctx context.Context, pl *v1alpha1.Placemen
 		}
 	}
 	if o.Deployed == nil {
-		o.FirstDeployedAt = kit.Now(p.clock)
+		o.FirstDeployedAt = framework.Now(p.clock)
 	}
 	o.Deployed = &now
 	return nil

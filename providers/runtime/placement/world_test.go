@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
 
@@ -73,7 +73,7 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 
 // writer returns another reconciler for the same API server, which it accesses through c.
 func (w *world) writer(c client.Client) *Reconciler {
-	r := newReconciler(c, c, kit.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour}})
+	r := newReconciler(c, c, framework.Options{Log: logging.NewNopLogger(), Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour}})
 	r.charts, r.images = w.charts, fakeImages{}
 	return r
 }

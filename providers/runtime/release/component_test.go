@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/render"
@@ -31,7 +31,7 @@ func TestComponentsLife(t *testing.T) {
 	w.want(fixture.Component("1", func(p *v1alpha1.ReleaseParameters) { p.Values = &apiextensionsv1.JSON{Raw: []byte(`{"c":"d"}`)} }))
 	w.runs(nil)
 	w.settle()
-	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.Deployed.Version != "1" || st.Image != nil || !kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.Deployed.Version != "1" || st.Image != nil || !framework.IsReady(w.mg) {
 		t.Fatalf("got %+v, want it deployed and ready", st)
 	}
 	r, err := w.releases.Last("acme-devops")
@@ -98,7 +98,7 @@ func TestUnusableValuesLeaveWhatServes(t *testing.T) {
 	}
 	w.from, w.valuesErr = []string{"3"}, nil
 	w.settle()
-	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || !kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || !framework.IsReady(w.mg) {
 		t.Errorf("got %+v, want it deployed as soon as they are there", st)
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
@@ -110,7 +110,7 @@ func (s observation) running() decision {
 	case s.operation.attempts > 1 && s.status.Reason != "":
 		v.state, v.reason, v.message = s.status.State, xpv2.ConditionReason(s.status.Reason), s.status.Message
 	case s.operation.hook.Reason != "":
-		v.reason, v.message = s.operation.hook.Reason, kit.CleanMessage(s.operation.hook.Message)
+		v.reason, v.message = s.operation.hook.Reason, framework.CleanMessage(s.operation.hook.Message)
 	default:
 		v.message = s.deployMessage()
 	}
@@ -158,7 +158,7 @@ func (s observation) whyFailed() string {
 	if s.operation == nil || s.operation.err == nil {
 		return "Helm was interrupted or failed"
 	}
-	return rollout.WithRemedy(kit.CleanMessage(helm.Brief(s.operation.err)))
+	return rollout.WithRemedy(framework.CleanMessage(helm.Brief(s.operation.err)))
 }
 
 // rollbackDeployment returns the deployment to roll back to: the current one or, for a start, the last one that ran.

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -23,12 +23,12 @@ const uninstallAttempts = 3
 
 // spared reports whether the release must stay installed for the environment's final backup.
 func (c *connector) spared(ctx context.Context, mg *v1alpha1.Release) (bool, error) {
-	return kit.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
+	return framework.AwaitsLastBackup(ctx, c.system, mg, mg.Spec.ForProvider.Identity, mg.Spec.ForProvider.Claim)
 }
 
 // observeDeletion tracks the uninstall. It returns Missing once Helm has no record that belongs to this environment, or the namespace is
 // gone or terminating.
-func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns *corev1.Namespace, err error) (kit.State, error) {
+func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns *corev1.Namespace, err error) (framework.State, error) {
 	if err != nil {
 		return e.unreachable(ctx, mg, err)
 	}
@@ -36,11 +36,11 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	if op != nil && op.running {
 		e.operations.interrupt(keyOf(mg))
 		e.deleting(mg, "")
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	p := mg.Spec.ForProvider
-	if ns == nil || ns.DeletionTimestamp != nil || !kit.Stamped(ns, p.Identity) {
-		return kit.Missing, e.forget(ctx, mg)
+	if ns == nil || ns.DeletionTimestamp != nil || !framework.Stamped(ns, p.Identity) {
+		return framework.Missing, e.forget(ctx, mg)
 	}
 	h, err := e.cluster.history(ctx, p)
 	if err != nil {
@@ -48,45 +48,45 @@ func (e *external) observeDeletion(ctx context.Context, mg *v1alpha1.Release, ns
 	}
 	last := h.Last()
 	if last == nil {
-		return kit.Missing, e.forget(ctx, mg)
+		return framework.Missing, e.forget(ctx, mg)
 	}
 	if err := e.ours(ctx, p, *last); err != nil {
-		if errors.As(err, new(*kit.NotOursError)) {
-			return kit.Missing, e.forget(ctx, mg)
+		if errors.As(err, new(*framework.NotOursError)) {
+			return framework.Missing, e.forget(ctx, mg)
 		}
-		return kit.Current, err
+		return framework.Current, err
 	}
 	if standing, err := e.dependents(ctx, mg); err != nil || len(standing) > 0 {
 		e.deleting(mg, "waiting for "+standing.String())
 		// This is a fallback: the Edge's deletion enqueues the Release.
 		e.RequeueAfter(e.o.Deletion.Next(mg.GetDeletionTimestamp().Time, e.o.Clock.Now()))
-		return kit.Current, err
+		return framework.Current, err
 	}
 	if !op.failed(uninstalling, "") {
 		e.verdict.uninstall = true
 		e.deleting(mg, "")
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	return e.uninstallAgain(ctx, mg, op)
 }
 
 // dependents lists the environment's remaining Edges. They are deleted first, so that no host points at a deleted Service. Components
 // do not wait, because they can be removed while the Edge stays.
-func (e *external) dependents(ctx context.Context, mg *v1alpha1.Release) (kit.Standing, error) {
+func (e *external) dependents(ctx context.Context, mg *v1alpha1.Release) (framework.Standing, error) {
 	if mg.Spec.ForProvider.Component != nil {
 		return nil, nil
 	}
-	d := kit.Dependents{Reader: e.system, Kinds: []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.EdgeKind)}}
+	d := framework.Dependents{Reader: e.system, Kinds: []schema.GroupVersionKind{v1alpha1.GroupVersion.WithKind(v1alpha1.EdgeKind)}}
 	return d.StandingBefore(ctx, mg, names.LabelComposite, string(mg.Spec.ForProvider.Identity.UID))
 }
 
 // uninstallAgain retries a failed uninstall with backoff. After uninstallAttempts it defers to the namespace's deletion, or reports a
 // blocker.
-func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op *operation) (kit.State, error) {
+func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op *operation) (framework.State, error) {
 	claim := claimOf(mg)
-	why := kit.CleanMessage(op.err.Error())
+	why := framework.CleanMessage(op.err.Error())
 	if left, err := e.leftToNamespace(ctx, mg, op); left || err != nil {
-		return kit.Missing, err
+		return framework.Missing, err
 	}
 	e.deleting(mg, why)
 	if wait := op.retry(e.o.Clock.Now()); wait > 0 {
@@ -95,18 +95,18 @@ func (e *external) uninstallAgain(ctx context.Context, mg *v1alpha1.Release, op 
 		e.verdict.uninstall = true
 	}
 	if op.attempts < uninstallAttempts {
-		return kit.Current, nil
+		return framework.Current, nil
 	}
-	return kit.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonDeployFailed, why)
+	return framework.Current, e.o.Claims.DeletionBlocked(ctx, mg, claim, steading.ReasonDeployFailed, why)
 }
 
 // unread handles unreadable Helm records. They block the deletion like an unreachable cluster, and count as a failed uninstall.
-func (e *external) unread(ctx context.Context, mg *v1alpha1.Release, err error) (kit.State, error) {
+func (e *external) unread(ctx context.Context, mg *v1alpha1.Release, err error) (framework.State, error) {
 	op := e.operations.fail(keyOf(mg), uninstalling, err)
 	if left, err := e.leftToNamespace(ctx, mg, op); left || err != nil {
-		return kit.Missing, err
+		return framework.Missing, err
 	}
-	e.deleting(mg, kit.CleanMessage(err.Error()))
+	e.deleting(mg, framework.CleanMessage(err.Error()))
 	return e.unreachable(ctx, mg, err)
 }
 
@@ -119,7 +119,7 @@ func (e *external) leftToNamespace(ctx context.Context, mg *v1alpha1.Release, op
 	if err != nil || !due {
 		return false, err
 	}
-	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UninstallFailed", errors.Errorf("%s; what is left goes with the namespace", kit.CleanMessage(op.err.Error()))))
+	e.o.Claims.Event(ctx, claimOf(mg), event.Warning("UninstallFailed", errors.Errorf("%s; what is left goes with the namespace", framework.CleanMessage(op.err.Error()))))
 	return true, e.forget(ctx, mg)
 }
 
@@ -155,17 +155,17 @@ func (e *external) forget(ctx context.Context, mg *v1alpha1.Release) error {
 }
 
 // unreachable blocks the deletion until the cluster is reachable or an operator abandons it.
-func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err error) (kit.State, error) {
+func (e *external) unreachable(ctx context.Context, mg *v1alpha1.Release, err error) (framework.State, error) {
 	p := mg.Spec.ForProvider
 	what := fmt.Sprintf("release %s in namespace %s cannot be uninstalled yet", p.ReleaseName, p.Namespace)
 	abandoned, herr := clusterclient.ReportBlocked(ctx, e.o.Claims, mg, claimOf(mg), p.Identity.UID, what, err)
 	switch {
 	case herr != nil:
-		return kit.Unknown, herr
+		return framework.Unknown, herr
 	case abandoned:
-		return kit.Missing, e.forget(ctx, mg)
+		return framework.Missing, e.forget(ctx, mg)
 	}
-	return kit.Unknown, err
+	return framework.Unknown, err
 }
 
 // Delete starts to uninstall the release in the background.

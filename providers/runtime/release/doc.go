@@ -7,7 +7,7 @@
 //
 // Package helm runs Helm, and package rollout evaluates the workloads.
 //
-// Package gather moves a stack to a node with enough capacity for all its pods, and package stoporder stops dependent services first.
+// Package colocate moves a stack to a node with enough capacity for all its pods, and package stoporder stops dependent services first.
 //
 // While a volume is lost, the Release deploys nothing except a stop, which the composition function requests. A restore marks the
 // PersistentVolumeClaims that it has populated.

@@ -13,12 +13,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/agent"
-	"github.com/steading-dev/steading/agent/ready"
+	"github.com/steading-dev/steading/agent/listening"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
@@ -40,7 +40,7 @@ type inspections struct{ sync.Map }
 // inspectRuntime adds to the observation which files are not persisted and which ports are not listening. It returns the delay until the
 // next inspection, or zero.
 func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *rollout.Progress, seen *v1alpha1.WorkspaceObservation) time.Duration {
-	report, reported := imagefacts.ReportOf(r.Pod)
+	report, reported := imageconfig.ReportOf(r.Pod)
 	runtime := mg.Spec.ForProvider.Workspace.Runtime
 	if !reported || runtime == nil || mg.Spec.ForProvider.Workspace.GetStack().Alone {
 		return 0
@@ -50,9 +50,9 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 		notes = append(notes, "the image's volumes are unknown and not kept, since neither its registry nor the node shows them: "+
 			"set spec.runtime.home.path to the folder with the data")
 	}
-	var ports []ready.Port
+	var ports []listening.Port
 	for _, p := range runtime.Ports {
-		ports = append(ports, ready.Port{Name: p.Name, Number: p.Port})
+		ports = append(ports, listening.Port{Name: p.Name, Number: p.Port})
 	}
 	var again time.Duration
 	if len(ports) > 0 || r.Facts.Digest == "" && len(r.Facts.Volumes) > 0 || slices.ContainsFunc(runtime.Setup, steading.SetupStep.UnlessKept) {
@@ -70,12 +70,12 @@ func (e *external) inspectRuntime(ctx context.Context, mg *v1alpha1.Release, r *
 		}
 		seen.Ports = i.portStatus(ports)
 	}
-	seen.NotKept = kit.CleanMessage(strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "; "))
+	seen.NotKept = framework.CleanMessage(strings.Join(slices.DeleteFunc(notes, func(n string) bool { return n == "" }), "; "))
 	return again
 }
 
 // inspection queries the agent if an inspection is due. It returns the last response and the delay until the next query.
-func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []ready.Port) (inspection, time.Duration) {
+func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *corev1.Pod, ports []listening.Port) (inspection, time.Duration) {
 	stored, _ := e.inspections.Load(keyOf(mg))
 	i, _ := stored.(inspection)
 	now := e.o.Clock.Now()
@@ -99,7 +99,7 @@ func (e *external) inspection(ctx context.Context, mg *v1alpha1.Release, pod *co
 	return i, max(due().Sub(now), time.Second)
 }
 
-func (i inspection) portStatus(ports []ready.Port) *v1alpha1.Verdict {
+func (i inspection) portStatus(ports []listening.Port) *v1alpha1.Verdict {
 	switch problem := i.Problem(ports); {
 	case !i.answered || len(ports) == 0:
 		return nil

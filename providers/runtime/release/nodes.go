@@ -8,25 +8,25 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/release/gather"
+	"github.com/steading-dev/steading/providers/runtime/release/colocate"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
 // observeNodes plans to move a stack whose pods do not fit on their node.
-func (e *external) observeNodes(ctx context.Context, mg *v1alpha1.Release, r rollout.Progress, power steading.Power, now time.Time) (gather.Plan, error) {
+func (e *external) observeNodes(ctx context.Context, mg *v1alpha1.Release, r rollout.Progress, power steading.Power, now time.Time) (colocate.Plan, error) {
 	p, deployed := mg.Spec.ForProvider, mg.Status.AtProvider.Deployed
 	switch {
 	case p.Workspace == nil || p.Workspace.Stack == nil:
-		return gather.Plan{}, nil
+		return colocate.Plan{}, nil
 	case !r.Done:
 		served := deployed != nil && deployed.Power != steading.PowerStopped
-		return e.gatherer.Observe(ctx, gather.Cluster{Cache: e.cache, Live: e.client}, p, served, now)
+		return e.gatherer.Observe(ctx, colocate.Cluster{Cache: e.cache, Live: e.client}, p, served, now)
 	}
 	e.gatherer.Forget(p.Namespace)
 	if power == steading.PowerStopped {
-		return gather.Stopped(ctx, e.cache, p)
+		return colocate.Stopped(ctx, e.cache, p)
 	}
-	return gather.Plan{}, nil
+	return colocate.Plan{}, nil
 }
 
 func (e *external) move(ctx context.Context, mg *v1alpha1.Release) error {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
@@ -53,7 +53,7 @@ func (e *external) notes(ctx context.Context, mg *v1alpha1.Release, s observatio
 			all = append(all, movedOnNode(st, c))
 		}
 	}
-	return kit.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
+	return framework.CleanMessage(strings.Join(slices.DeleteFunc(distinct(all), func(note string) bool { return note == "" }), "; "))
 }
 
 // repeatedNote returns a warning for a one-off service that runs its image's command directly, so that the agent cannot prevent it from

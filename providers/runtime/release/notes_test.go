@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
@@ -18,7 +18,7 @@ import (
 func (w *world) wantNote(want string) {
 	w.t.Helper()
 	w.settle()
-	if got := w.mg.Status.AtProvider.Message; !kit.IsReady(w.mg) || !strings.Contains(got, want) || want == "" && got != "" {
+	if got := w.mg.Status.AtProvider.Message; !framework.IsReady(w.mg) || !strings.Contains(got, want) || want == "" && got != "" {
 		w.t.Errorf("got %+v, want it ready with the note %q", w.mg.Status.AtProvider, want)
 	}
 }

@@ -11,13 +11,13 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // droppedNulls returns a warning about null values that were in the applied manifest but are missing from a component's values. A
 // client-side kubectl apply drops them.
 func (e *external) droppedNulls(ctx context.Context, p v1alpha1.ReleaseParameters) string {
-	claim := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+	claim := framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	if p.Component == nil || e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) != nil {
 		return ""
 	}

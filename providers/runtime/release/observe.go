@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/pods"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
@@ -26,28 +26,28 @@ import (
 
 // Observe decides what to do and updates the status. A release that is not installed counts as Differs, because Missing would cost
 // every environment two more writes.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (framework.State, error) {
 	if crossplane.WasDeleted(mg) {
 		ns, err := e.namespace(ctx, mg.Spec.ForProvider.Namespace)
 		return e.observeDeletion(ctx, mg, ns, err)
 	}
 	silence := quietPeriodOf(mg) // Compute this before paused clears the status.
 	if paused, err := e.paused(ctx, mg); paused || err != nil {
-		return kit.Current, err
+		return framework.Current, err
 	}
 	s, err := e.inspect(ctx, mg, silence)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	if s.starting > 0 {
 		e.StaySilent()
 		e.RequeueAfter(s.starting)
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	e.asked = s.want()
 	v, err := e.decide(ctx, mg, &s)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	e.verdict, e.history, e.want, e.parameters = v, s.history, s.want(), s.parameters
 	if v.act == deploy {
@@ -58,9 +58,9 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State
 		e.operations.interrupt(keyOf(mg))
 	}
 	if err := e.publish(ctx, mg, s, v); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
-	return kit.CurrentIf(v.act == noAction && len(e.unlabelled) == 0), nil
+	return framework.CurrentIf(v.act == noAction && len(e.unlabelled) == 0), nil
 }
 
 // decide completes the observation, and returns the resulting decision.
@@ -161,7 +161,7 @@ func (e *external) inspect(ctx context.Context, mg *v1alpha1.Release, silence ti
 	}
 	if last := s.history.Last(); last != nil {
 		if err := e.ours(ctx, p, *last); err != nil {
-			if !errors.As(err, new(*kit.NotOursError)) {
+			if !errors.As(err, new(*framework.NotOursError)) {
 				return s, err
 			}
 			s.foreign = err
@@ -181,7 +181,7 @@ func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	if mg.Status.AtProvider.Deployed == nil {
 		b := &v1alpha1.Boundary{}
 		err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)
-		if err != nil || !kit.IsReady(b) {
+		if err != nil || !framework.IsReady(b) {
 			return false, errors.Wrap(client.IgnoreNotFound(err), "cannot read the environment's Boundary")
 		}
 	}
@@ -192,16 +192,16 @@ func (e *external) usable(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 	e.site.Level = pods.Level(ns, id.UID)
 	// After sign-in is turned off, the admission policy rejects open ports until the Boundary has changed the label.
 	closed := ns.Labels[names.LabelBehindLogin] == "true" && !mg.Spec.ForProvider.BehindLogin
-	return ns.DeletionTimestamp == nil && kit.Stamped(ns, id) && !closed && class.Marked(ns, mg.Spec.ForProvider.Class), nil
+	return ns.DeletionTimestamp == nil && framework.Stamped(ns, id) && !closed && class.Marked(ns, mg.Spec.ForProvider.Class), nil
 }
 
-// ours returns a [kit.NotOursError] for a Helm release that has the expected name but another identity.
+// ours returns a [framework.NotOursError] for a Helm release that has the expected name but another identity.
 func (e *external) ours(ctx context.Context, p v1alpha1.ReleaseParameters, last helm.Record) error {
 	found := &metav1.PartialObjectMetadata{
 		TypeMeta:   metav1.TypeMeta{Kind: "Helm release"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: p.ReleaseName, Labels: helm.IdentityLabels(last.Identity)},
 	}
-	return e.o.Claims.Ours(ctx, found, p.Identity, kit.EnvironmentClaim(p.Claim))
+	return e.o.Claims.Ours(ctx, found, p.Identity, framework.EnvironmentClaim(p.Claim))
 }
 
 // rollout returns the last revision's progress. It reads uncached until that revision has been ready once, because the cache may still

@@ -11,7 +11,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // paused reports whether a Task pauses the environment. The Release then deploys nothing and ignores scaled-down workloads. The Task
@@ -40,7 +40,7 @@ func (e *external) paused(ctx context.Context, mg *v1alpha1.Release) (bool, erro
 
 // pauseChanged selects the events at which a pause begins or ends.
 func pauseChanged() predicate.Predicate {
-	return predicate.Or(kit.Gone(), kit.Changed(func(before, now *v1alpha1.Task) bool {
+	return predicate.Or(framework.Gone(), framework.Changed(func(before, now *v1alpha1.Task) bool {
 		return !before.Status.AtProvider.PausedAt.Equal(now.Status.AtProvider.PausedAt)
 	}))
 }

@@ -12,12 +12,12 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/runtime/charts"
-	"github.com/steading-dev/steading/providers/runtime/earlier"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/legacychart"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 	"github.com/steading-dev/steading/providers/runtime/stack"
-	"github.com/steading-dev/steading/providers/runtime/trust"
+	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 )
 
 // podValues returns the values from which the chart creates the pods.
@@ -42,7 +42,7 @@ func (e *external) podValues(ctx context.Context, p v1alpha1.ReleaseParameters, 
 	if p.Values != nil {
 		own = p.Values.Raw
 	}
-	return earlier.Values(in, features, own)
+	return legacychart.Values(in, features, own)
 }
 
 // prepareSite returns the site settings, and creates the CA bundle that the pods mount, if one is configured.
@@ -56,7 +56,7 @@ func (e *external) prepareSite(ctx context.Context, p v1alpha1.ReleaseParameters
 	if err != nil {
 		return site, err
 	}
-	return site, trust.Provide(ctx, deployer, p.Namespace, site.Outbound)
+	return site, trustbundle.Provide(ctx, deployer, p.Namespace, site.Outbound)
 }
 
 func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, image string) (stack.Input, error) {
@@ -84,7 +84,7 @@ func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, i
 	if err != nil {
 		return in, err
 	}
-	in.Starts = map[string]quickstart.State{}
+	in.Starts = map[string]skipinit.State{}
 	in.Renewals = map[string]string{}
 	for _, c := range p.Workspace.Containers() {
 		in.Starts[c.Name] = w.StartOf(c, e.claims)
@@ -96,9 +96,9 @@ func (e *external) podInput(ctx context.Context, p v1alpha1.ReleaseParameters, i
 
 // facts collects the facts about the containers' images concurrently. For a stop, it queries the registry only about new images that a
 // restore may start.
-func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads) map[string]imagefacts.Facts {
+func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w rollout.Workloads) map[string]imageconfig.Facts {
 	containers := slices.DeleteFunc(p.Workspace.Containers(), func(c steading.Container) bool { return c.Image == "" })
-	found := make([]imagefacts.Facts, len(containers))
+	found := make([]imageconfig.Facts, len(containers))
 	var asking sync.WaitGroup
 	for i, c := range containers {
 		image := c.Image
@@ -108,7 +108,7 @@ func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w ro
 		known := w.FactsOf(rollout.ServiceOf(c))
 		isNew := known.Image != image
 		if isNew {
-			known = imagefacts.Facts{Image: image}
+			known = imageconfig.Facts{Image: image}
 		}
 		found[i] = known
 		if p.Power != steading.PowerStopped || isNew && restoreMayStart(c) {
@@ -116,7 +116,7 @@ func (e *external) facts(ctx context.Context, p v1alpha1.ReleaseParameters, w ro
 		}
 	}
 	asking.Wait()
-	all := map[string]imagefacts.Facts{}
+	all := map[string]imageconfig.Facts{}
 	for i, c := range containers {
 		all[c.Name] = found[i]
 	}

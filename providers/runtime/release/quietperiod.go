@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
@@ -34,7 +34,7 @@ func quietPeriodOf(mg *v1alpha1.Release) time.Duration {
 		return 0
 	case installing && len(stack.Services) == 0:
 		return quietNew
-	case installing, p.Component == nil && st.State == v1alpha1.ReleaseDeployed && kit.Behind(mg):
+	case installing, p.Component == nil && st.State == v1alpha1.ReleaseDeployed && framework.Behind(mg):
 		return quietChange
 	default:
 		return 0
@@ -89,7 +89,7 @@ func (s observation) silentFor(v decision) time.Duration {
 func (e *external) begun(ctx context.Context, mg *v1alpha1.Release) time.Time {
 	id, b := mg.Spec.ForProvider.Identity, &v1alpha1.Boundary{}
 	err := e.boundaries.Get(ctx, client.ObjectKey{Namespace: mg.Namespace, Name: names.Environment(id.Tenant, id.Environment)}, b)
-	if ready := b.GetCondition(xpv2.TypeReady).LastTransitionTime; err == nil && kit.IsReady(b) && mg.CreationTimestamp.Before(&ready) {
+	if ready := b.GetCondition(xpv2.TypeReady).LastTransitionTime; err == nil && framework.IsReady(b) && mg.CreationTimestamp.Before(&ready) {
 		return ready.Time
 	}
 	return mg.CreationTimestamp.Time

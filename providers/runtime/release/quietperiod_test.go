@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func TestStartingPodsCostNoRequests(t *testing.T) {
@@ -49,7 +49,7 @@ func changed(t *testing.T) *world {
 // wantSilence runs a reconcile, and checks whether its status update is suppressed.
 func (w *world) wantSilence(silent bool) {
 	w.t.Helper()
-	w.e.Requeue = kit.Requeue{}
+	w.e.Requeue = framework.Requeue{}
 	w.pass()
 	reported := w.mg.GetCondition(xpv2.TypeReady).ObservedGeneration == w.mg.Generation
 	if w.e.Silent() != silent || reported == silent {
@@ -91,7 +91,7 @@ func TestTheLossOfAPodIsNotKeptSilent(t *testing.T) {
 	w.mg.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(w.mg.Generation))
 	w.runs(&corev1.PodStatus{Phase: corev1.PodPending})
 	w.wantSilence(false)
-	if kit.IsReady(w.mg) {
+	if framework.IsReady(w.mg) {
 		t.Error("the Release stays ready")
 	}
 }

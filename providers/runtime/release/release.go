@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/release/gather"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/release/colocate"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/stack"
 	"github.com/steading-dev/steading/providers/runtime/usage"
@@ -18,13 +18,13 @@ import (
 
 // external holds the state of one reconcile of a Release.
 type external struct {
-	kit.Requeue
-	o             kit.Options
+	framework.Requeue
+	o             framework.Options
 	operations    *operations
 	usage         usage.Log
 	meters        *meters
 	inspections   *inspections
-	gatherer      *gather.Colocator
+	gatherer      *colocate.Colocator
 	rollbackAfter time.Duration
 	// patience and hookTimeout come from the provider config. Zero means the default.
 	patience, hookTimeout time.Duration
@@ -51,7 +51,7 @@ type external struct {
 	want          string
 	parameters    v1alpha1.ReleaseParameters
 	circumstances helm.Circumstances
-	gathering     gather.Plan
+	gathering     colocate.Plan
 	// asked is the request digest without the versions of a workspace's settings.
 	asked string
 	// settings are a workspace's settings, and volumes are the current sizes of its PersistentVolumeClaims.

@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
@@ -31,7 +31,7 @@ func TestLife(t *testing.T) {
 	w := newWorld(t)
 	w.runs(nil)
 	w.settle()
-	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.Deployed == nil || st.Deployed.Version != "1" || st.Image == nil || st.Image.Ref != "r/devops:1" || !kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || st.Deployed == nil || st.Deployed.Version != "1" || st.Image == nil || st.Image.Ref != "r/devops:1" || !framework.IsReady(w.mg) {
 		t.Fatalf("got %+v, want it deployed and ready", st)
 	}
 
@@ -40,7 +40,7 @@ func TestLife(t *testing.T) {
 	w.want(fixture.Parameters("2", func(p *v1alpha1.ReleaseParameters) { p.Power = steading.PowerStopped }))
 	w.runs(nil)
 	w.settle()
-	if st := w.mg.Status.AtProvider; st.Deployed.Power != steading.PowerStopped || !kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.Deployed.Power != steading.PowerStopped || !framework.IsReady(w.mg) {
 		t.Fatalf("got %+v, want it stopped and ready", st)
 	}
 	w.want(fixture.Parameters("2"))
@@ -94,7 +94,7 @@ func TestReinstallOfAnotherVersion(t *testing.T) {
 	w.reinstalled()
 	w.want(fixture.Parameters("2"))
 	w.settle()
-	if st := w.mg.Status.AtProvider; st.Deployed.Version != "2" || st.Revision != 1 || !kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.Deployed.Version != "2" || st.Revision != 1 || !framework.IsReady(w.mg) {
 		t.Errorf("got %+v", st.Deployed)
 	}
 	if diff := cmp.Diff([]string{"Provisioned 1", "Provisioned 2"}, w.transitions()); diff != "" {
@@ -118,7 +118,7 @@ func TestOneRevisionIsDeployed(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.pass()
-	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || !kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeployed || !framework.IsReady(w.mg) {
 		t.Errorf("got %+v, want it to go on serving", st)
 	}
 	w.settle()
@@ -136,7 +136,7 @@ func TestWaitsForItsBoundary(t *testing.T) {
 	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseDeploying || st.Reason != string(steading.ReasonWaitingForBoundary) || len(w.records()) > 0 {
 		t.Fatalf("got %+v, %d records of Helm, want it to wait", st, len(w.records()))
 	}
-	kit.MarkReady(b)
+	framework.MarkReady(b)
 	must(t, w.Update(context.Background(), b))
 	w.runs(nil)
 	w.settle()
@@ -163,7 +163,7 @@ func TestRollsBackWhatDoesNotRollOut(t *testing.T) {
 	<-w.enqueued
 	w.runs(&pull)
 	w.pass()
-	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseFailed || st.Reason != string(steading.ReasonImagePull) || !strings.Contains(st.Message, "not found") || kit.IsReady(w.mg) {
+	if st := w.mg.Status.AtProvider; st.State != v1alpha1.ReleaseFailed || st.Reason != string(steading.ReasonImagePull) || !strings.Contains(st.Message, "not found") || framework.IsReady(w.mg) {
 		t.Fatalf("got %+v, want the pod's own reason at once", st)
 	}
 	w.clock.Step(2 * time.Minute)
@@ -272,7 +272,7 @@ func TestForeignReleaseIsLeftAlone(t *testing.T) {
 		t.Errorf("got %+v, want it refused", st)
 	}
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
-	if obs, err := w.e.Observe(context.Background(), w.mg); err != nil || obs != kit.Missing {
+	if obs, err := w.e.Observe(context.Background(), w.mg); err != nil || obs != framework.Missing {
 		t.Errorf("got %+v, %v, want it gone without touching the release", obs, err)
 	}
 	if got := w.records(); len(got) != 1 {
@@ -306,7 +306,7 @@ func (w *world) uninstalled() bool {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		if obs == kit.Missing {
+		if obs == framework.Missing {
 			return true
 		}
 		if err := w.e.Delete(ctx, w.mg); err != nil {
@@ -345,7 +345,7 @@ func TestAStartSaysNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if state, err := e.Observe(t.Context(), mg); state != kit.Unknown || err != nil {
+		if state, err := e.Observe(t.Context(), mg); state != framework.Unknown || err != nil {
 			t.Errorf("deleted %v: %v", at, err)
 		}
 	}
@@ -355,7 +355,7 @@ func TestAStartSaysNothing(t *testing.T) {
 func TestARefusedAddressIsSaid(t *testing.T) {
 	w := newWorld(t)
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
-	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: address.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
+	err := &clusterclient.UnreachableError{Context: "acme-edge", Err: addressfilter.Policy{}.Check(netip.MustParseAddr("127.0.0.1"))}
 	if _, have := (unreached{w.e, err}).Observe(t.Context(), w.mg); !errors.Is(have, err) {
 		t.Errorf("got %v", have)
 	}
@@ -372,7 +372,7 @@ func TestDeletionWaitsForTheEdge(t *testing.T) {
 	w.settle()
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
 	obs, err := w.e.Observe(context.Background(), w.mg)
-	if err != nil || obs == kit.Missing || w.e.verdict.uninstall || w.mg.Status.AtProvider.Message != "waiting for Edge acme-dev" {
+	if err != nil || obs == framework.Missing || w.e.verdict.uninstall || w.mg.Status.AtProvider.Message != "waiting for Edge acme-dev" {
 		t.Fatalf("got %+v, %v, %+v", obs, err, w.mg.Status.AtProvider)
 	}
 	must(t, w.Delete(context.Background(), e))
@@ -421,7 +421,7 @@ func TestDeletionWithoutNamespace(t *testing.T) {
 			}
 			w.mg.DeletionTimestamp = &metav1.Time{Time: now}
 			obs, err := w.e.Observe(context.Background(), w.mg)
-			if err != nil || obs != kit.Missing {
+			if err != nil || obs != framework.Missing {
 				t.Errorf("%s: got %+v, %v, want it gone", tc.reason, obs, err)
 			}
 			if w.e.verdict.uninstall {
@@ -500,7 +500,7 @@ func TestDeletionWhereHelmsRecordsAreRefused(t *testing.T) {
 					continue
 				}
 				obs, err := w.e.Observe(t.Context(), w.mg)
-				gone = err == nil && obs == kit.Missing
+				gone = err == nil && obs == framework.Missing
 			}
 			if gone != tc.gone {
 				t.Errorf("%s: gone %v", tc.reason, gone)
@@ -527,7 +527,7 @@ func TestOneOperationAtATime(t *testing.T) {
 	}
 	w.mg.DeletionTimestamp = &metav1.Time{Time: now}
 	obs, err := w.e.Observe(context.Background(), w.mg)
-	if err != nil || obs == kit.Missing || w.e.verdict.uninstall {
+	if err != nil || obs == framework.Missing || w.e.verdict.uninstall {
 		t.Errorf("got %+v, %v: an operation in flight is not interrupted", obs, err)
 	}
 	if len(w.records()) > 0 || len(running) > 0 {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
@@ -35,10 +35,10 @@ func (e *external) report(ctx context.Context, mg *v1alpha1.Release, s observati
 	st.Rollback = v.cause
 	if v.state == v1alpha1.ReleaseDeployed {
 		st.Message = e.notes(ctx, mg, s)
-		kit.MarkReady(mg)
+		framework.MarkReady(mg)
 		return nil
 	}
-	kit.MarkNotReady(mg, v.reason, v.message)
+	framework.MarkNotReady(mg, v.reason, v.message)
 	return nil
 }
 
@@ -70,7 +70,7 @@ func (e *external) served(ctx context.Context, mg *v1alpha1.Release, last helm.R
 		}
 	}
 	if st.Deployed == nil {
-		st.FirstDeployedAt = kit.Now(e.o.Clock)
+		st.FirstDeployedAt = framework.Now(e.o.Clock)
 	}
 	if st.Deployed == nil && p.Component == nil {
 		e.recordTimeToReady(ctx, p)
@@ -95,7 +95,7 @@ func rolledBackTo(st v1alpha1.ReleaseObservation, last helm.Record) *v1alpha1.De
 
 // recordTimeToReady records the time from the claim's creation to its first readiness, if the claim is readable.
 func (e *external) recordTimeToReady(ctx context.Context, p v1alpha1.ReleaseParameters) {
-	claim := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+	claim := framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	if e.boundaries.Get(ctx, client.ObjectKey{Namespace: p.Claim.Namespace, Name: p.Claim.Name}, claim) == nil {
 		readySeconds.Observe(e.o.Clock.Since(claim.CreationTimestamp.Time).Seconds())
 	}

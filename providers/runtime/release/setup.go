@@ -21,14 +21,14 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/oci"
-	"github.com/steading-dev/steading/providers/runtime/release/gather"
+	"github.com/steading-dev/steading/providers/runtime/release/colocate"
 	"github.com/steading-dev/steading/providers/runtime/render"
-	"github.com/steading-dev/steading/providers/runtime/trust"
+	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 	"github.com/steading-dev/steading/providers/runtime/usage"
 )
 
@@ -38,7 +38,7 @@ const RollbackAfter = time.Minute
 
 // Options of the controller of Releases.
 type Options struct {
-	kit.Options
+	framework.Options
 	// ClusterSet holds the clusters to deploy to. The caller adds it to the manager.
 	ClusterSet *clusterclient.Set
 	// Charts caches pulled charts. It may be shared with admission.
@@ -46,7 +46,7 @@ type Options struct {
 	// Render renders charts. It may be shared with admission. If it is nil, a renderer with the default limits is used.
 	Render *render.Renderer
 	// Images reads facts about claims' images from their registries. If it is nil, the facts come only from pods.
-	Images *imagefacts.Reader
+	Images *imageconfig.Reader
 	// RollbackAfter is how long the rollout of an upgrade may fail before it is rolled back. Zero means the constant [RollbackAfter].
 	RollbackAfter time.Duration
 }
@@ -62,7 +62,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	if o.Render == nil {
 		o.Render = render.New(render.Limits{})
 	}
-	trigger := &kit.Trigger{}
+	trigger := &framework.Trigger{}
 	ops := newOperations(o.Clock, func(release types.NamespacedName) { trigger.Enqueue(release.Name) })
 	if err := mgr.Add(ops); err != nil {
 		return errors.Wrap(err, "cannot add Helm's operations to the manager")
@@ -85,12 +85,12 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	w := enqueuer{cache: mgr.GetClient()}
 	watches := []runtimesource.Source{
 		trigger,
-		kit.Watch(mgr, &v1alpha1.Task{}, w.boundary, pauseChanged()),
-		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToEnvironment, kit.Gone()),
-		kit.Watch(mgr, &v1alpha1.Boundary{}, w.boundary, becameReady()),
-		kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), kit.Matching(mgr.GetClient(), readsClaim),
-			kit.Changed(func(before, now client.Object) bool { return before.GetGeneration() != now.GetGeneration() })),
-		kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), kit.Matching(mgr.GetClient(), componentOf), kit.Changed(nullsChanged)),
+		framework.Watch(mgr, &v1alpha1.Task{}, w.boundary, pauseChanged()),
+		framework.Watch(mgr, &v1alpha1.Edge{}, framework.ToEnvironment, framework.Gone()),
+		framework.Watch(mgr, &v1alpha1.Boundary{}, w.boundary, becameReady()),
+		framework.Watch(mgr, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), framework.Matching(mgr.GetClient(), readsClaim),
+			framework.Changed(func(before, now client.Object) bool { return before.GetGeneration() != now.GetGeneration() })),
+		framework.Watch(mgr, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), framework.Matching(mgr.GetClient(), componentOf), framework.Changed(nullsChanged)),
 	}
 	for _, seen := range []client.Object{
 		&corev1.Namespace{}, &corev1.ServiceAccount{}, &corev1.Pod{}, &corev1.PersistentVolumeClaim{},
@@ -98,7 +98,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 	} {
 		watches = append(watches, o.ClusterSet.Subscribe(seen, w.object))
 	}
-	return kit.Managed[*v1alpha1.Release]{
+	return framework.Managed[*v1alpha1.Release]{
 		Claim: claimOf, Connect: c.Connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf), Spared: c.spared,
 	}.Setup(mgr, o.Options)
 }
@@ -107,7 +107,7 @@ func Setup(mgr ctrl.Manager, o Options) error {
 func becameReady() predicate.Predicate {
 	ready := func(o client.Object) bool {
 		b, ok := o.(*v1alpha1.Boundary)
-		return ok && kit.IsReady(b)
+		return ok && framework.IsReady(b)
 	}
 	return predicate.Funcs{
 		CreateFunc:  func(e event.CreateEvent) bool { return ready(e.Object) },
@@ -130,19 +130,19 @@ func (w enqueuer) object(_ string, obj client.Object) []reconcile.Request {
 	}
 	if whole || obj.GetName() == names.Deployer {
 		if tenant, environment := l[names.LabelTenant], l[names.LabelEnvironment]; namespace == names.EnvironmentNamespace(tenant, environment) {
-			return kit.Requests(w.all(context.Background(), tenant, environment)...)
+			return framework.Requests(w.all(context.Background(), tenant, environment)...)
 		}
 	}
 	if component := l[names.LabelComponent]; component != "" {
-		return kit.Requests(names.ComponentIn(namespace, component))
+		return framework.Requests(names.ComponentIn(namespace, component))
 	}
-	return kit.Requests(namespace)
+	return framework.Requests(namespace)
 }
 
 // boundary enqueues all Releases of an environment.
 func (w enqueuer) boundary(ctx context.Context, o client.Object) []reconcile.Request {
 	l := o.GetLabels()
-	return kit.Requests(w.all(ctx, l[names.LabelTenant], l[names.LabelEnvironment])...)
+	return framework.Requests(w.all(ctx, l[names.LabelTenant], l[names.LabelEnvironment])...)
 }
 
 // all returns the names of an environment's Releases, always including the runtime's.
@@ -170,13 +170,13 @@ type connector struct {
 	values      valuesSource
 	meters      meters
 	inspections inspections
-	gatherer    gather.Colocator
+	gatherer    colocate.Colocator
 	tags        *cache.Expiring
 }
 
 // Connect returns a client for the Release's cluster. During deletion it leaves connection errors to Observe, which reports them as
 // blockers.
-func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.External[*v1alpha1.Release], error) {
+func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (framework.External[*v1alpha1.Release], error) {
 	e := &external{
 		o: c.o.Options, operations: c.operations, rollbackAfter: c.o.RollbackAfter, system: c.system, boundaries: c.client,
 		usage: usage.Log{Client: c.client, Reader: c.system}, values: c.values, meters: &c.meters, inspections: &c.inspections,
@@ -199,14 +199,14 @@ func (c *connector) Connect(ctx context.Context, mg *v1alpha1.Release) (kit.Exte
 
 // configure copies the settings of the Release's provider config into a reconcile.
 func (c *connector) configure(ctx context.Context, e *external, mg *v1alpha1.Release) error {
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, c.client, mg)
 	if err != nil {
 		return err
 	}
 	e.source = registries{secrets: c.system, config: config, charts: c.o.Charts, tags: c.tags, images: c.o.Images}
 	e.agentImage = config.AgentImage
 	e.site.Requests = config.Requests
-	e.site.Outbound = trust.For(config, mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
+	e.site.Outbound = trustbundle.For(config, mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 	e.patience, e.hookTimeout = config.SchedulingPatience.Duration(), config.HookTimeout.Duration()
 	return nil
 }
@@ -218,9 +218,9 @@ type unreached struct {
 }
 
 // Observe waits for the cluster, or reports that it blocks the deletion.
-func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Release) (kit.State, error) {
+func (u unreached) Observe(ctx context.Context, mg *v1alpha1.Release) (framework.State, error) {
 	if errors.Is(u.err, clusterclient.ErrNotYet) {
-		return kit.Unknown, nil
+		return framework.Unknown, nil
 	}
 	return u.unreachable(ctx, mg, u.err)
 }
@@ -229,4 +229,6 @@ func clusterOf(mg *v1alpha1.Release) string {
 	return clusterclient.NameOf(mg.Spec.ForProvider.Identity.Tenant, mg.Spec.ForProvider.Context)
 }
 
-func claimOf(mg *v1alpha1.Release) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) }
+func claimOf(mg *v1alpha1.Release) framework.Claim {
+	return framework.EnvironmentClaim(mg.Spec.ForProvider.Claim)
+}

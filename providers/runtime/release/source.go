@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 )
 
@@ -24,7 +24,7 @@ type source interface {
 	// image chooses the image for the requested version.
 	image(ctx context.Context, p v1alpha1.ReleaseParameters) (*steading.ChosenImage, error)
 	// facts merges the registry's data about the claim's image into the known facts.
-	facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts
+	facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imageconfig.Facts) imageconfig.Facts
 	// published returns the digest of an image's tag, or "" if unknown. Unless fresh is true, the result may be minutes old.
 	published(ctx context.Context, p v1alpha1.ReleaseParameters, image string, fresh bool) string
 }
@@ -35,7 +35,7 @@ type registries struct {
 	config  v1alpha1.ProviderConfigSpec
 	charts  *oci.ChartCache
 	tags    *cache.Expiring
-	images  *imagefacts.Reader // may be nil
+	images  *imageconfig.Reader // may be nil
 }
 
 // Puller returns a function that pulls a Release's chart. It reads the pull Secret through secrets.
@@ -95,7 +95,7 @@ func (r registries) credentials(ctx context.Context, ref *steading.LocalSecretRe
 }
 
 // facts queries the registry with only the tenant's credential, as the kubelet does.
-func (r registries) facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts {
+func (r registries) facts(ctx context.Context, p v1alpha1.ReleaseParameters, known imageconfig.Facts) imageconfig.Facts {
 	if r.images == nil {
 		return known
 	}

@@ -18,7 +18,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/render"
@@ -95,7 +95,7 @@ func (r tenantValues) versions(ctx context.Context, mg *v1alpha1.Release) ([]str
 // follow obtains read access to the objects and watches them for the Release.
 func (r tenantValues) follow(ctx context.Context, mg *v1alpha1.Release, objects []steading.ValuesFrom) error {
 	p := mg.Spec.ForProvider
-	if err := r.rights.Grant(ctx, valuesRoleBinding(p), p.Identity, kit.EnvironmentClaim(p.Claim)); err != nil {
+	if err := r.rights.Grant(ctx, valuesRoleBinding(p), p.Identity, framework.EnvironmentClaim(p.Claim)); err != nil {
 		return err
 	}
 	subjects := make([]tenantrefs.Subject, 0, len(objects))

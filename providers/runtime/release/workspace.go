@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/stoporder"
 )
@@ -87,7 +87,7 @@ func (e *external) onlyVariablesChanged(s observation) bool {
 func notCheckedOut(pod *corev1.Pod) string {
 	for _, c := range pod.Status.InitContainerStatuses {
 		if c.Name == names.CloneContainer && c.State.Terminated != nil {
-			return fmt.Sprintf("%.1000s", kit.CleanMessage(c.State.Terminated.Message))
+			return fmt.Sprintf("%.1000s", framework.CleanMessage(c.State.Terminated.Message))
 		}
 	}
 	return ""

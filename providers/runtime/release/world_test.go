@@ -27,9 +27,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
-	"github.com/steading-dev/steading/providers/runtime/release/gather"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/release/colocate"
 	"github.com/steading-dev/steading/providers/runtime/release/helm"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
@@ -108,29 +108,29 @@ func newWorld(t *testing.T, objs ...client.Object) *world {
 // restart simulates a new process, which has no record of operations.
 func (w *world) restart() {
 	w.e = &external{
-		o: kit.Options{
-			Clock: w.clock, Poll: kit.Poll{Ready: time.Hour, NotReady: time.Hour},
-			Claims: kit.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
+		o: framework.Options{
+			Clock: w.clock, Poll: framework.Poll{Ready: time.Hour, NotReady: time.Hour},
+			Claims: framework.NewClaimReporter(w, w, w.events), Record: event.NewNopRecorder(),
 		},
 		operations:    newOperations(w.clock, func(n types.NamespacedName) { w.enqueued <- n }),
 		usage:         usage.Log{Client: w, Reader: w},
 		rollbackAfter: time.Minute,
 		meters:        &meters{},
 		inspections:   &inspections{},
-		gatherer:      &gather.Colocator{},
+		gatherer:      &colocate.Colocator{},
 		system:        w, boundaries: w, client: w, cache: w, cluster: fakeCluster{w}, source: fakeSource{w}, values: fakeValues{w},
 	}
 }
 
 func namespaceOf(i v1alpha1.Identity) *corev1.Namespace {
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "acme-dev"}}
-	kit.Stamp(ns, i)
+	framework.Stamp(ns, i)
 	return ns
 }
 
 func readyBoundary() *v1alpha1.Boundary {
 	b := &v1alpha1.Boundary{ObjectMeta: metav1.ObjectMeta{Namespace: names.SystemNamespace, Name: "acme-dev", Finalizers: []string{"x"}}}
-	kit.MarkReady(b)
+	framework.MarkReady(b)
 	b.Status.Conditions[0].LastTransitionTime = metav1.NewTime(now.Add(-time.Hour)) // By the fake clock.
 	return b
 }
@@ -193,7 +193,7 @@ func (f fakeSource) image(_ context.Context, p v1alpha1.ReleaseParameters) (*ste
 	return &i, f.w.imageErr
 }
 
-func (fakeSource) facts(_ context.Context, _ v1alpha1.ReleaseParameters, known imagefacts.Facts) imagefacts.Facts {
+func (fakeSource) facts(_ context.Context, _ v1alpha1.ReleaseParameters, known imageconfig.Facts) imageconfig.Facts {
 	return known
 }
 
@@ -235,10 +235,10 @@ func (w *world) pass() {
 	if err != nil {
 		w.t.Fatalf("Observe: %v", err)
 	}
-	if obs == kit.Missing {
+	if obs == framework.Missing {
 		w.t.Fatal("a Release that is not deleted exists")
 	}
-	if obs != kit.Current {
+	if obs != framework.Current {
 		if err := w.e.Apply(ctx, w.mg); err != nil {
 			w.t.Fatal(err)
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // accounts are the Accounts that are in use, by their [validity.AccountID]. They belong to the cache, and must not be changed.
@@ -65,7 +65,7 @@ func mayBeAmong(p v1alpha1.Principals, a *v1alpha1.Account) bool {
 
 // accountChanged selects the events that can change a roster. The start and the end of a single session cannot.
 func accountChanged(c clock.PassiveClock) predicate.Predicate {
-	return predicate.Funcs{UpdateFunc: kit.Changed(func(before, now *v1alpha1.Account) bool {
+	return predicate.Funcs{UpdateFunc: framework.Changed(func(before, now *v1alpha1.Account) bool {
 		return validity.AccountID(before) != validity.AccountID(now) || validity.InUse(before, c.Now()) != validity.InUse(now, c.Now()) ||
 			!slices.Equal(before.Status.Groups, now.Status.Groups)
 	}).UpdateFunc}

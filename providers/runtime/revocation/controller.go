@@ -30,7 +30,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -39,32 +39,32 @@ import (
 const stepDelay = 12 * time.Second
 
 // Setup adds the controllers.
-func Setup(mgr manager.Manager, o kit.Options, set *clusterclient.Set) error {
+func Setup(mgr manager.Manager, o framework.Options, set *clusterclient.Set) error {
 	c := clusters{set: set, claims: o.Claims}
 	return errors.Join(setupEnvironments(mgr, o, c), setupSessions(mgr, o, c), setupGates(mgr, o, set))
 }
 
-func setupEnvironments(mgr manager.Manager, o kit.Options, c clusters) error {
+func setupEnvironments(mgr manager.Manager, o framework.Options, c clusters) error {
 	r := &reconciler{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, revokeTokens: c.revokeTokens, hangUp: c.closeConnections}
-	ofTenant := kit.Matching(r.client, func(b *v1alpha1.Boundary, home client.Object) bool {
+	ofTenant := framework.Matching(r.client, func(b *v1alpha1.Boundary, home client.Object) bool {
 		return names.Home(b.Spec.ForProvider.Identity.Tenant) == home.GetName()
 	})
 	ofClaim := func(_ context.Context, claim client.Object) []reconcile.Request {
 		tenant, _ := names.TenantOf(claim.GetNamespace())
-		return kit.Requests(names.Environment(tenant, claim.GetName()))
+		return framework.Requests(names.Environment(tenant, claim.GetName()))
 	}
-	recorded := kit.Changed(func(before, now *v1alpha1.Boundary) bool {
+	recorded := framework.Changed(func(before, now *v1alpha1.Boundary) bool {
 		return before.Status.Roster == nil && now.Status.Roster != nil
 	})
-	ofAccount := kit.Matching(r.client, func(b *v1alpha1.Boundary, changed client.Object) bool {
+	ofAccount := framework.Matching(r.client, func(b *v1alpha1.Boundary, changed client.Object) bool {
 		a, ok := changed.(*v1alpha1.Account)
 		return ok && b.Status.Roster != nil && hasAccess(*b.Status.Roster, a)
 	})
-	return kit.Controller[*v1alpha1.Boundary]{Name: "revocation", Reconciler: r, Watches: []source.Source{
-		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, recorded),
-		kit.Watch(mgr, &v1alpha1.Account{}, ofAccount, accountChanged(o.Clock)),
-		kit.Watch(mgr, &v1alpha1.Home{}, ofTenant, predicate.GenerationChangedPredicate{}),
-		kit.Watch(mgr, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, predicate.GenerationChangedPredicate{}),
+	return framework.Controller[*v1alpha1.Boundary]{Name: "revocation", Reconciler: r, Watches: []source.Source{
+		framework.Watch(mgr, &v1alpha1.Boundary{}, framework.ToEnvironment, recorded),
+		framework.Watch(mgr, &v1alpha1.Account{}, ofAccount, accountChanged(o.Clock)),
+		framework.Watch(mgr, &v1alpha1.Home{}, ofTenant, predicate.GenerationChangedPredicate{}),
+		framework.Watch(mgr, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind)), ofClaim, predicate.GenerationChangedPredicate{}),
 	}}.Setup(mgr, o)
 }
 

@@ -22,7 +22,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -33,7 +33,7 @@ const (
 )
 
 // setupGates adds a controller whose requests are the names of clusters.
-func setupGates(mgr manager.Manager, o kit.Options, set *clusterclient.Set) error {
+func setupGates(mgr manager.Manager, o framework.Options, set *clusterclient.Set) error {
 	r := &originPublisher{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock}
 	r.cluster = func(ctx context.Context, name string) (client.Client, error) {
 		c, err := set.Get(ctx, name)
@@ -44,11 +44,11 @@ func setupGates(mgr manager.Manager, o kit.Options, set *clusterclient.Set) erro
 	}
 	all := func(ctx context.Context, _ client.Object) []reconcile.Request {
 		clusters, _ := r.clustersWithLogin(ctx) // The cache fails only when the manager stops.
-		return kit.Requests(clusters...)
+		return framework.Requests(clusters...)
 	}
 	ofEdge := func(_ context.Context, obj client.Object) []reconcile.Request {
 		if e, ok := obj.(*v1alpha1.Edge); ok {
-			return kit.Requests(loginCluster(e))
+			return framework.Requests(loginCluster(e))
 		}
 		return nil
 	}
@@ -57,10 +57,10 @@ func setupGates(mgr manager.Manager, o kit.Options, set *clusterclient.Set) erro
 			if obj.GetName() != name {
 				return nil
 			}
-			return kit.Requests(cluster)
+			return framework.Requests(cluster)
 		}
 	}
-	originsChanged := predicate.Funcs{UpdateFunc: kit.Changed(func(before, now *v1alpha1.Account) bool {
+	originsChanged := predicate.Funcs{UpdateFunc: framework.Changed(func(before, now *v1alpha1.Account) bool {
 		return !slices.Equal(validity.Origins(before, o.Clock.Now()), validity.Origins(now, o.Clock.Now()))
 	}).UpdateFunc}
 	return builder.ControllerManagedBy(mgr).Named("gateorigins").
@@ -68,8 +68,8 @@ func setupGates(mgr manager.Manager, o kit.Options, set *clusterclient.Set) erro
 			MaxConcurrentReconciles: o.MaxReconciles,
 			RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](100*time.Millisecond, gateRetry),
 		}).
-		WatchesRawSource(kit.Watch(mgr, &v1alpha1.Account{}, all, originsChanged)).
-		WatchesRawSource(kit.Watch(mgr, &v1alpha1.Edge{}, ofEdge, predicate.GenerationChangedPredicate{})).
+		WatchesRawSource(framework.Watch(mgr, &v1alpha1.Account{}, all, originsChanged)).
+		WatchesRawSource(framework.Watch(mgr, &v1alpha1.Edge{}, ofEdge, predicate.GenerationChangedPredicate{})).
 		WatchesRawSource(set.Subscribe(clusterclient.GateTable(), named(names.GateOrigins))).
 		WatchesRawSource(set.Subscribe(clusterclient.GateDeployment(), named(names.Gate))).
 		Complete(r)

@@ -14,7 +14,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // An expiry changes no object, so no watch reports it.
@@ -29,7 +29,7 @@ func TestTheGatesListFollowsAnExpiryAndKeepsOtherPlatforms(t *testing.T) {
 		r := &originPublisher{client: p.api, uncached: p.api, clock: clock.RealClock{}}
 		r.cluster = func(context.Context, string) (client.Client, error) { return p.api, nil }
 		for _, again := range []time.Duration{time.Hour, 0} {
-			result, err := r.Reconcile(t.Context(), kit.Requests(steading.PlatformContext)[0])
+			result, err := r.Reconcile(t.Context(), framework.Requests(steading.PlatformContext)[0])
 			p.check(err)
 			p.check(p.api.Get(t.Context(), client.ObjectKeyFromObject(list), list))
 			if origins := route.DecodeOrigins(list.Data); result.RequeueAfter != again || origins.Has(session) != (again > 0) || !origins.Has("theirs") {

@@ -32,9 +32,9 @@ import (
 	"github.com/steading-dev/steading/gate/login"
 	"github.com/steading-dev/steading/gate/proxy"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/account"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 	"github.com/steading-dev/steading/providers/runtime/signingkey"
 )
 
@@ -192,7 +192,7 @@ func (p *platform) tenant() steading.TenantSpec {
 
 func (p *platform) hasRole(user string) bool {
 	t := p.tenant()
-	return gating.Subjects(slices.Concat(t.Owners, t.Members)).Include(user, nil)
+	return gateconfig.Subjects(slices.Concat(t.Owners, t.Members)).Include(user, nil)
 }
 
 func (p *platform) accounts() []v1alpha1.Account {
@@ -268,9 +268,9 @@ func (p *platform) runProvider(changed bool) {
 			return nil
 		},
 		hangUp: func(ctx context.Context, b v1alpha1.BoundaryParameters) error { return p.hangUp(ctx, b, "") },
-	}, kit.Requests("acme-dev")[0])
+	}, framework.Requests("acme-dev")[0])
 	cluster := func(context.Context, string) (client.Client, error) { return p.api, nil }
-	run("gate", &originPublisher{client: p.api, uncached: p.api, clock: now, cluster: cluster}, kit.Requests(steading.PlatformContext)[0])
+	run("gate", &originPublisher{client: p.api, uncached: p.api, clock: now, cluster: cluster}, framework.Requests(steading.PlatformContext)[0])
 	if ran {
 		p.updateGates()
 	}
@@ -292,7 +292,7 @@ func (p *platform) updateGates() {
 	for host, access := range map[string]route.Access{teamHost: route.AccessTeam, signedInHost: route.AccessSignedIn} {
 		p.gates[host].Set("acme-dev", route.Route{
 			UID: "uid", Hosts: []route.Host{{Name: host}}, Access: access, State: route.Stopped, PublicKey: key, Login: "https://" + loginHost,
-			Owners: gating.Subjects(t.Owners), Team: gating.Team(t.Members, nil),
+			Owners: gateconfig.Subjects(t.Owners), Team: gateconfig.Team(t.Members, nil),
 		})
 		if missing == nil {
 			p.gates[host].SetOrigins(route.DecodeOrigins(origins.Data))

@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // parse reads a roster in the form OWNERS/MEMBERS/WORKERS. Names that end in "s" are groups.
@@ -88,7 +88,7 @@ func TestTokensEndBeforeConnectionsWhateverRestarts(t *testing.T) {
 		taken = ""
 		clock.Step(d)
 		r := &reconciler{client: api, uncached: uncached, clock: clock, revokeTokens: noting("tokens"), hangUp: noting("connections")}
-		result, err := r.Reconcile(t.Context(), kit.Requests(b.Name)[0])
+		result, err := r.Reconcile(t.Context(), framework.Requests(b.Name)[0])
 		if taken != want || result.RequeueAfter != again || !errors.Is(err, trouble) {
 			t.Fatalf("it took %q and waits %s (%v), want %q and %s", taken, result.RequeueAfter, err, want, again)
 		}

@@ -6,7 +6,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/gate/route"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // FirstRoster returns the initial roster, which contains only the owners. Most environments never have more. The Boundary controller
@@ -16,7 +16,7 @@ func FirstRoster(p v1alpha1.BoundaryParameters) *v1alpha1.Roster {
 }
 
 func rosterOf(owners, members []steading.Subject, people steading.People) v1alpha1.Roster {
-	r := v1alpha1.Roster{Owners: v1alpha1.Principals(gating.Subjects(owners))}
+	r := v1alpha1.Roster{Owners: v1alpha1.Principals(gateconfig.Subjects(owners))}
 	var workers route.Subjects
 	for _, c := range people.Invited() {
 		if c.May == steading.MayWork {
@@ -25,7 +25,7 @@ func rosterOf(owners, members []steading.Subject, people steading.People) v1alph
 	}
 	r.Workers = v1alpha1.Principals(workers)
 	if !isEmpty(r.Workers) {
-		r.Members = v1alpha1.Principals(gating.Subjects(members))
+		r.Members = v1alpha1.Principals(gateconfig.Subjects(members))
 	}
 	return r
 }

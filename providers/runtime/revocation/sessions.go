@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/gate/validity"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // environmentsAtOnce is the number of environments in which one session's connections are closed concurrently.
@@ -30,17 +30,17 @@ const environmentsAtOnce = 8
 // sessionRetry is the delay before a failed attempt to close a session's connections is repeated.
 const sessionRetry = 10 * time.Second
 
-func setupSessions(mgr manager.Manager, o kit.Options, c clusters) error {
+func setupSessions(mgr manager.Manager, o framework.Options, c clusters) error {
 	r := &sessionCloser{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), clock: o.Clock, hangUp: c.closeSessionConnections}
 	itself := func(_ context.Context, a client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(a)}}
 	}
-	changed := kit.Changed(func(before, now *v1alpha1.Account) bool {
+	changed := framework.Changed(func(before, now *v1alpha1.Account) bool {
 		return !equality.Semantic.DeepEqual(before.Status.Sessions, now.Status.Sessions) ||
 			!equality.Semantic.DeepEqual(before.Status.ServiceAccounts, now.Status.ServiceAccounts)
 	})
-	return kit.Controller[*v1alpha1.Account]{
-		Name: "session", Reconciler: r, Watches: []source.Source{kit.Watch(mgr, &v1alpha1.Account{}, itself, changed)},
+	return framework.Controller[*v1alpha1.Account]{
+		Name: "session", Reconciler: r, Watches: []source.Source{framework.Watch(mgr, &v1alpha1.Account{}, itself, changed)},
 	}.Setup(mgr, o)
 }
 

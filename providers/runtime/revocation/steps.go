@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -30,7 +30,7 @@ const (
 // clusters performs the steps of a revocation on the environments' clusters.
 type clusters struct {
 	set    *clusterclient.Set
-	claims *kit.ClaimReporter
+	claims *framework.ClaimReporter
 }
 
 // of returns the environment's cluster, and an error unless the namespace there belongs to the environment.
@@ -43,7 +43,7 @@ func (cs clusters) of(ctx context.Context, p v1alpha1.BoundaryParameters) (*clus
 	if err := c.Client.Get(ctx, client.ObjectKey{Name: p.Namespace}, namespace); err != nil {
 		return nil, errors.Wrap(err, "cannot read the environment's namespace")
 	}
-	return c, kit.Ours(namespace, p.Identity, "")
+	return c, framework.Ours(namespace, p.Identity, "")
 }
 
 // revokeTokens deletes the ServiceAccount that the environment's tokens belong to. The next token request recreates it.
@@ -70,7 +70,7 @@ func (cs clusters) closeConnections(ctx context.Context, p v1alpha1.BoundaryPara
 	if failed != nil {
 		cs.warn(ctx, p, fmt.Errorf("somebody has lost access, and may still be connected; restart the environment: %w", failed))
 	} else {
-		cs.claims.Event(ctx, kit.EnvironmentClaim(p.Claim), event.Normal(reasonRevoked, "somebody has lost access, so all connections of ssh, exec and sync were ended"))
+		cs.claims.Event(ctx, framework.EnvironmentClaim(p.Claim), event.Normal(reasonRevoked, "somebody has lost access, so all connections of ssh, exec and sync were ended"))
 	}
 	return nil
 }
@@ -105,7 +105,7 @@ func (cs clusters) runAgents(ctx context.Context, p v1alpha1.BoundaryParameters,
 }
 
 func (cs clusters) warn(ctx context.Context, p v1alpha1.BoundaryParameters, err error) {
-	cs.claims.Event(ctx, kit.EnvironmentClaim(p.Claim), event.Warning(reasonIncomplete, err))
+	cs.claims.Event(ctx, framework.EnvironmentClaim(p.Claim), event.Warning(reasonIncomplete, err))
 }
 
 // agentsOf returns the agent's path in each running container that has it.

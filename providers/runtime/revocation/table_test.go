@@ -17,8 +17,8 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/validity"
 	table "github.com/steading-dev/steading/test/revocation"
 )
@@ -146,8 +146,8 @@ func (h *holder) holdOld(s scenario, code string) {
 		return
 	}
 	b := h.newBrowser()
-	b.cookies[loginHost][site.Cookies{}.Name("login")] = h.oldSession("cookie", rand.Text(), code)
-	h.signOuts = append(h.signOuts, func() { b.status(http.MethodPost, loginURL+site.LoginConfirmSignOutPath) })
+	b.cookies[loginHost][httpproto.Cookies{}.Name("login")] = h.oldSession("cookie", rand.Text(), code)
+	h.signOuts = append(h.signOuts, func() { b.status(http.MethodPost, loginURL+httpproto.LoginConfirmSignOutPath) })
 	h.checks[table.OldWebCookie] = func() bool { return b.status(http.MethodGet, loginURL+"/") == http.StatusOK }
 }
 
@@ -170,7 +170,7 @@ func (h *holder) holdInTerminal(t *terminal) {
 }
 
 func (h *holder) holdInBrowser(b *browser) {
-	h.signOuts = append(h.signOuts, func() { b.status(http.MethodPost, loginURL+site.LoginConfirmSignOutPath) })
+	h.signOuts = append(h.signOuts, func() { b.status(http.MethodPost, loginURL+httpproto.LoginConfirmSignOutPath) })
 	h.checks[table.WebCookie] = func() bool { return b.status(http.MethodGet, loginURL+"/") == http.StatusOK }
 	for credential, host := range map[table.Credential]string{table.URLCookie: teamHost, table.SignedInCookie: signedInHost} {
 		b.navigate("https://" + host + "/")
@@ -178,7 +178,7 @@ func (h *holder) holdInBrowser(b *browser) {
 	}
 	for credential, link := range map[table.Credential]string{
 		table.TerminalLink: h.laptop.call(signin.LinkPath).Link,
-		table.DeviceLink:   lastWord(b.send(http.MethodPost, loginURL+site.LoginDevicePath, nil, nil).Body.String()),
+		table.DeviceLink:   lastWord(b.send(http.MethodPost, loginURL+httpproto.LoginDevicePath, nil, nil).Body.String()),
 	} {
 		h.checks[credential] = func() bool { return h.newBrowser().status(http.MethodGet, link) == http.StatusOK }
 	}

@@ -23,8 +23,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/httpproto"
 	"github.com/steading-dev/steading/gate/signin"
-	"github.com/steading-dev/steading/gate/site"
 	"github.com/steading-dev/steading/gate/ticket"
 	"github.com/steading-dev/steading/providers/runtime/access"
 )
@@ -148,7 +148,7 @@ func (t *terminal) connect(session string) *connection {
 }
 
 func (p *platform) admits(host, token string) bool {
-	return p.newBrowser().send(http.MethodGet, "https://"+host, nil, http.Header{site.HeaderToken: {token}}).Code == http.StatusServiceUnavailable
+	return p.newBrowser().send(http.MethodGet, "https://"+host, nil, http.Header{httpproto.HeaderToken: {token}}).Code == http.StatusServiceUnavailable
 }
 
 // The following functions produce what v0.5.0 stored and issued.

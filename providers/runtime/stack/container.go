@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/agent/setup"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/setupplan"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // main returns the container that runs the command, without its mounts.
@@ -55,7 +55,7 @@ func (p *pod) agentWrappers() []string {
 		return append(front, agent.Path, service.OnceCommand, p.stopSeconds())
 	case p.isOneOff():
 		return append(front, agent.Path, service.FinishCommand, p.stopSeconds())
-	case p.init() == imagefacts.Agent:
+	case p.init() == imageconfig.Agent:
 		return append(front, agent.Path, "init", p.stopSeconds())
 	default:
 		return front
@@ -79,22 +79,22 @@ func (p *pod) unset() []string {
 	return []string{agent.Path, service.UnsetCommand}
 }
 
-func (p *pod) init() imagefacts.Init { return InitOf(p.Container, p.facts) }
+func (p *pod) init() imageconfig.Init { return InitOf(p.Container, p.facts) }
 
 // InitOf returns the init process of a container.
-func InitOf(c steading.Container, facts imagefacts.Facts) imagefacts.Init {
+func InitOf(c steading.Container, facts imageconfig.Facts) imageconfig.Init {
 	switch init := facts.InitFor(c.Service); {
 	case c.Once, finishes(c, facts):
-		return imagefacts.NoInit
-	case init == imagefacts.Pause && len(c.Setup) > 0 && len(facts.CommandOf(c.Service)) > 0: // The setup steps must run as the first process.
-		return imagefacts.Agent
+		return imageconfig.NoInit
+	case init == imageconfig.Pause && len(c.Setup) > 0 && len(facts.CommandOf(c.Service)) > 0: // The setup steps must run as the first process.
+		return imageconfig.Agent
 	default:
 		return init
 	}
 }
 
 // commandLine returns the whole command line, escaped for the kubelet. It returns nil if the image's command is needed but unknown.
-func (p *pod) commandLine(image imagefacts.Facts) []string {
+func (p *pod) commandLine(image imageconfig.Facts) []string {
 	line, written := image.CommandOf(p.Service), slices.Concat(p.Command, p.Args)
 	if len(line) == 0 {
 		return nil

@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/probe"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // podOf returns the pod of a service, or of the runtime if service is "".
@@ -40,7 +40,7 @@ func TestOnlyADatabasesCheckWaitsForItsEntrypoint(t *testing.T) {
 		db := &in.Workspace.Stack.Services[0]
 		db.Image, db.Command, db.Args = tc.image, strings.Fields(tc.command), strings.Fields(tc.args)
 		db.Ready = &steading.ReadyCheck{Command: []string{"check"}}
-		in.Facts["db"] = imagefacts.Facts{Image: tc.image, Cmd: strings.Fields(tc.cmd)}
+		in.Facts["db"] = imageconfig.Facts{Image: tc.image, Cmd: strings.Fields(tc.cmd)}
 		check := podOf(t, in, "db").Containers[0].ReadinessProbe.Exec.Command
 		if slices.Contains(check, probe.DatabaseFlag) != tc.want {
 			t.Errorf("%+v: the check is %q", tc, check)

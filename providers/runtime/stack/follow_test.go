@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/service"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // withProxies returns the shop fixture with its database on a volume, an app that restarts with the database, and a proxy that restarts
@@ -20,7 +20,7 @@ func withProxies() Input {
 		s.Services = append(s.Services, steading.Service{
 			Name: pair[0], Image: "app:1", Links: steading.Links{DependsOn: []steading.Dependency{{Service: pair[1], Restart: true}}},
 		})
-		in.Facts[pair[0]] = imagefacts.Facts{Image: "app:1", Cmd: []string{"serve"}}
+		in.Facts[pair[0]] = imageconfig.Facts{Image: "app:1", Cmd: []string{"serve"}}
 	}
 	return in
 }
@@ -109,7 +109,7 @@ func TestTheAgentWaitsForTheEndOfACommandUnlessThatHasToBeFirst(t *testing.T) {
 	for command, want := range map[string]bool{"flyway": true, "/init": false} {
 		in := withProxies()
 		in.Workspace.Stack.Services[3].Restart = steading.RestartOnFailure
-		in.Facts["proxy"] = imagefacts.Facts{Entrypoint: []string{command}}
+		in.Facts["proxy"] = imageconfig.Facts{Entrypoint: []string{command}}
 		line := strings.Join(built(t, in).Workloads[3].Spec.Template.Spec.Containers[0].Command, " ")
 		if strings.Contains(line, service.FinishCommand+" 10 "+command) != want {
 			t.Errorf("%s runs as %q", command, line)

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 func TestLifecycleHooksRunAsTheirOwnUsers(t *testing.T) {
@@ -31,7 +31,7 @@ func TestLifecycleHooksRunAsTheirOwnUsers(t *testing.T) {
 			t.Errorf("got %q, want %q", *got, want)
 		}
 	}
-	if *c.SecurityContext.RunAsUser != 0 || *pod.TerminationGracePeriodSeconds != 20 || w.Annotations[quickstart.AnnotationObstacle] == "" {
+	if *c.SecurityContext.RunAsUser != 0 || *pod.TerminationGracePeriodSeconds != 20 || w.Annotations[skipinit.AnnotationObstacle] == "" {
 		t.Errorf("want a full start as root, and a doubled grace period: %+v", w)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/agent/process"
 	"github.com/steading-dev/steading/agent/service"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // isOneOff reports whether the agent records that the command has completed.
@@ -19,7 +19,7 @@ func (p *pod) isOneOff() bool { return p.Once || finishes(p.Container, p.facts) 
 
 // finishes reports whether the agent waits for the command to complete in the pod's main container. The agent cannot wrap a command that is
 // unknown, or that has to be the first process.
-func finishes(c steading.Container, facts imagefacts.Facts) bool {
+func finishes(c steading.Container, facts imageconfig.Facts) bool {
 	line := facts.CommandOf(c.Service)
 	return c.Restart == steading.RestartOnFailure && !c.Once && len(line) > 0 && !process.IsInit(line)
 }

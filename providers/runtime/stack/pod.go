@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // A pod holds the intermediate state while a [Workload] is built for one container.
@@ -23,7 +23,7 @@ type pod struct {
 	steading.Container
 	*parts
 	env      builder
-	facts    imagefacts.Facts
+	facts    imageconfig.Facts
 	settings Settings
 	// resources applies to each of the pod's containers that does not run concurrently with another.
 	resources corev1.ResourceRequirements
@@ -112,7 +112,7 @@ func (p *pod) commonSpec() corev1.PodSpec {
 	if p.customImage() { // Docker lets every user listen on port 80.
 		spec.SecurityContext.Sysctls = []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}}
 	}
-	if p.init() == imagefacts.Pause {
+	if p.init() == imageconfig.Pause {
 		spec.ShareProcessNamespace = new(true)
 	}
 	for _, h := range p.ExtraHosts { // Kubernetes allows each IP address only once.

@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/outbound"
+	"github.com/steading-dev/steading/providers/internal/proxyenv"
 )
 
 // A Site holds the pod settings that come from the cluster and from the operator's configuration. A change to them does not trigger a
@@ -17,7 +17,7 @@ type Site struct {
 	// Level is the SELinux level, or "".
 	Level    string
 	Requests v1alpha1.RequestSettings
-	Outbound outbound.Settings
+	Outbound proxyenv.Settings
 	// RuntimeVariables are the names that the runtime takes from envFrom.
 	RuntimeVariables []string
 }

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 // Input holds everything that the pods depend on.
@@ -36,9 +36,9 @@ type Input struct {
 	VariablesVersion string
 	Credential       bool
 	// Facts, Settings and Starts hold each container's image facts, settings and quick-start state, by container name.
-	Facts    map[string]imagefacts.Facts
+	Facts    map[string]imageconfig.Facts
 	Settings map[string]Settings
-	Starts   map[string]quickstart.State
+	Starts   map[string]skipinit.State
 	// Addresses are the variables that contain the environment's URLs.
 	Addresses map[string]string
 	// Claims maps the namespace's volume claims to their UIDs.

@@ -15,8 +15,8 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 	"github.com/steading-dev/steading/test/fields"
 )
 
@@ -108,7 +108,7 @@ func shop() Input {
 		return steading.Links{DependsOn: []steading.Dependency{{Service: name, Until: until}}}
 	}
 	in := Input{
-		Tenant: "acme", Environment: "dev", Image: "app:1", Facts: map[string]imagefacts.Facts{}, Claims: map[string]types.UID{"acme-devops-home": "1"},
+		Tenant: "acme", Environment: "dev", Image: "app:1", Facts: map[string]imageconfig.Facts{}, Claims: map[string]types.UID{"acme-devops-home": "1"},
 		Workspace: &v1alpha1.Workspace{
 			Runtime: &steading.Runtime{Image: "app:1", Links: after("migrate", steading.UntilCompleted)},
 			Stack: &v1alpha1.Stack{Services: []steading.Service{
@@ -118,7 +118,7 @@ func shop() Input {
 		},
 	}
 	for _, c := range in.Workspace.Containers() {
-		in.Facts[c.Name] = imagefacts.Facts{Image: c.Image, Digest: digestA, Cmd: []string{"serve"}}
+		in.Facts[c.Name] = imageconfig.Facts{Image: c.Image, Digest: digestA, Cmd: []string{"serve"}}
 	}
 	return in
 }
@@ -154,9 +154,9 @@ func (c *cluster) pods(name string) []corev1.Pod {
 
 // deploy deploys the input, and returns the containers whose pods use a quick start.
 func (c *cluster) deploy(stopped bool) string {
-	c.in.Stopped, c.in.Starts = stopped, map[string]quickstart.State{}
+	c.in.Stopped, c.in.Starts = stopped, map[string]skipinit.State{}
 	for name, d := range c.deployments {
-		c.in.Starts[name] = quickstart.Observe(d, c.pods(name), c.in.Claims)
+		c.in.Starts[name] = skipinit.Observe(d, c.pods(name), c.in.Claims)
 	}
 	v, err := Build(c.in)
 	if err != nil {
@@ -187,10 +187,10 @@ func TestWhichStartsAreQuick(t *testing.T) {
 		"nothing has changed":               {want: all},
 		"a new variable":                    {want: all, whileStopped: func(c *cluster) { db(c).Env = []steading.ServiceVariable{{Name: "A"}} }},
 		"a second stop":                     {want: all, whileStopped: func(c *cluster) { c.deploy(true) }},
-		"a moved tag":                       {want: "migrate devops", whileStopped: func(c *cluster) { c.in.Facts["db"] = imagefacts.Facts{Image: "db:1", Digest: digestB} }},
+		"a moved tag":                       {want: "migrate devops", whileStopped: func(c *cluster) { c.in.Facts["db"] = imageconfig.Facts{Image: "db:1", Digest: digestB} }},
 		"a new mount":                       {want: "migrate devops", whileStopped: func(c *cluster) { db(c).Mounts = []steading.Mount{{Path: "/data", Volume: "data"}} }},
 		"another user":                      {want: "db migrate", whileStopped: func(c *cluster) { c.in.Workspace.Runtime.User = "7" }},
-		"a restore":                         {want: "migrate devops", whileStopped: func(c *cluster) { quickstart.Undo(c.deployments["db"]) }},
+		"a restore":                         {want: "migrate devops", whileStopped: func(c *cluster) { skipinit.Undo(c.deployments["db"]) }},
 		"a new home":                        {whileStopped: func(c *cluster) { c.in.Claims["acme-devops-home"] = "2" }},
 		"a new agent":                       {whileStopped: func(c *cluster) { c.in.Chart.Agent = "agent:2" }},
 		"the node's own tag":                {before: func(c *cluster) { c.ran = digestB }},
@@ -198,7 +198,7 @@ func TestWhichStartsAreQuick(t *testing.T) {
 		"an agent elsewhere":                {before: func(c *cluster) { c.report = `{"agent":"image/bin"}` }},
 		"a home that the runtime can write": {before: func(c *cluster) { c.in.Workspace.Runtime.Image = "" }},
 		"a sidecar for names":               {before: func(c *cluster) { db(c).Aliases = []string{"root_db"} }},
-		"an unknown command":                {want: "migrate devops", before: func(c *cluster) { c.in.Facts["db"] = imagefacts.Facts{Image: "db:1", Digest: digestA} }},
+		"an unknown command":                {want: "migrate devops", before: func(c *cluster) { c.in.Facts["db"] = imageconfig.Facts{Image: "db:1", Digest: digestA} }},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c := newCluster(t)
@@ -225,14 +225,14 @@ func TestALastingObstacleIsNamed(t *testing.T) {
 		"nearly full":    func(c *cluster) { c.report = "{}" },
 		"whole volume":   func(c *cluster) { c.in.Workspace.Runtime.Image = "" },
 		"need a sidecar": func(c *cluster) { c.in.Workspace.Stack.Services[0].Aliases = []string{"root_db"} },
-		"cannot read":    func(c *cluster) { c.in.Facts["db"] = imagefacts.Facts{Image: "db:1"} },
+		"cannot read":    func(c *cluster) { c.in.Facts["db"] = imageconfig.Facts{Image: "db:1"} },
 	} {
 		c := newCluster(t)
 		before(c)
 		for range 2 {
 			c.deploy(true)
 			c.deploy(false)
-			if got := quickstart.FullStartReason(c.deployments["db"], c.pods("db")); !strings.Contains(got, want) || want == "" && got != "" {
+			if got := skipinit.FullStartReason(c.deployments["db"], c.pods("db")); !strings.Contains(got, want) || want == "" && got != "" {
 				t.Errorf("the obstacle is %q, want %q", got, want)
 			}
 		}
@@ -252,7 +252,7 @@ func TestAQuickPodStaysUntilItFails(t *testing.T) {
 		c.deploy(true)
 		c.deploy(false)
 		running := c.deployments["db"].Spec
-		c.in.Facts["db"] = imagefacts.Facts{Image: "db:1", Digest: digestB, Cmd: []string{"other"}}
+		c.in.Facts["db"] = imageconfig.Facts{Image: "db:1", Digest: digestB, Cmd: []string{"other"}}
 		c.deploy(false)
 		if diff := cmp.Diff(running, c.deployments["db"].Spec); diff != "" {
 			t.Errorf("a moved tag restarts a pod that runs:\n%s", diff)
@@ -274,7 +274,7 @@ func TestUndoGivesTheFullPodBack(t *testing.T) {
 	c.deploy(true)
 	c.deploy(false)
 	for name, d := range c.deployments {
-		if !quickstart.Undo(d) || quickstart.Undo(d) {
+		if !skipinit.Undo(d) || skipinit.Undo(d) {
 			t.Errorf("%s: want a change at the first call alone", name)
 		}
 		if diff := cmp.Diff(full[name], d); diff != "" {

@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 func TestARevisionOfMountedFilesReplacesOnlyThePodsThatMountThem(t *testing.T) {
@@ -35,7 +35,7 @@ func TestARevisionOfMountedFilesReplacesOnlyThePodsThatMountThem(t *testing.T) {
 	if reflect.DeepEqual(was.Spec.Template, is.Spec.Template) || reflect.DeepEqual(was.Settings, is.Settings) {
 		t.Error("migrate does not run again")
 	}
-	if key := quickstart.AnnotationPreparation; was.Spec.Template.Annotations[key] != is.Spec.Template.Annotations[key] {
+	if key := skipinit.AnnotationPreparation; was.Spec.Template.Annotations[key] != is.Spec.Template.Annotations[key] {
 		t.Error("migrate could not start quickly")
 	}
 	if plan := strings.Join(is.Spec.Template.Spec.InitContainers[1].Command, " "); !strings.Contains(plan, `"sent":[{"volume":"/.steading/volume-files","subPath":"project"}]`) {

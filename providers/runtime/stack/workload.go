@@ -13,8 +13,8 @@ import (
 	"github.com/steading-dev/steading/agent"
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 const (
@@ -26,14 +26,14 @@ const (
 func (p *pod) workload() Workload {
 	d := p.deployment()
 	start, preparation := p.env.Starts[p.Name], p.preparation()
-	d.Spec.Template.Annotations[quickstart.AnnotationPreparation] = preparation
+	d.Spec.Template.Annotations[skipinit.AnnotationPreparation] = preparation
 	if since := p.heldSince(); since != "" {
 		d.Spec.Template.Annotations[names.AnnotationHeld] = since
 	}
 	template := Digest(d.Spec.Template)
-	d.Annotations[quickstart.AnnotationTemplate] = template
+	d.Annotations[skipinit.AnnotationTemplate] = template
 	if why := cmp.Or(p.fullStartReason(), p.unknownImage()); why != "" {
-		d.Annotations[quickstart.AnnotationObstacle] = why
+		d.Annotations[skipinit.AnnotationObstacle] = why
 	}
 	switch {
 	case p.stopped() && start.Record != nil:
@@ -99,7 +99,7 @@ func (p *pod) deployment() appsv1.Deployment {
 func (p *pod) annotations() map[string]string {
 	all := map[string]string{}
 	if p.facts.Image != "" || !p.IsRuntime() {
-		all[imagefacts.Annotation] = p.facts.String()
+		all[imageconfig.Annotation] = p.facts.String()
 	}
 	if needs := p.env.needs(p.Container); len(needs) > 0 || !p.IsRuntime() {
 		all[names.AnnotationNeeds] = strings.Join(needs, " ")
@@ -152,7 +152,7 @@ func (p *pod) unknownImage() string {
 }
 
 // shorten configures a quick start, in which the agent wraps the command. It does nothing if the command is unknown.
-func (p *pod) shorten(d *appsv1.Deployment, r quickstart.Record) {
+func (p *pod) shorten(d *appsv1.Deployment, r skipinit.Record) {
 	line := p.commandLine(r.Image)
 	if len(line) == 0 {
 		return
@@ -161,11 +161,11 @@ func (p *pod) shorten(d *appsv1.Deployment, r quickstart.Record) {
 	if p.IsRuntime() && p.env.repository() != nil {
 		start.Filled = append(start.Filled, p.clonePath())
 	}
-	short := quickstart.Settings{
+	short := skipinit.Settings{
 		Record: r, HomeVolume: homeVolume, Command: slices.Concat(literal(agent.Path, service.StartCommand, service.Argument(start)), p.agentWrappers(), line),
 	}
 	if len(start.Wait) > 0 && p.Ready == nil && !p.Once {
 		short.StartupProbe = commandStartedProbe()
 	}
-	quickstart.SkipInitContainers(d, short)
+	skipinit.SkipInitContainers(d, short)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/charts"
 )
@@ -36,7 +36,7 @@ func (e *external) component(ctx context.Context, p v1alpha1.ReleaseParameters) 
 	if len(c.declared) > 0 {
 		return c, nil
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
 	if err != nil {
 		return c, err
 	}

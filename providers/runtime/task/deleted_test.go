@@ -10,7 +10,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/test/faults/lossy"
 )
 
@@ -18,7 +18,7 @@ func TestADeletedEnvironmentIsCopiedUntilItsFinalExportIsGone(t *testing.T) {
 	w := newWorld(t, &lossy.Line{})
 	claim := &steading.Environment{ObjectMeta: metav1.ObjectMeta{Namespace: "tenant-acme", Name: "dev"}}
 	final := &backupv1.FinalExport{ObjectMeta: inSystem(namespace)}
-	final.Labels = kit.Labels(w.task.Spec.ForProvider.Identity)
+	final.Labels = framework.Labels(w.task.Spec.ForProvider.Identity)
 	w.must(w.api.Create(t.Context(), claim))
 	w.must(w.api.Create(t.Context(), final))
 	for _, obj := range []client.Object{claim, w.boundary, w.releases[0], w.releases[1]} {

@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/agent/freeze"
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -139,7 +139,9 @@ type agentResponse struct {
 
 // running returns the sanitized name of the process that the agent cannot freeze. The name is untrusted, because the pod's owner controls
 // it.
-func (a agentResponse) running() string { return kit.CleanMessage(fmt.Sprintf("%.100s", a.Running)) }
+func (a agentResponse) running() string {
+	return framework.CleanMessage(fmt.Sprintf("%.100s", a.Running))
+}
 
 // refusal returns the reason why the agent did not freeze its container.
 func (a agentResponse) refusal() string {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // gateCloseTimeout is how long a restore waits for the gate to block requests. It then proceeds, because the hold stops the pods anyway.
@@ -30,13 +30,13 @@ func (e *external) awaitsGate(ctx context.Context) (bool, error) {
 	if o.Closed || len(o.Hosts) == 0 || o.Gate != nil && !o.Gate.OK && o.Gate.Reason != string(steading.ReasonExposing) {
 		return false, nil
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, edge)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, edge)
 	return config.Gate != nil, client.IgnoreNotFound(err)
 }
 
 // closed selects an Edge whose URLs have begun to respond with 503.
 func closed() predicate.Predicate {
-	return kit.Changed(func(before, now *v1alpha1.Edge) bool {
+	return framework.Changed(func(before, now *v1alpha1.Edge) bool {
 		return now.Status.AtProvider.Closed && !before.Status.AtProvider.Closed
 	})
 }

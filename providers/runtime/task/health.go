@@ -9,7 +9,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // startTimeout is how long an inventory waits for a server that is only starting. Nothing is paused meanwhile.
@@ -26,7 +26,7 @@ func (e *external) markBroken(ctx context.Context, all workloads, found []v1alph
 		for _, w := range down.where(func(w workload) bool { return s.Host != "" && w.ref() == s.Workload }) {
 			switch why, _ := w.failure(running, 1); {
 			case why != "":
-				found[i].Broken = kit.CleanMessage(w.ref() + " does not run: " + why)
+				found[i].Broken = framework.CleanMessage(w.ref() + " does not run: " + why)
 			case e.now.Sub(e.task.CreationTimestamp.Time) < startTimeout:
 				waiting = "waiting for " + w.ref() + " to be ready"
 			default:
@@ -70,7 +70,7 @@ func (e *external) unserved(server workload, running []corev1.Pod) *v1alpha1.Uns
 	}
 	// A server without a volume may crash until its database is up.
 	if why, crashes := server.failure(running, 2); why != "" && (s.Capacity > 0 || !crashes) {
-		return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: kit.CleanMessage(server.ref() + " does not start: " + why), Damaged: crashes}
+		return &v1alpha1.Unserved{Step: e.want.Step.ID, Message: framework.CleanMessage(server.ref() + " does not start: " + why), Damaged: crashes}
 	}
 	for _, pod := range running {
 		if server.owns(pod) && pod.DeletionTimestamp == nil && e.now.Sub(unreadySince(pod, e.now)) > podStartTimeout {

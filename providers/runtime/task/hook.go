@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -65,7 +65,7 @@ func (h hook) key() string { return fmt.Sprint(h.task.UID, h.state.HookReference
 
 func (h hook) fail(why string) {
 	h.state.State = v1alpha1.HookFailed
-	h.state.Message = kit.CleanMessage(why)
+	h.state.Message = framework.CleanMessage(why)
 }
 
 // begin chooses a pod. The command starts once the pod is recorded in the status.

@@ -17,9 +17,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // maxStores limits the size of an inventory, and therefore of the status of Tasks and exports.
@@ -50,7 +50,7 @@ func (e *external) takeInventory(ctx context.Context, _ workloads) (string, erro
 	}
 	in := contents{tenant: e.want.Identity.Tenant, environment: e.want.Identity.Environment, restores: len(e.want.Expected) > 0}
 	for _, r := range releases {
-		if o := r.Status.AtProvider; o.State == "" || o.State == v1alpha1.ReleaseDeploying && o.Reason == string(steading.ReasonRollingOut) || kit.Behind(&r) {
+		if o := r.Status.AtProvider; o.State == "" || o.State == v1alpha1.ReleaseDeploying && o.Reason == string(steading.ReasonRollingOut) || framework.Behind(&r) {
 			return "waiting for Helm release " + r.Spec.ForProvider.ReleaseName, nil
 		}
 		if r.Spec.ForProvider.Component != nil {
@@ -108,7 +108,7 @@ func (e *external) read(ctx context.Context, in *contents) (err error) {
 	if err := e.list(ctx, services, claims); err != nil {
 		return err
 	}
-	in.services, in.claims = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return gating.IsBackend(s.Name) }), claims.Items
+	in.services, in.claims = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return gateconfig.IsBackend(s.Name) }), claims.Items
 	for _, claim := range in.unclaimed(e.want.Expected) {
 		if err := e.deployer.Create(ctx, &claim); err != nil {
 			return errors.Wrapf(err, "cannot claim volume %s", claim.Name)
@@ -142,7 +142,7 @@ func (in contents) unclaimed(expected []v1alpha1.StoreReference) (missing []core
 // inventory lists all volumes, then the declared stores. The volumes of an invalid store are not marked as covered.
 func (in contents) inventory() (found v1alpha1.Inventory) {
 	omit := func(name, reason, message string) {
-		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: name, Reason: reason, Message: kit.CleanMessage(message)})
+		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{Name: name, Reason: reason, Message: framework.CleanMessage(message)})
 	}
 	for _, c := range in.claims {
 		switch {

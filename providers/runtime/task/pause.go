@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/keep"
+	"github.com/steading-dev/steading/providers/internal/ensure"
 )
 
 // pause freezes the runtime and the services, scales the other workloads to zero, or up where the Task needs them, and waits until
@@ -243,5 +243,5 @@ func (e *external) set(ctx context.Context, obj client.Object, field string, val
 	if err == nil {
 		err = e.deployer.Patch(ctx, obj, client.RawPatch(types.MergePatchType, patch))
 	}
-	return errors.Wrapf(err, "cannot set %s of %s", field, keep.Describe(obj))
+	return errors.Wrapf(err, "cannot set %s of %s", field, ensure.Describe(obj))
 }

@@ -7,7 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 // startInFull configures a workload that is held at zero replicas to prepare its volumes again at its next start, since a restore may
@@ -18,7 +18,7 @@ func (e *external) startInFull(ctx context.Context, w workload) error {
 		return nil
 	}
 	before := d.DeepCopy()
-	if !quickstart.Undo(d) {
+	if !skipinit.Undo(d) {
 		return nil
 	}
 	return errors.Wrapf(e.deployer.Patch(ctx, d, client.MergeFrom(before)), "cannot give %s its init containers back", w.ref())

@@ -16,8 +16,8 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/providers/internal/chartsecrets"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -33,7 +33,7 @@ func (e *external) saveSecrets(ctx context.Context, found *v1alpha1.Inventory) e
 	ofCharts, others := sortSecrets(e.want.Identity.Tenant, l.Items)
 	if len(others) > 0 {
 		found.NotIncluded = append(found.NotIncluded, v1alpha1.Omission{
-			Name: kit.CleanMessage("Secret " + strings.Join(others, ", ")), Reason: "NotOfAChart",
+			Name: framework.CleanMessage("Secret " + strings.Join(others, ", ")), Reason: "NotOfAChart",
 			Message: "no chart has rendered it; if it holds a key to the data, keep a copy, or pass the key in valuesFrom",
 		})
 	}
@@ -98,7 +98,7 @@ func (e *external) restoreSecrets(ctx context.Context, _ workloads) (string, err
 func (e *external) restoreGenerated(ctx context.Context, p v1alpha1.ReleaseParameters, saved chartsecrets.List) error {
 	var derived map[string]map[string][]byte
 	for _, s := range saved {
-		live, exists, err := keep.Find(ctx, e.deployer, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: s.Name}})
+		live, exists, err := ensure.Find(ctx, e.deployer, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace, Name: s.Name}})
 		switch {
 		case err != nil:
 			return err
@@ -136,7 +136,7 @@ func (e *external) recreate(ctx context.Context, p v1alpha1.ReleaseParameters, s
 }
 
 func (e *external) derived(ctx context.Context, p v1alpha1.ReleaseParameters) (map[string]map[string][]byte, error) {
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
@@ -26,30 +26,30 @@ import (
 type ChartPuller func(context.Context, v1alpha1.ProviderConfigSpec, v1alpha1.ReleaseParameters) ([]byte, error)
 
 // Setup adds the controller of Tasks.
-func Setup(mgr manager.Manager, o kit.Options, clusterSet *clusterclient.Set, pull ChartPuller, render SecretRenderer) error {
+func Setup(mgr manager.Manager, o framework.Options, clusterSet *clusterclient.Set, pull ChartPuller, render SecretRenderer) error {
 	watches := []source.Source{
-		kit.Watch(mgr, &v1alpha1.Boundary{}, kit.ToEnvironment, kit.Gone()),
-		kit.Watch(mgr, &v1alpha1.Edge{}, kit.ToEnvironment, closed()),
-		kit.Watch(mgr, &v1alpha1.Release{}, kit.ToEnvironment, kit.Changed(func(before, now *v1alpha1.Release) bool {
-			return before.Status.AtProvider.Paused != now.Status.AtProvider.Paused || kit.Behind(before) && !kit.Behind(now)
+		framework.Watch(mgr, &v1alpha1.Boundary{}, framework.ToEnvironment, framework.Gone()),
+		framework.Watch(mgr, &v1alpha1.Edge{}, framework.ToEnvironment, closed()),
+		framework.Watch(mgr, &v1alpha1.Release{}, framework.ToEnvironment, framework.Changed(func(before, now *v1alpha1.Release) bool {
+			return before.Status.AtProvider.Paused != now.Status.AtProvider.Paused || framework.Behind(before) && !framework.Behind(now)
 		})),
 	}
 	for _, kind := range []client.Object{&corev1.Pod{}, &appsv1.Deployment{}, &appsv1.StatefulSet{}} {
 		watches = append(watches, clusterSet.Subscribe(kind, existing(mgr.GetClient())))
 	}
 	running := newCommands()
-	connect := func(_ context.Context, mg *v1alpha1.Task) (kit.External[*v1alpha1.Task], error) {
+	connect := func(_ context.Context, mg *v1alpha1.Task) (framework.External[*v1alpha1.Task], error) {
 		e := &external{
 			system: mgr.GetClient(), uncached: mgr.GetAPIReader(), clusterSet: clusterSet, pull: pull, render: render, now: o.Clock.Now(),
 			task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider, commands: running,
 			warn: func(ctx context.Context, e event.Event) {
-				o.Claims.Event(ctx, kit.EnvironmentClaim(mg.Spec.ForProvider.Claim), e)
+				o.Claims.Event(ctx, framework.EnvironmentClaim(mg.Spec.ForProvider.Claim), e)
 			},
 		}
 		e.connect = e.connectToCluster
 		return e, nil
 	}
-	return kit.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
+	return framework.Managed[*v1alpha1.Task]{Connect: connect, Watches: watches, Share: clusterclient.ByTenant(clusterOf)}.Setup(mgr, o)
 }
 
 // existing maps an object to the Task of its namespace, if there is one. Most namespaces have none, and their events would only use up the
@@ -60,7 +60,7 @@ func existing(cache client.Reader) func(string, client.Object) []reconcile.Reque
 		if cache.Get(context.Background(), key, &v1alpha1.Task{}) != nil {
 			return nil
 		}
-		return kit.Requests(key.Name)
+		return framework.Requests(key.Name)
 	}
 }
 

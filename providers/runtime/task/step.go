@@ -22,12 +22,12 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/address"
+	"github.com/steading-dev/steading/providers/internal/addressfilter"
 	"github.com/steading-dev/steading/providers/internal/class"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/pods"
-	"github.com/steading-dev/steading/providers/runtime/trust"
+	"github.com/steading-dev/steading/providers/runtime/trustbundle"
 )
 
 // maxReport is the maximum size of a termination message.
@@ -108,7 +108,7 @@ func (e stepJob) run(ctx context.Context, all workloads) (string, error) {
 	if e.state.Exited {
 		return "", nil
 	}
-	job, found, err := keep.Find(ctx, e.deployer, &batchv1.Job{ObjectMeta: e.stepMeta()})
+	job, found, err := ensure.Find(ctx, e.deployer, &batchv1.Job{ObjectMeta: e.stepMeta()})
 	if err != nil {
 		return "", err
 	}
@@ -154,7 +154,7 @@ func (e stepJob) overdue(ctx context.Context, job *batchv1.Job, made []corev1.Po
 	case !hasNoNode:
 		return "did not start within five minutes", nil
 	default:
-		config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
+		config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
 		if most := e.schedulingTimeout(config, all); err == nil && waited > most {
 			return "got no node within " + duration.HumanDuration(most), nil
 		}
@@ -174,7 +174,7 @@ func (e stepJob) schedulingTimeout(config v1alpha1.ProviderConfigSpec, all workl
 
 // stepMeta returns the metadata of the step's objects. It omits Steading's managed-by label, which the deployer may not set.
 func (e stepJob) stepMeta() metav1.ObjectMeta {
-	l := kit.Labels(e.want.Identity)
+	l := framework.Labels(e.want.Identity)
 	delete(l, names.LabelManagedBy)
 	l[names.LabelStep] = e.state.ID
 	return metav1.ObjectMeta{Namespace: e.boundary.Namespace, Name: names.Step(e.want.Identity.Tenant, e.state.ID), Labels: l}
@@ -186,7 +186,7 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	if err := e.system.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Order(e.task.Name, e.step.ID)}, order); err != nil {
 		return errors.Wrap(err, "cannot read the step's order")
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.system, e.task)
 	if err != nil {
 		return err
 	}
@@ -198,9 +198,9 @@ func (e stepJob) startStep(ctx context.Context, all workloads) error {
 	if err := class.Pod(e.boundary.Class, &job.Spec.Template.Spec); err != nil {
 		return errors.Wrap(err, "cannot start the step")
 	}
-	outside, pod := trust.For(config, e.want.Identity.Tenant, e.want.Context), &job.Spec.Template.Spec
+	outside, pod := trustbundle.For(config, e.want.Identity.Tenant, e.want.Context), &job.Spec.Template.Spec
 	outside.AddTo(pod, &pod.Containers[0])
-	if err := trust.Provide(ctx, e.deployer, e.boundary.Namespace, outside); err != nil {
+	if err := trustbundle.Provide(ctx, e.deployer, e.boundary.Namespace, outside); err != nil {
 		return err
 	}
 	copied := &corev1.Secret{ObjectMeta: e.stepMeta(), Data: map[string][]byte{names.OrderKey: order.Data[names.OrderKey]}}
@@ -239,7 +239,7 @@ func (e stepJob) reviseOrder(ctx context.Context) error {
 func (e stepJob) openEgress(ctx context.Context, order *corev1.Secret) error {
 	var rules []networkingv1.NetworkPolicyEgressRule
 	for _, store := range append([]v1alpha1.StoreAddress{{Port: e.want.StorePort, Networks: e.want.StoreNetworks}}, e.want.EarlierStores...) {
-		peers, err := address.Within(store.Networks)
+		peers, err := addressfilter.Within(store.Networks)
 		if err != nil {
 			return errors.Wrap(err, "an operator has to correct the destination's unitNetworks")
 		}
@@ -336,7 +336,7 @@ func (e *external) removeStep(ctx context.Context, state *v1alpha1.StepObservati
 	named := stepJob{external: e, state: state}.stepMeta()
 	for _, obj := range []client.Object{&batchv1.Job{ObjectMeta: named}, &corev1.Secret{ObjectMeta: named}} {
 		if err := e.deployer.Delete(ctx, obj, client.PropagationPolicy(metav1.DeletePropagationBackground)); client.IgnoreNotFound(err) != nil {
-			return false, errors.Wrapf(err, "cannot delete %s", keep.Describe(obj))
+			return false, errors.Wrapf(err, "cannot delete %s", ensure.Describe(obj))
 		}
 	}
 	running, err := e.runningPods(ctx)

@@ -18,7 +18,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
@@ -32,7 +32,7 @@ const (
 
 // external holds the state of one reconcile of a Task.
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	system     client.Client
 	uncached   client.Reader
 	clusterSet *clusterclient.Set
@@ -62,15 +62,15 @@ type external struct {
 }
 
 // Observe ends a Task that has expired or lost its environment, and reports whether there is anything to do or to undo.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (framework.State, error) {
 	b := &v1alpha1.Boundary{}
 	if err := e.system.Get(ctx, client.ObjectKeyFromObject(mg), b); client.IgnoreNotFound(err) != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	e.boundary = b.Spec.ForProvider
 	leaves, err := e.isBeingDeleted(ctx, b)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	running := slices.ContainsFunc(e.seen.Steps(), func(s *v1alpha1.StepObservation) bool { return !s.Exited })
 	if e.seen.PausedAt != nil && e.want.Step != nil && e.want.Step.Limit != nil {
@@ -89,18 +89,18 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Task) (kit.State, e
 	}
 	if e.seen.Ended != nil && e.seen.PausedAt == nil && len(e.seen.Steps()) == 0 {
 		if meta.WasDeleted(mg) {
-			return kit.Missing, nil
+			return framework.Missing, nil
 		}
-		return kit.Current, nil
+		return framework.Current, nil
 	}
 	e.RequeueAfter(e.pollEvery())
 	resuming := e.want.Hold == nil && e.seen.PausedAt != nil
-	return kit.CurrentIf(!e.seen.Frozen() && !resuming && kit.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
+	return framework.CurrentIf(!e.seen.Frozen() && !resuming && framework.IsReady(mg) && mg.GetCondition(xpv2.TypeReady).ObservedGeneration == mg.Generation), nil
 }
 
 // isBeingDeleted reports whether the Boundary or a Release is being deleted, and is not retained for the environment's final backup.
 func (e *external) isBeingDeleted(ctx context.Context, mg metav1.Object) (bool, error) {
-	spared, err := kit.AwaitsLastBackup(ctx, e.uncached, mg, e.want.Identity, e.want.Claim)
+	spared, err := framework.AwaitsLastBackup(ctx, e.uncached, mg, e.want.Identity, e.want.Claim)
 	return meta.WasDeleted(mg) && !spared, err
 }
 
@@ -115,8 +115,8 @@ func (e *external) left() time.Duration {
 // end aborts the Task. Only the first reason is recorded.
 func (e *external) end(reason xpv2.ConditionReason, message string) {
 	if e.seen.Ended == nil {
-		e.seen.Ended = &v1alpha1.TaskEnd{At: metav1.NewTime(e.now), Reason: reason, Message: kit.CleanMessage(message)}
-		kit.MarkNotReady(e.task, reason, e.seen.Ended.Message)
+		e.seen.Ended = &v1alpha1.TaskEnd{At: metav1.NewTime(e.now), Reason: reason, Message: framework.CleanMessage(message)}
+		framework.MarkNotReady(e.task, reason, e.seen.Ended.Message)
 		e.RequeueNow()
 	}
 }
@@ -141,11 +141,11 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Task) error {
 			return err
 		}
 		if waiting != "" {
-			kit.MarkNotReady(mg, v1alpha1.ReasonWorking, kit.CleanMessage(waiting))
+			framework.MarkNotReady(mg, v1alpha1.ReasonWorking, framework.CleanMessage(waiting))
 			return nil
 		}
 	}
-	kit.MarkReady(mg)
+	framework.MarkReady(mg)
 	return nil
 }
 
@@ -186,7 +186,7 @@ func (e *external) connectToCluster(ctx context.Context) error {
 	if err := t.Cache.Get(ctx, client.ObjectKey{Name: e.boundary.Namespace}, ns); err != nil {
 		return errors.Wrap(err, "cannot read the environment's namespace")
 	}
-	if err := kit.Ours(ns, e.want.Identity, ""); err != nil {
+	if err := framework.Ours(ns, e.want.Identity, ""); err != nil {
 		e.seen.PausedAt, e.seen.Step, e.seen.Beside = nil, nil, nil // The namespace belongs to someone else, so there is nothing to undo.
 		return err
 	}

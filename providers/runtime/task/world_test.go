@@ -30,7 +30,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
@@ -109,7 +109,7 @@ func newWorld(t *testing.T, line *lossy.Line) *world {
 		if component != nil {
 			r.Name, r.Spec.ForProvider.ReleaseName = namespace+"-db", "acme-db"
 		}
-		r.Labels = kit.Labels(id)
+		r.Labels = framework.Labels(id)
 		r.Status.AtProvider = v1alpha1.ReleaseObservation{State: v1alpha1.ReleaseDeployed, Paused: "for the Task"}
 		w.releases, given = append(w.releases, r), append(given, r)
 	}
@@ -134,7 +134,7 @@ func (w *world) must(err error) {
 func (w *world) restart() {
 	c := w.line.Client(w.api)
 	running := newCommands()
-	connect := func(_ context.Context, mg *v1alpha1.Task) (kit.External[*v1alpha1.Task], error) {
+	connect := func(_ context.Context, mg *v1alpha1.Task) (framework.External[*v1alpha1.Task], error) {
 		e := &external{system: c, uncached: c, pull: pullNothing, render: renderKey, now: w.api.Clock.Now(), task: mg, want: mg.Spec.ForProvider, seen: &mg.Status.AtProvider}
 		e.commands = running
 		e.warn = func(_ context.Context, e event.Event) { w.app.warnings = append(w.app.warnings, e.Message) }
@@ -147,8 +147,8 @@ func (w *world) restart() {
 		}
 		return e, nil
 	}
-	o := kit.Options{Log: logging.NewNopLogger(), Clock: w.api.Clock, Record: event.NewNopRecorder()}
-	w.provider = kit.Managed[*v1alpha1.Task]{Connect: connect}.Reconciler(c, o)
+	o := framework.Options{Log: logging.NewNopLogger(), Clock: w.api.Clock, Record: event.NewNopRecorder()}
+	w.provider = framework.Managed[*v1alpha1.Task]{Connect: connect}.Reconciler(c, o)
 }
 
 // inNamespace lists in the environment's namespace only.

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
 
@@ -65,7 +65,7 @@ func (e *external) restore(ctx context.Context, claim v1alpha1.ClaimReference, a
 	r := &backupv1.TenantRestore{ObjectMeta: metav1.ObjectMeta{Namespace: claim.Namespace, Name: a.Restore}}
 	err := e.uncached.Get(ctx, client.ObjectKeyFromObject(r), r)
 	if kerrors.IsNotFound(err) {
-		environment := kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+		environment := framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 		err := e.client.Get(ctx, client.ObjectKey(claim), environment)
 		// Skip the version check: a rollback must never be rejected, whichever version the claim or its status has by now.
 		from := steading.BackupSource{Export: a.Export, SkipVersionCheck: true}

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/oci"
 	"github.com/steading-dev/steading/providers/runtime/update/catalog"
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
@@ -27,7 +27,7 @@ const firstPinMaxAge = 5 * time.Second
 // readOffers looks up the available builds of each target, and returns the earliest expiry of the results.
 func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *decide.Facts) (expiry time.Time, _ error) {
 	p, st := mg.Spec.ForProvider, &mg.Status.AtProvider
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.client, mg)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, e.client, mg)
 	if err != nil {
 		return expiry, err
 	}
@@ -61,7 +61,7 @@ func (e *external) readOffers(ctx context.Context, mg *v1alpha1.Updater, f *deci
 		}
 		offer, err := offerOf(ctx, r, t, runs)
 		if err != nil {
-			offer.Problem = kit.CleanMessage(err.Error())
+			offer.Problem = framework.CleanMessage(err.Error())
 		}
 		f.Offers[t.Name()], expiry = offer, earliest(expiry, r.Until())
 	}

@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/runtime/update/catalog"
 	"github.com/steading-dev/steading/providers/runtime/update/decide"
 )
@@ -19,19 +19,21 @@ import (
 const transferPoll = 2 * time.Second
 
 // Setup adds the controller.
-func Setup(mgr manager.Manager, o kit.Options) error {
+func Setup(mgr manager.Manager, o framework.Options) error {
 	answers := catalog.New(o.Clock)
-	return kit.Managed[*v1alpha1.Updater]{
-		Claim: func(mg *v1alpha1.Updater) kit.Claim { return kit.EnvironmentClaim(mg.Spec.ForProvider.Claim) },
+	return framework.Managed[*v1alpha1.Updater]{
+		Claim: func(mg *v1alpha1.Updater) framework.Claim {
+			return framework.EnvironmentClaim(mg.Spec.ForProvider.Claim)
+		},
 		Share: func(mg *v1alpha1.Updater) string { return mg.Spec.ForProvider.Identity.Tenant },
-		Connect: func(context.Context, *v1alpha1.Updater) (kit.External[*v1alpha1.Updater], error) {
+		Connect: func(context.Context, *v1alpha1.Updater) (framework.External[*v1alpha1.Updater], error) {
 			return &external{client: mgr.GetClient(), uncached: mgr.GetAPIReader(), catalog: answers, clock: o.Clock}, nil
 		},
 	}.Setup(mgr, o)
 }
 
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	client   client.Client
 	uncached client.Reader
 	catalog  *catalog.Catalog
@@ -41,28 +43,28 @@ type external struct {
 }
 
 // Observe computes and sets the Updater's next status.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Updater) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Updater) (framework.State, error) {
 	if meta.WasDeleted(mg) {
-		return kit.Missing, nil
+		return framework.Missing, nil
 	}
 	f := decide.Facts{}
 	if err := e.readBackups(ctx, mg, &f); err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	expiry, err := e.readOffers(ctx, mg, &f)
 	if err != nil {
-		return kit.Unknown, err
+		return framework.Unknown, err
 	}
 	f.Now = e.clock.Now()
 	before := mg.Status.AtProvider
 	next, again := decide.Next(mg.Spec.ForProvider, before, f)
 	mg.Status.AtProvider = next
-	kit.MarkReady(mg)
+	framework.MarkReady(mg)
 
 	switch a := next.Attempt; {
 	case next.StepID() != before.StepID():
 		e.RequeueNow()
-		return kit.Current, nil
+		return framework.Current, nil
 	case a != nil && (a.Step == v1alpha1.StepExporting || a.Step == v1alpha1.StepRestoring):
 		e.RequeueAfter(transferPoll)
 	default:
@@ -70,7 +72,7 @@ func (e *external) Observe(ctx context.Context, mg *v1alpha1.Updater) (kit.State
 			e.RequeueAfter(max(at.Sub(f.Now), time.Millisecond))
 		}
 	}
-	return kit.CurrentIf(e.missing == nil), nil
+	return framework.CurrentIf(e.missing == nil), nil
 }
 
 // Delete does nothing. An export or a restore that has started continues.

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/usage"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A Log of usage events, kept in steading-system.
@@ -105,7 +105,7 @@ func (l Log) Record(ctx context.Context, e Entry) error {
 // personOf returns the user whom an environment belongs to, as the plugin shows it, or "". It reads only caches, and ignores errors,
 // because recording the event matters more than its user.
 func (l Log) personOf(ctx context.Context, id v1alpha1.Identity) string {
-	placement, claim := &v1alpha1.Placement{}, kit.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
+	placement, claim := &v1alpha1.Placement{}, framework.Metadata(steading.GroupVersion.WithKind(steading.EnvironmentKind))
 	_ = l.Client.Get(ctx, client.ObjectKey{Namespace: names.SystemNamespace, Name: names.Environment(id.Tenant, id.Environment)}, placement)
 	_ = l.Client.Get(ctx, client.ObjectKey{Namespace: names.TenantNamespace(id.Tenant), Name: id.Environment}, claim)
 	return cmp.Or(placement.Spec.ForProvider.Request.Person, claim.GetAnnotations()[names.AnnotationUpBy])

@@ -7,7 +7,7 @@ import (
 
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // notGrown returns the reason why a volume is smaller than its claim requests, or nil. The request changes immediately, but the capacity
@@ -24,7 +24,7 @@ func notGrown(c *corev1.PersistentVolumeClaim) *v1alpha1.Verdict {
 		}
 		switch condition.Type {
 		case corev1.PersistentVolumeClaimControllerResizeError, corev1.PersistentVolumeClaimNodeResizeError:
-			message := fmt.Sprintf("has %s, and has failed to grow to %s: %.300s", has, wants, kit.CleanMessage(condition.Message))
+			message := fmt.Sprintf("has %s, and has failed to grow to %s: %.300s", has, wants, framework.CleanMessage(condition.Message))
 			return &v1alpha1.Verdict{Reason: string(steading.ReasonResizeFailed), Message: message}
 		case corev1.PersistentVolumeClaimFileSystemResizePending:
 			v.Message = fmt.Sprintf("has %s, and grows to %s once a pod mounts it", has, wants)

@@ -23,7 +23,7 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 var (
@@ -41,7 +41,7 @@ const challengeFinalizer = "acme.cert-manager.io/finalizer"
 type CertManager struct {
 	*operator
 	namespace string
-	authority *authority.Authority
+	authority *testca.Authority
 
 	mu    sync.Mutex
 	never string
@@ -55,7 +55,7 @@ func StartCertManager(ctx context.Context, cfg *rest.Config, namespace string) (
 	if err != nil {
 		return nil, fmt.Errorf("cannot start the certificate operator: %w", err)
 	}
-	a, err := authority.New("stand-in issuer")
+	a, err := testca.New("stand-in issuer")
 	if err != nil {
 		return nil, fmt.Errorf("cannot start the certificate operator: %w", err)
 	}
@@ -291,7 +291,7 @@ func good(raw []byte, names []string) bool {
 }
 
 // sign returns a PEM certificate for a key and names.
-func sign(by *authority.Authority, key *ecdsa.PrivateKey, names []string) ([]byte, error) {
+func sign(by *testca.Authority, key *ecdsa.PrivateKey, names []string) ([]byte, error) {
 	der, err := by.Sign(&x509.Certificate{
 		DNSNames: names, KeyUsage: x509.KeyUsageDigitalSignature, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth},
 	}, key.Public())

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 // Token is the password of every user.
@@ -43,7 +43,7 @@ func Start(t *testing.T, address string) *Host {
 		}
 		backend.ServeHTTP(w, r)
 	}))
-	ca, err := authority.New("git")
+	ca, err := testca.New("git")
 	must(t, err)
 	certificate, err := ca.Server(address)
 	must(t, err)

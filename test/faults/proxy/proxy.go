@@ -20,7 +20,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/steading-dev/steading/test/authority"
+	"github.com/steading-dev/steading/test/testca"
 )
 
 // Proxy is a proxy in front of one API server, for one client.
@@ -47,7 +47,7 @@ func Start(server string, ca []byte) (*Proxy, error) {
 	if !roots.AppendCertsFromPEM(ca) {
 		return nil, errors.New("cannot read the API server's authority: it is not PEM")
 	}
-	own, err := authority.New("fault proxy")
+	own, err := testca.New("fault proxy")
 	if err != nil {
 		return nil, err
 	}

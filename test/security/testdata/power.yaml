@@ -1181,7 +1181,7 @@
   in: namespace steading-system
   rare:
   - reason: samples are taken every 15 minutes, and only where there are figures
-    tests: providers/internal/sampling
+    tests: providers/internal/usagesample
     verbs:
     - create
   resource: usagesamples
@@ -3173,7 +3173,7 @@
   in: namespace steading-system
   rare:
   - reason: samples are taken every 15 minutes, and only where there are figures
-    tests: providers/internal/sampling
+    tests: providers/internal/usagesample
     verbs:
     - create
     - delete

@@ -21,7 +21,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/overwrite"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
 	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 )
 
@@ -105,7 +105,7 @@ func (c clone) begin(ctx context.Context, door *overwrite.Restorer) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot list Releases")
 	}
-	unready := slices.ContainsFunc(releases.Items, func(r runtimev1.Release) bool { return !kit.IsReady(&r) })
+	unready := slices.ContainsFunc(releases.Items, func(r runtimev1.Release) bool { return !framework.IsReady(&r) })
 	if unready || c.Runtime.Spec.ForProvider.Identity != id || len(releases.Items) != 1+len(c.Claim.Spec.Components) {
 		c.Status.Wait(awaitsVolumes)
 		return nil

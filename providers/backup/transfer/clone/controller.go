@@ -20,22 +20,22 @@ import (
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller.
 func Setup(mgr manager.Manager, p *run.Platform) error {
 	// waiting enqueues the unfinished Origins whose label matches the changed object.
 	waiting := func(kind client.Object, label string, value func(client.Object) string, when ...predicate.Predicate) source.Source {
-		return kit.Watch(mgr, kind, kit.Matching(p.Client, func(o *v1alpha1.Origin, changed client.Object) bool {
+		return framework.Watch(mgr, kind, framework.Matching(p.Client, func(o *v1alpha1.Origin, changed client.Object) bool {
 			return !o.Status.AtProvider.Phase.Final() && o.Labels[label] == value(changed)
 		}), when...)
 	}
-	return kit.Managed[*v1alpha1.Origin]{
-		Claim:   func(o *v1alpha1.Origin) kit.Claim { return kit.EnvironmentClaim(o.Spec.ForProvider.Claim) },
+	return framework.Managed[*v1alpha1.Origin]{
+		Claim:   func(o *v1alpha1.Origin) framework.Claim { return framework.EnvironmentClaim(o.Spec.ForProvider.Claim) },
 		Connect: Connector(p),
 		Watches: []source.Source{
-			kit.Watch(mgr, &runtimev1.Task{}, kit.ToEnvironment),
+			framework.Watch(mgr, &runtimev1.Task{}, framework.ToEnvironment),
 			waiting(&runtimev1.Release{}, names.LabelComposite, func(o client.Object) string { return o.GetLabels()[names.LabelComposite] }),
 			waiting(&steading.Environment{}, names.LabelEnvironment, client.Object.GetName, predicate.GenerationChangedPredicate{}),
 			waiting(&steading.Tenant{}, names.LabelTenant, client.Object.GetName, predicate.AnnotationChangedPredicate{}),
@@ -44,29 +44,29 @@ func Setup(mgr manager.Manager, p *run.Platform) error {
 }
 
 // Connector returns the function that creates the external client for an Origin.
-func Connector(p *run.Platform) func(context.Context, *v1alpha1.Origin) (kit.External[*v1alpha1.Origin], error) {
-	return func(context.Context, *v1alpha1.Origin) (kit.External[*v1alpha1.Origin], error) {
+func Connector(p *run.Platform) func(context.Context, *v1alpha1.Origin) (framework.External[*v1alpha1.Origin], error) {
+	return func(context.Context, *v1alpha1.Origin) (framework.External[*v1alpha1.Origin], error) {
 		return &external{platform: p}, nil
 	}
 }
 
 // external holds the state of one reconcile of an Origin.
 type external struct {
-	kit.Requeue
+	framework.Requeue
 	platform *run.Platform
 }
 
 // Observe deletes the Task of an Origin that has finished or is deleted.
-func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (kit.State, error) {
+func (e *external) Observe(ctx context.Context, mg *v1alpha1.Origin) (framework.State, error) {
 	claim := mg.Spec.ForProvider.Claim
-	state, held := kit.Current, ""
+	state, held := framework.Current, ""
 	switch {
 	case meta.WasDeleted(mg):
-		state = kit.Missing
+		state = framework.Missing
 	case mg.Status.AtProvider.Phase.Final() && !startsAgain(mg):
 		mg.SetConditions(mg.GetCondition(xpv2.TypeReady).WithObservedGeneration(mg.Generation))
 	default:
-		state = kit.Differs
+		state = framework.Differs
 		held = claim.Name
 	}
 	return state, e.platform.DeleteTasks(ctx, v1alpha1.OriginKind, client.ObjectKey{Namespace: claim.Namespace, Name: mg.Name}, mg.UID, held)
@@ -80,15 +80,15 @@ func (e *external) Apply(ctx context.Context, mg *v1alpha1.Origin) error {
 	e.RequeueAfter(c.Advance(ctx, func(ctx context.Context) error { return c.retryRefusal(c.step(ctx)) }))
 	switch p.Phase {
 	case v1alpha1.Complete:
-		kit.MarkReady(mg)
+		framework.MarkReady(mg)
 	case v1alpha1.Failed:
-		kit.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message)
+		framework.MarkNotReady(mg, steading.ReasonRestoreFailed, p.Message)
 	default:
 		// Each status change runs the composition, so changes to only the byte and second counters are written twice a minute.
 		if counting(*before, *p) && p.PausedSeconds-before.PausedSeconds < 30 {
 			*p = *before
 		}
-		kit.MarkNotReady(mg, cmp.Or(p.Reason, steading.ReasonRestoring), p.Message)
+		framework.MarkNotReady(mg, cmp.Or(p.Reason, steading.ReasonRestoring), p.Message)
 	}
 	return nil
 }

@@ -12,8 +12,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
-	"github.com/steading-dev/steading/providers/backup/transfer/programs"
 	"github.com/steading-dev/steading/providers/backup/transfer/secrets"
+	"github.com/steading-dev/steading/providers/backup/transfer/versioncheck"
 )
 
 // seal adds the claim and the Secrets to the bundle, and writes its manifest.
@@ -54,7 +54,7 @@ func (w Writer) manifest() bundle.Manifest {
 		ID: e.Bundle, Tenant: w.Tenant(), TenantUID: string(w.Catalog.Tenant.UID), Environment: e.Name, EnvironmentUID: string(e.UID),
 		Export: export, Scheduled: e.Scheduled, CreatedAt: e.StartedAt.UTC(), Recipients: w.Catalog.Recipients(),
 	}}
-	m.Programs = programs.Of(w.Claim)
+	m.Programs = versioncheck.Of(w.Claim)
 	m.URL = w.Inventory().URL
 	m.ExternalBuckets = decide.ExternalBuckets(w.Inventory())
 	if own := w.Catalog.OwnKeys(); own != nil {

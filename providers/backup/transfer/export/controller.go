@@ -12,12 +12,12 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller.
 func Setup(mgr manager.Manager, p *run.Platform) error {
-	return kit.Controller[*v1alpha1.TenantExport]{
+	return framework.Controller[*v1alpha1.TenantExport]{
 		Name:       "export",
 		Watches:    []source.Source{run.Holders(mgr, v1alpha1.TenantExportKind), vacancies(mgr, p.Client)},
 		Reconciler: Reconciler(p),

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/dump"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A copier runs the Copy step. It pauses the environment for as short a time as the stores allow.
@@ -69,7 +69,7 @@ func (c copier) notePause() {
 		e.FrozenMilliseconds = max(e.FrozenMilliseconds, f.Milliseconds)
 	}
 	if hold := c.Task.Want().Hold; hold == nil || hold.Freeze != "" { // Otherwise everything is stopped, for one reason.
-		e.Restarted = kit.CleanMessage(decide.Restarts(*seen, len(c.Claim.Spec.Services) > 0))
+		e.Restarted = framework.CleanMessage(decide.Restarts(*seen, len(c.Claim.Spec.Services) > 0))
 	}
 }
 

@@ -15,17 +15,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // vacancies enqueues the exports that may be able to start because a Task is deleted.
 func vacancies(mgr manager.Manager, cache client.Reader) source.Source {
-	deleted := kit.Changed(func(before, now *runtimev1.Task) bool { return meta.WasDeleted(now) && !meta.WasDeleted(before) })
-	return kit.Watch(mgr, &runtimev1.Task{}, func(ctx context.Context, _ client.Object) []reconcile.Request {
+	deleted := framework.Changed(func(before, now *runtimev1.Task) bool { return meta.WasDeleted(now) && !meta.WasDeleted(before) })
+	return framework.Watch(mgr, &runtimev1.Task{}, func(ctx context.Context, _ client.Object) []reconcile.Request {
 		l := &v1alpha1.TenantExportList{}
 		_ = cache.List(ctx, l) // Exports that wait also poll.
 		return nextInLine(l.Items)
-	}, predicate.Or(deleted, kit.Gone()))
+	}, predicate.Or(deleted, framework.Gone()))
 }
 
 // nextInLine returns the unfinished exports that have no Task, but at most two queued ones: each would query the API server and the

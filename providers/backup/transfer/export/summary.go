@@ -8,7 +8,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // maxClaims bounds the bytes of claims in one status, which has to fit into etcd.
@@ -53,9 +53,9 @@ func Summarize(owner *v1alpha1.TenantExport) {
 	case first[v1alpha1.Failed] != nil || first[v1alpha1.Complete] == nil:
 		p = as(v1alpha1.Failed, cmp.Or(first[v1alpha1.Failed], first[v1alpha1.Skipped]))
 	case len(leftOut) > 0:
-		p.Message = kit.CleanMessage(strings.Join(append(notes, "not included: "+strings.Join(leftOut, ", ")), "; "))
+		p.Message = framework.CleanMessage(strings.Join(append(notes, "not included: "+strings.Join(leftOut, ", ")), "; "))
 	default:
-		p.Message = kit.CleanMessage(strings.Join(notes, "; "))
+		p.Message = framework.CleanMessage(strings.Join(notes, "; "))
 	}
 	if size > 0 {
 		status.Size = catalog.Size(size)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 func TestExportSumsUpItsEnvironments(t *testing.T) {
@@ -25,7 +25,7 @@ func TestExportSumsUpItsEnvironments(t *testing.T) {
 			x.Status.Environments = append(x.Status.Environments, v1alpha1.EnvironmentExport{Name: strconv.Itoa(i), Progress: v1alpha1.Progress{Phase: v1alpha1.Phase(phase)}})
 		}
 		Summarize(x)
-		if have := fmt.Sprint(x.Status.Phase, " ", x.Status.Message); !strings.HasPrefix(have, want) || kit.IsReady(&x.Status) != strings.HasPrefix(want, "Complete") {
+		if have := fmt.Sprint(x.Status.Phase, " ", x.Status.Message); !strings.HasPrefix(have, want) || framework.IsReady(&x.Status) != strings.HasPrefix(want, "Complete") {
 			t.Errorf("%s: %s, %v; want %s", phases, have, x.Status.Conditions, want)
 		}
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/programs"
+	"github.com/steading-dev/steading/providers/backup/transfer/versioncheck"
 )
 
 // rehearsal reports whether the environment is the scratch environment of a rehearsal, which runs no hooks and does not touch external
@@ -78,7 +78,7 @@ func (l Loader) variables(m bundle.Manifest, of string) []string {
 		}
 		return []string{
 			prefix + "TENANT=" + tenant, prefix + "ENVIRONMENT=" + environment, prefix + "URL=" + address, prefix + "HOSTNAME=" + u.Hostname(),
-			prefix + "VERSION=" + programs.Named(all, of).Version,
+			prefix + "VERSION=" + versioncheck.Named(all, of).Version,
 		}
 	}
 	kind := "clone"
@@ -88,6 +88,6 @@ func (l Loader) variables(m bundle.Manifest, of string) []string {
 	return slices.Concat(
 		[]string{"STEADING_RESTORE=" + kind},
 		end("STEADING_OLD_", m.Tenant, m.Environment, m.URL, writersOf(m)),
-		end("STEADING_NEW_", l.Tenant(), l.Claim.Name, l.Inventory().URL, programs.Of(l.Claim)),
+		end("STEADING_NEW_", l.Tenant(), l.Claim.Name, l.Inventory().URL, versioncheck.Of(l.Claim)),
 	)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide/decidetest"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/stores"
 	"github.com/steading-dev/steading/test/fakes/apiserver"
 	"github.com/steading-dev/steading/test/fakes/destination"
@@ -27,7 +27,7 @@ import (
 func loaderOf(t *testing.T, cold bool, recipes ...string) Loader {
 	t.Helper()
 	c := apiserver.New(t, destination.Objects(t, s3memory.Start(t, (&lossy.Line{}).Write))...)
-	p := run.NewPlatform(kit.Options{Clock: c.Clock}, c, c, &catalog.Catalogs{Client: c})
+	p := run.NewPlatform(framework.Options{Clock: c.Clock}, c, c, &catalog.Catalogs{Client: c})
 	r := p.Start(&v1alpha1.Origin{}, v1alpha1.OriginKind, runtimev1.ClaimReference{Namespace: "tenant-acme"}, &v1alpha1.Progress{Bundle: "acme/first/dev.1"})
 	if err := r.OpenCatalog(t.Context()); err != nil {
 		t.Fatal(err)

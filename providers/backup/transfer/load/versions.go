@@ -11,7 +11,7 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/bundle"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/backup/transfer/programs"
+	"github.com/steading-dev/steading/providers/backup/transfer/versioncheck"
 )
 
 // compareVersions rejects data that is newer than the chart or image that would read it, and returns the differences that it allows. The
@@ -21,20 +21,20 @@ func compareVersions(m bundle.Manifest, wanted []bundle.Artifact, claim *steadin
 		return []v1alpha1.Difference{{Reason: steading.ReasonVersionsUnknown, Message: "an earlier release made the backup, so its versions were not compared"}}, nil
 	}
 	var older, unknown []string
-	for _, now := range programs.Of(claim) {
-		then, component := programs.Named(m.Programs, now.Name), names.RuntimeContainer
+	for _, now := range versioncheck.Of(claim) {
+		then, component := versioncheck.Named(m.Programs, now.Name), names.RuntimeContainer
 		if now.Chart != "" {
 			component = now.Name
 		}
 		if then.Name == "" || !slices.ContainsFunc(wanted, func(a bundle.Artifact) bool { return a.Component == component }) {
 			continue
 		}
-		switch both := fmt.Sprintf("%s runs %s, and the backup was made with %s", now.Name, describe(now), describe(then)); programs.Compare(now, then) {
-		case programs.Older:
+		switch both := fmt.Sprintf("%s runs %s, and the backup was made with %s", now.Name, describe(now), describe(then)); versioncheck.Compare(now, then) {
+		case versioncheck.Older:
 			older = append(older, both)
-		case programs.Unknown:
+		case versioncheck.Unknown:
 			unknown = append(unknown, both)
-		case programs.NotOlder:
+		case versioncheck.NotOlder:
 		}
 	}
 	if len(older) > 0 && !skip && !m.IsSafetyCopy() {
@@ -59,7 +59,7 @@ func describe(p bundle.Program) string {
 // writersOf returns the charts and images that wrote a bundle. A bundle from an earlier release records them only in its claim.
 func writersOf(m bundle.Manifest) []bundle.Program {
 	if spec, err := SpecOf(m); err == nil && len(m.Programs) == 0 {
-		return programs.Of(&steading.Environment{Spec: spec})
+		return versioncheck.Of(&steading.Environment{Spec: spec})
 	}
 	return m.Programs
 }

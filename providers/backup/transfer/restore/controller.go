@@ -22,15 +22,15 @@ import (
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // Setup adds the controller.
 func Setup(mgr manager.Manager, p *run.Platform) error {
-	unfinished := kit.Matching(p.Client, func(r *v1alpha1.TenantRestore, _ client.Object) bool { return !r.Status.Phase.Final() })
-	return kit.Controller[*v1alpha1.TenantRestore]{
+	unfinished := framework.Matching(p.Client, func(r *v1alpha1.TenantRestore, _ client.Object) bool { return !r.Status.Phase.Final() })
+	return framework.Controller[*v1alpha1.TenantRestore]{
 		Name:       "restore",
-		Watches:    []source.Source{run.Holders(mgr, v1alpha1.TenantRestoreKind), kit.Watch(mgr, &runtimev1.Task{}, unfinished, kit.Gone())},
+		Watches:    []source.Source{run.Holders(mgr, v1alpha1.TenantRestoreKind), framework.Watch(mgr, &runtimev1.Task{}, unfinished, framework.Gone())},
 		Reconciler: Reconciler(p),
 	}.Setup(mgr, p.Options)
 }
@@ -101,7 +101,7 @@ func observe(ctx context.Context, r *run.Run, owner *v1alpha1.TenantRestore) err
 		return err
 	}
 	// A restore that its user has given up on must not start days later. Without a config, the default limit applies.
-	config, _ := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, owner)
+	config, _ := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, owner)
 	if limit := cmp.Or(config.MaxRestore, "6h"); status.Task == "" && status.Now.Sub(owner.CreationTimestamp.Time) > limit.Duration() {
 		return failure.New(steading.ReasonWindowMissed, "it could not start within %s: %s", limit, cmp.Or(status.Message, "provider-backup did not run"))
 	}

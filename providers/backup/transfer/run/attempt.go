@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/backup/v1alpha1"
 	"github.com/steading-dev/steading/apis/names"
 	runtimev1 "github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const listing = "listing volumes and databases"
@@ -44,7 +44,7 @@ func (r *Run) Queued(ctx context.Context, from client.Reader) (bool, error) {
 			}
 		}
 	}
-	config, err := kit.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, r.Owner)
+	config, err := framework.ConfigOf[v1alpha1.ProviderConfigSpec](ctx, r.Client, r.Owner)
 	if err == nil && r.Kind == v1alpha1.TenantExportKind && (exports >= config.MaxConcurrent || own >= max(1, config.MaxConcurrent-1)) {
 		r.Status.Queued = true
 		r.Status.Wait(fmt.Sprintf("waiting for its turn: the platform runs %d exports at a time", config.MaxConcurrent))
@@ -88,7 +88,7 @@ func (r *Run) newTask(expected []runtimev1.StoreReference) *runtimev1.Task {
 		earlier = r.Catalog.EarlierStores()
 	}
 	return &runtimev1.Task{
-		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: kit.Labels(of.Identity), Finalizers: []string{names.Finalizer}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: key.Name, Labels: framework.Labels(of.Identity), Finalizers: []string{names.Finalizer}},
 		Spec: runtimev1.TaskSpec{ForProvider: runtimev1.TaskParameters{
 			Identity: of.Identity, Claim: of.Claim, Context: of.Context,
 			Holder: r.Owner.GetUID(), Purpose: r.holder().String(), RenewedUntil: metav1.NewTime(r.Status.Now.Add(lease)),

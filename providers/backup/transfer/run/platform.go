@@ -25,8 +25,8 @@ import (
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/mover"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const (
@@ -38,7 +38,7 @@ const (
 
 // A Platform holds the state that the controllers of all transfers share.
 type Platform struct {
-	Options  kit.Options
+	Options  framework.Options
 	Client   client.Client
 	Uncached client.Reader
 	Catalogs *catalog.Catalogs
@@ -50,13 +50,13 @@ type Platform struct {
 }
 
 // NewPlatform returns a platform that has no transfer under way.
-func NewPlatform(o kit.Options, c client.Client, uncached client.Reader, catalogs *catalog.Catalogs) *Platform {
+func NewPlatform(o framework.Options, c client.Client, uncached client.Reader, catalogs *catalog.Catalogs) *Platform {
 	return &Platform{Options: o, Client: c, Uncached: uncached, Catalogs: catalogs, Readings: newReadings(), written: utilcache.NewExpiring()}
 }
 
 // Holders enqueues the object of the given kind that holds a Task, so that a Task that has outlived its holder is deleted.
 func Holders(mgr manager.Manager, kind string) source.Source {
-	return kit.Watch(mgr, &runtimev1.Task{}, func(_ context.Context, obj client.Object) []reconcile.Request {
+	return framework.Watch(mgr, &runtimev1.Task{}, func(_ context.Context, obj client.Object) []reconcile.Request {
 		task, ok := obj.(*runtimev1.Task)
 		if !ok || task.Spec.ForProvider.HeldBy().Kind != kind {
 			return nil
@@ -107,7 +107,7 @@ func (p *Platform) DeleteTasks(ctx context.Context, kind string, key client.Obje
 
 // deleteTask deletes a Task, and aborts the uploads of its last jobs.
 func (p *Platform) deleteTask(ctx context.Context, task *runtimev1.Task) error {
-	if err := keep.Delete(ctx, p.Client, task); err != nil {
+	if err := ensure.Delete(ctx, p.Client, task); err != nil {
 		return err
 	}
 	for _, last := range task.Spec.ForProvider.Steps() {

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/mover"
 	"github.com/steading-dev/steading/providers/backup/transfer/decide"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // MaxAttempts is the number of attempts before a transfer fails.
@@ -67,7 +67,7 @@ func (r *Run) Advance(ctx context.Context, step func(context.Context) error) tim
 	switch {
 	case err == nil, kerrors.IsConflict(err):
 	case reason == "":
-		status.Wait(kit.CleanMessage(err.Error()))
+		status.Wait(framework.CleanMessage(err.Error()))
 		if r.Task != nil { // Retry soon, since the environment may be paused.
 			status.Again = 2 * time.Second
 		}
@@ -77,7 +77,7 @@ func (r *Run) Advance(ctx context.Context, step func(context.Context) error) tim
 		r.Options.Record.Event(r.Owner, event.Warning(event.Reason(reason), err))
 	default:
 		status.Finish(v1alpha1.Failed, reason, err.Error())
-		r.Options.Claims.Event(ctx, kit.EnvironmentClaim(r.Environment), event.Warning(event.Reason(reason), errors.Wrapf(err, "%s failed", r.holder())))
+		r.Options.Claims.Event(ctx, framework.EnvironmentClaim(r.Environment), event.Warning(event.Reason(reason), errors.Wrapf(err, "%s failed", r.holder())))
 	}
 	return status.Again
 }

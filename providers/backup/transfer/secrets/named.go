@@ -20,8 +20,8 @@ import (
 	"github.com/steading-dev/steading/providers/backup/catalog"
 	"github.com/steading-dev/steading/providers/backup/transfer/failure"
 	"github.com/steading-dev/steading/providers/backup/transfer/run"
-	"github.com/steading-dev/steading/providers/internal/keep"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/ensure"
+	"github.com/steading-dev/steading/providers/internal/framework"
 	"github.com/steading-dev/steading/providers/internal/tenantrefs"
 )
 
@@ -74,10 +74,10 @@ func forNamed(ctx context.Context, r *run.Run, use func(*saved) error) error {
 	}
 	rights := tenantrefs.Permissions{Provider: names.ProviderBackup, Client: r.Client, Reader: r.Uncached, Uncached: r.Uncached, Claims: r.Options.Claims}
 	right := tenantrefs.Binding(names.ProviderBackup, r.Claim.Namespace, names.BackupSecrets(r.Claim.Name), names.BackupSecretsRole, r.Catalog.Tenant)
-	err := rights.Grant(ctx, right, r.Catalog.Tenant, kit.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: r.Tenant()}))
+	err := rights.Grant(ctx, right, r.Catalog.Tenant, framework.TenantClaim(runtimev1.ClaimReference{Namespace: names.SystemNamespace, Name: r.Tenant()}))
 	for _, obj := range all {
 		if err == nil {
-			err = errors.Wrapf(use(obj), "cannot copy %s", keep.Describe(obj))
+			err = errors.Wrapf(use(obj), "cannot copy %s", ensure.Describe(obj))
 		}
 	}
 	return cmp.Or(err, rights.Revoke(ctx, right))
@@ -89,7 +89,7 @@ func saveNamed(ctx context.Context, r *run.Run, m *bundle.Manifest) error {
 		live := obj.DeepCopy()
 		err := r.Uncached.Get(ctx, client.ObjectKey{Namespace: r.Claim.Namespace, Name: obj.GetName()}, live)
 		if err != nil {
-			m.NotIncluded = append(m.NotIncluded, bundle.Omission{Name: keep.Describe(obj), Reason: "NotFound", Message: "the claim names it, and it does not exist"})
+			m.NotIncluded = append(m.NotIncluded, bundle.Omission{Name: ensure.Describe(obj), Reason: "NotFound", Message: "the claim names it, and it does not exist"})
 			return client.IgnoreNotFound(err)
 		}
 		copyContent(obj, live)

@@ -4,7 +4,7 @@
 //	shim supervise ROOT ID   runs as the main process of a workload's unit
 //	shim init ROOT ID        prepares the workload's namespaces, and execs its command
 //
-// Inside a workload of any engine, it acts as the agent, with the commands of package inside.
+// Inside a workload of any engine, it acts as the agent, with the commands of package shimcmd.
 package main
 
 import (
@@ -15,7 +15,7 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/steading-dev/steading/providers/engine/agent/inside"
+	"github.com/steading-dev/steading/providers/engine/agent/shimcmd"
 	"github.com/steading-dev/steading/providers/engine/process/internal/host"
 	"github.com/steading-dev/steading/providers/engine/process/internal/sandbox"
 	"github.com/steading-dev/steading/providers/engine/process/internal/store"
@@ -24,8 +24,8 @@ import (
 
 func main() {
 	log.SetFlags(0)
-	if os.Args[0] == inside.Path {
-		os.Exit(inside.Main(context.Background(), os.Args[1:]))
+	if os.Args[0] == shimcmd.Path {
+		os.Exit(shimcmd.Main(context.Background(), os.Args[1:]))
 	}
 	syscall.Umask(0o022)
 	// Losing the session or the journal must not interrupt a step. The signals are handled instead of ignored, because children would

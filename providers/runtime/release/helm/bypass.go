@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // These are the ways in which a chart can bypass sign-in: routes, and network policy rules.
@@ -31,7 +31,7 @@ func (s stamp) removeBypasses(objs []*unstructured.Unstructured) (rest []*unstru
 		kept := slices.DeleteFunc(slices.Clone(rules), func(content any) bool {
 			fields, _ := content.(map[string]any)
 			rule := networkingv1.NetworkPolicyIngressRule{}
-			return runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &rule) != nil || gating.BypassesGate(s.identity.Tenant, obj.GetName(), rule)
+			return runtime.DefaultUnstructuredConverter.FromUnstructured(fields, &rule) != nil || gateconfig.BypassesGate(s.identity.Tenant, obj.GetName(), rule)
 		})
 		if len(kept) < len(rules) {
 			closed = []string{BypassRules}
@@ -39,7 +39,7 @@ func (s stamp) removeBypasses(objs []*unstructured.Unstructured) (rest []*unstru
 		_ = unstructured.SetNestedField(obj.Object, kept, "spec", "ingress") // Spec is a map, since it had the rules.
 	}
 	rest = slices.DeleteFunc(slices.Clone(objs), func(obj *unstructured.Unstructured) bool {
-		return gating.IsRoute(obj.GroupVersionKind().GroupKind())
+		return gateconfig.IsRoute(obj.GroupVersionKind().GroupKind())
 	})
 	if len(rest) < len(objs) {
 		closed = append(closed, BypassRoutes)

@@ -5,7 +5,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
-	"github.com/steading-dev/steading/providers/internal/repository"
+	"github.com/steading-dev/steading/providers/internal/imagerepo"
 	"github.com/steading-dev/steading/providers/runtime/render"
 )
 
@@ -28,7 +28,7 @@ func (c *Client) RepositoriesOf(revision int64) ([]string, error) {
 			pod := podIn(obj)
 			for _, container := range slices.Concat(mapsAt(pod, "initContainers"), mapsAt(pod, "containers")) {
 				image, _ := container["image"].(string)
-				if name, valid := repository.Of(image); valid {
+				if name, valid := imagerepo.Of(image); valid {
 					all = append(all, name)
 				}
 			}

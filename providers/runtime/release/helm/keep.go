@@ -8,16 +8,16 @@ import (
 	helmrelease "helm.sh/helm/v3/pkg/release"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/steading-dev/steading/providers/runtime/kept"
 	"github.com/steading-dev/steading/providers/runtime/render"
+	"github.com/steading-dev/steading/providers/runtime/retainedvolumes"
 )
 
-// MarkVolumes prepares a component's volumes for the uninstall. See [kept.Component.Mark].
+// MarkVolumes prepares a component's volumes for the uninstall. See [retainedvolumes.Component.Mark].
 func (c *Client) MarkVolumes(ctx context.Context) error {
 	if c.component == "" || c.cluster == nil {
 		return nil
 	}
-	return kept.Component{Deployer: c.cluster, Identity: c.identity, Namespace: c.namespace, Name: c.component, Keep: c.keepVolumes}.Mark(ctx)
+	return retainedvolumes.Component{Deployer: c.cluster, Identity: c.identity, Namespace: c.namespace, Name: c.component, Keep: c.keepVolumes}.Mark(ctx)
 }
 
 // keptKinds returns the kinds that outlive the release. Secrets are retained with volumes, because they may contain the password that a

@@ -8,7 +8,7 @@ import (
 
 	"github.com/steading-dev/steading/agent/service"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/runtime/earlier"
+	"github.com/steading-dev/steading/providers/runtime/legacychart"
 )
 
 // skipOneOffs prevents the one-off services of an earlier revision from running, because an old migration would run against the new schema.
@@ -21,7 +21,7 @@ func (c *Client) skipOneOffs(objs []*unstructured.Unstructured) error {
 		case obj.GetKind() == kindSecret:
 			err = markRolledBack(obj)
 		case obj.GetKind() == "Deployment":
-			err = earlier.SkipOneOff(obj)
+			err = legacychart.SkipOneOff(obj)
 		}
 		if err != nil {
 			return errors.Wrapf(err, "cannot read %s %s of an earlier revision", obj.GetKind(), obj.GetName())

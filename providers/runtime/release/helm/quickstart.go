@@ -10,17 +10,17 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
-// KeepQuickPods records the pods that are running after a quick start. The map contains the [quickstart.AnnotationTemplate] by service
+// KeepQuickPods records the pods that are running after a quick start. The map contains the [skipinit.AnnotationTemplate] by service
 // name, with "" for the runtime. A rollback leaves these pods unchanged if it has the same template.
 func (c *Client) KeepQuickPods(templates map[string]string) { c.quick = templates }
 
 // startInFull configures the pods of an earlier revision to prepare their volumes again, since a later image may have changed the volumes.
 func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 	for _, obj := range objs {
-		template := obj.GetAnnotations()[quickstart.AnnotationTemplate]
+		template := obj.GetAnnotations()[skipinit.AnnotationTemplate]
 		if c.component != "" || obj.GetKind() != "Deployment" || template == c.quick[obj.GetLabels()[names.LabelService]] {
 			continue
 		}
@@ -36,14 +36,14 @@ func (c *Client) startInFull(objs []*unstructured.Unstructured) error {
 func includeUndone(original kube.ResourceList) error {
 	for _, before := range original {
 		quick, ok := before.Object.(*unstructured.Unstructured)
-		if !ok || quick.GetKind() != "Deployment" || !quickstart.SkipsInitContainers(quick) {
+		if !ok || quick.GetKind() != "Deployment" || !skipinit.SkipsInitContainers(quick) {
 			continue
 		}
 		live := *before
 		if err := live.Get(); client.IgnoreNotFound(err) != nil {
 			return errors.Wrapf(err, "cannot read Deployment %s", before.Name)
 		}
-		if d, ok := live.Object.(metav1.Object); !ok || quickstart.SkipsInitContainers(d) {
+		if d, ok := live.Object.(metav1.Object); !ok || skipinit.SkipsInitContainers(d) {
 			continue
 		}
 		full := quick.DeepCopy()
@@ -55,11 +55,11 @@ func includeUndone(original kube.ResourceList) error {
 	return nil
 }
 
-// undo is [quickstart.Undo] for a Deployment of an earlier revision.
+// undo is [skipinit.Undo] for a Deployment of an earlier revision.
 func undo(obj *unstructured.Unstructured) error {
 	d := &appsv1.Deployment{}
 	err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, d)
-	if err == nil && quickstart.Undo(d) {
+	if err == nil && skipinit.Undo(d) {
 		obj.Object, err = runtime.DefaultUnstructuredConverter.ToUnstructured(d)
 		delete(obj.Object, "status")
 	}

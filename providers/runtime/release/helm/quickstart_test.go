@@ -20,8 +20,8 @@ import (
 
 	"github.com/steading-dev/steading/agent/volumes"
 	"github.com/steading-dev/steading/apis/names"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 // A restore puts the init containers back into a quick-start Deployment. If they survived the next change, the pod would request its old
@@ -61,7 +61,7 @@ func serviceWith(memory string) *appsv1.Deployment {
 	share := corev1.ResourceRequirements{Limits: corev1.ResourceList{corev1.ResourceMemory: resource.MustParse(memory)}}
 	return &appsv1.Deployment{
 		TypeMeta:   metav1.TypeMeta{APIVersion: "apps/v1", Kind: "Deployment"},
-		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "db", Annotations: map[string]string{quickstart.AnnotationTemplate: memory}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "acme-dev", Name: "db", Annotations: map[string]string{skipinit.AnnotationTemplate: memory}},
 		Spec: appsv1.DeploymentSpec{Template: corev1.PodTemplateSpec{
 			ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{names.AnnotationMemory: memory}},
 			Spec: corev1.PodSpec{
@@ -73,14 +73,14 @@ func serviceWith(memory string) *appsv1.Deployment {
 }
 
 func quickly(d *appsv1.Deployment) *appsv1.Deployment {
-	quickstart.SkipInitContainers(d, quickstart.Settings{Command: []string{"start", "serve"}})
+	skipinit.SkipInitContainers(d, skipinit.Settings{Command: []string{"start", "serve"}})
 	d.Spec.Template.Spec.InitContainers = nil // Match the result of decoding JSON.
 	return d
 }
 
 func restored(d *appsv1.Deployment) *appsv1.Deployment {
 	d = d.DeepCopy()
-	quickstart.Undo(d)
+	skipinit.Undo(d)
 	return d
 }
 

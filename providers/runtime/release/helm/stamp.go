@@ -14,9 +14,9 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/amounts"
 	"github.com/steading-dev/steading/providers/internal/pods"
-	"github.com/steading-dev/steading/providers/runtime/gating"
+	"github.com/steading-dev/steading/providers/internal/quantitycheck"
+	"github.com/steading-dev/steading/providers/runtime/gateconfig"
 )
 
 // A stamp adds the environment's identity to each object and pod template that a chart renders, and rejects objects that an environment's
@@ -96,11 +96,11 @@ func (s stamp) object(obj *unstructured.Unstructured) error {
 	if s.component != "" && names.OfRuntime(s.identity.Tenant, obj.GetName()) {
 		return refuse("the chart wants %s, a name that is kept for the environment's runtime; give the component, or what its chart makes, another", describe(obj))
 	}
-	if gvk.Kind == "Service" && gating.IsBackend(obj.GetName()) {
+	if gvk.Kind == "Service" && gateconfig.IsBackend(obj.GetName()) {
 		return refuse("the chart wants %s, a name that is kept for the gate; give it another", describe(obj))
 	}
 	// Helm decodes the object into its Go type, which parses these quantities.
-	if err := amounts.Check(obj.Object); err != nil {
+	if err := quantitycheck.Check(obj.Object); err != nil {
 		return refuse("the chart wants %s with an amount that is out of bounds: %w", describe(obj), err)
 	}
 	if err := s.keepSize(obj); err != nil {

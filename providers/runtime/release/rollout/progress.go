@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // Progress describes the state of a release's rollout, and what it is waiting for.
@@ -31,7 +31,7 @@ type Progress struct {
 	Running  []corev1.Pod
 	Services []steading.ServiceStatus
 	// Facts describe the image of Pod. They are set if the rollout is done.
-	Facts *imagefacts.Facts
+	Facts *imageconfig.Facts
 	// FullStarts lists the containers that cannot use a quick start. It is set if the rollout is done.
 	FullStarts []steading.FullStart
 	// Missing is true if workloads were deleted, or a mount is missing. Deploying the same request again fixes that.

@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 	"github.com/steading-dev/steading/providers/runtime/release/internal/fixture"
 )
 
@@ -27,7 +27,7 @@ func unbound(since time.Duration) corev1.PodStatus {
 
 func TestJudge(t *testing.T) {
 	two := []appsv1.ReplicaSet{fixture.ReplicaSet("old", "9"), fixture.ReplicaSet("new", "10")}
-	done := Progress{Done: true, Facts: &imagefacts.Facts{}}
+	done := Progress{Done: true, Facts: &imageconfig.Facts{}}
 	cases := map[string]struct {
 		reason string
 		w      Workloads

@@ -11,7 +11,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/quickstart"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
 )
 
 // ServiceOf returns the value of the service label of a container's workload, or "" for the runtime.
@@ -23,15 +23,15 @@ func ServiceOf(c steading.Container) string {
 }
 
 // StartOf returns a container's quick-start state. The workloads must have been read uncached.
-func (w Workloads) StartOf(c steading.Container, claims map[string]types.UID) quickstart.State {
-	return quickstart.Observe(w.deploymentOf(ServiceOf(c)), podsOf(w.upcoming(), ServiceOf(c)), claims)
+func (w Workloads) StartOf(c steading.Container, claims map[string]types.UID) skipinit.State {
+	return skipinit.Observe(w.deploymentOf(ServiceOf(c)), podsOf(w.upcoming(), ServiceOf(c)), claims)
 }
 
 // fullStarts lists the containers that cannot use a quick start, sorted by name.
 func (w Workloads) fullStarts() (all []steading.FullStart) {
 	for _, d := range w.deployments {
 		service := d.Labels[names.LabelService]
-		if why := quickstart.FullStartReason(&d, podsOf(w.upcoming(), service)); why != "" {
+		if why := skipinit.FullStartReason(&d, podsOf(w.upcoming(), service)); why != "" {
 			all = append(all, steading.FullStart{Container: cmp.Or(service, names.RuntimeContainer), Message: why})
 		}
 	}

@@ -10,26 +10,26 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/runtime/imagefacts"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
 )
 
 // Facts returns the image facts recorded by the runtime's Deployment and its pods.
-func (w Workloads) Facts() imagefacts.Facts { return w.FactsOf("") }
+func (w Workloads) Facts() imageconfig.Facts { return w.FactsOf("") }
 
 // FactsOf is like [Workloads.Facts], for a service.
-func (w Workloads) FactsOf(service string) imagefacts.Facts {
+func (w Workloads) FactsOf(service string) imageconfig.Facts {
 	d := w.deploymentOf(service)
 	if d == nil {
-		return imagefacts.Facts{}
+		return imageconfig.Facts{}
 	}
-	return imagefacts.Of(d.Annotations).With(w.missingVolumes(service))
+	return imageconfig.Of(d.Annotations).With(w.missingVolumes(service))
 }
 
 // missingVolumes returns the unmounted VOLUMEs that prevent a service's pod from starting. An empty service selects the runtime.
 func (w Workloads) missingVolumes(service string) []string {
 	var all []string
 	for _, pod := range podsOf(w.upcoming(), service) {
-		report, _ := imagefacts.ReportOf(&pod)
+		report, _ := imageconfig.ReportOf(&pod)
 		all = append(all, report.Missing...)
 	}
 	return all
@@ -39,7 +39,7 @@ func (w Workloads) missingVolumes(service string) []string {
 func (w Workloads) unmountedVolumes(waiting string, _ time.Time) (Progress, bool) {
 	found := false
 	for _, d := range w.deployments {
-		missing, known := w.missingVolumes(d.Labels[names.LabelService]), imagefacts.Of(d.Annotations)
+		missing, known := w.missingVolumes(d.Labels[names.LabelService]), imageconfig.Of(d.Annotations)
 		if slices.ContainsFunc(missing, func(v string) bool { return !slices.Contains(known.Volumes, v) }) {
 			return Progress{Missing: true, Reason: steading.ReasonRollingOut, Message: "mounting the image's volumes " + strings.Join(missing, ", ")}, true
 		}

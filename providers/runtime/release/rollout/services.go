@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/podstate"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // A serviceState is a service's status, together with its effect on the rollout if the service has failed or may fail.
@@ -24,7 +24,7 @@ type serviceState struct {
 }
 
 func (s *serviceState) fail(r Progress) serviceState {
-	s.State, s.Message = steading.ServiceFailed, kit.CleanMessage(r.Message)
+	s.State, s.Message = steading.ServiceFailed, framework.CleanMessage(r.Message)
 	r.Failing, r.Message = true, fmt.Sprintf("service %s: %s", s.Name, r.Message)
 	s.progress = r
 	return *s

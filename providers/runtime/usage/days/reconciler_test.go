@@ -19,7 +19,7 @@ import (
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
 	"github.com/steading-dev/steading/apis/usage"
 	steading "github.com/steading-dev/steading/apis/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 const day = 24 * time.Hour
@@ -92,9 +92,9 @@ func (w *world) reconcile(t *testing.T, first ...client.Object) {
 			t.Fatal(err)
 		}
 	}
-	_, err := w.r.Reconcile(t.Context(), kit.Requests("acme")[0])
+	_, err := w.r.Reconcile(t.Context(), framework.Requests("acme")[0])
 	if err != nil && w.writes == w.failAt {
-		_, err = w.r.Reconcile(t.Context(), kit.Requests("acme")[0])
+		_, err = w.r.Reconcile(t.Context(), framework.Requests("acme")[0])
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -17,24 +17,24 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
+	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
 // batchDelay is the delay for batching events, so that a tenant's environments that stop together cause few writes.
 const batchDelay = time.Second
 
 // Setup adds the controller to the manager. Its requests name a tenant, which need not exist any more.
-func Setup(mgr manager.Manager, o kit.Options) error {
+func Setup(mgr manager.Manager, o framework.Options) error {
 	r := &Reconciler{Client: mgr.GetClient(), Uncached: mgr.GetAPIReader(), Clock: o.Clock}
 	soon := handler.Funcs{CreateFunc: func(ctx context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-		for _, request := range kit.ToTenant(ctx, e.Object) {
+		for _, request := range framework.ToTenant(ctx, e.Object) {
 			q.AddAfter(request, batchDelay)
 		}
 	}}
-	return kit.Controller[*v1alpha1.UsageSample]{Name: "usage", ByTenant: true, Reconciler: r, Watches: []source.Source{
+	return framework.Controller[*v1alpha1.UsageSample]{Name: "usage", ByTenant: true, Reconciler: r, Watches: []source.Source{
 		source.Kind[client.Object](mgr.GetCache(), &v1alpha1.UsageEvent{}, soon),
-		kit.Watch(mgr, &v1alpha1.Placement{}, kit.ToTenant, kit.Gone()),
-		kit.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, r.tenantsToPrune, predicate.GenerationChangedPredicate{}),
+		framework.Watch(mgr, &v1alpha1.Placement{}, framework.ToTenant, framework.Gone()),
+		framework.Watch(mgr, &v1alpha1.ClusterProviderConfig{}, r.tenantsToPrune, predicate.GenerationChangedPredicate{}),
 	}}.Setup(mgr, o)
 }
 
@@ -46,7 +46,7 @@ func (r *Reconciler) tenantsToPrune(ctx context.Context, changed client.Object) 
 	events := &v1alpha1.UsageEventList{}
 	_ = r.Client.List(ctx, events, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy) // The cache fails only when the manager stops.
 	for i := range events.Items {
-		all = append(all, kit.ToTenant(ctx, &events.Items[i])...)
+		all = append(all, framework.ToTenant(ctx, &events.Items[i])...)
 	}
 	return all
 }

@@ -20,17 +20,17 @@ import (
 
 	"github.com/steading-dev/steading/apis/names"
 	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
-	"github.com/steading-dev/steading/providers/internal/kit"
-	"github.com/steading-dev/steading/providers/internal/sampling"
+	"github.com/steading-dev/steading/providers/internal/framework"
+	"github.com/steading-dev/steading/providers/internal/usagesample"
 	"github.com/steading-dev/steading/providers/runtime/clusterclient"
 )
 
 const api = "/apis/metrics.k8s.io/v1beta1"
 
 // Setup adds the sampler of clusters to the manager.
-func Setup(mgr manager.Manager, o kit.Options, clusters *clusterclient.Set) error {
+func Setup(mgr manager.Manager, o framework.Options, clusters *clusterclient.Set) error {
 	m := meter{placements: mgr.GetClient(), clusters: clusters}
-	return mgr.Add(sampling.Sampler{Client: mgr.GetClient(), Clock: o.Clock, Log: o.Log, Measure: m.measure})
+	return mgr.Add(usagesample.Sampler{Client: mgr.GetClient(), Clock: o.Clock, Log: o.Log, Measure: m.measure})
 }
 
 type meter struct {
@@ -39,22 +39,22 @@ type meter struct {
 }
 
 // measure queries all clusters concurrently, so that a slow cluster does not delay the others.
-func (m meter) measure(ctx context.Context) ([]sampling.Figure, error) {
+func (m meter) measure(ctx context.Context) ([]usagesample.Figure, error) {
 	placements := &v1alpha1.PlacementList{}
 	if err := m.placements.List(ctx, placements, client.InNamespace(names.SystemNamespace), client.UnsafeDisableDeepCopy); err != nil {
 		return nil, err
 	}
-	byCluster := map[string][]sampling.Figure{}
+	byCluster := map[string][]usagesample.Figure{}
 	for i := range placements.Items {
 		id, g := placements.Items[i].Spec.ForProvider.Identity, placements.Items[i].Status.AtProvider.Grant
 		if g != nil && g.Context != "" && !g.OnMachine() {
 			name := clusterclient.NameOf(id.Tenant, g.Context)
-			byCluster[name] = append(byCluster[name], sampling.Figure{Identity: id, Cluster: name})
+			byCluster[name] = append(byCluster[name], usagesample.Figure{Identity: id, Cluster: name})
 		}
 	}
 	var (
 		mu       sync.Mutex
-		all      []sampling.Figure
+		all      []usagesample.Figure
 		failures []error
 		wg       sync.WaitGroup
 	)
@@ -74,7 +74,7 @@ func (m meter) measure(ctx context.Context) ([]sampling.Figure, error) {
 }
 
 // measureCluster returns the measurements that succeeded, and the last failure.
-func (m meter) measureCluster(ctx context.Context, name string, wanted []sampling.Figure) (figures []sampling.Figure, failure error) {
+func (m meter) measureCluster(ctx context.Context, name string, wanted []usagesample.Figure) (figures []usagesample.Figure, failure error) {
 	c, err := m.clusters.Get(ctx, name)
 	if err != nil {
 		return nil, err

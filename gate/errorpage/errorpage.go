@@ -1,0 +1,133 @@
+// Package errorpage writes the responses that the gate and the login service serve themselves: HTML for browsers, and plain text for other
+// clients.
+package errorpage
+
+import (
+	"crypto/sha256"
+	_ "embed"
+	"encoding/base64"
+	"fmt"
+	"html/template"
+	"net/http"
+	"strings"
+)
+
+var (
+	//go:embed page.html
+	markup string
+	//go:embed page.css
+	style string
+	//go:embed page.js
+	script string
+
+	layout = template.Must(template.New("page").Funcs(template.FuncMap{
+		"style":  func() template.CSS { return template.CSS(style) }, //nolint:gosec // An embedded file.
+		"script": func() template.JS { return template.JS(script) },  //nolint:gosec // An embedded file.
+	}).Parse(markup))
+
+	// The page loads no resources, because every other path of its host belongs to the app. The origins of its calls are appended to the
+	// policy.
+	policy = fmt.Sprintf("default-src 'none'; style-src %s; script-src %s; img-src data:; base-uri 'none'; connect-src 'self'",
+		hash(style), hash(script))
+)
+
+func hash(source string) string {
+	sum := sha256.Sum256([]byte(source))
+	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+}
+
+// A Tone selects a page's icon and color.
+type Tone string
+
+// Tones.
+const (
+	Busy   Tone = "busy"
+	Paused Tone = "paused"
+	Locked Tone = "locked"
+	Broken Tone = "broken"
+	Done   Tone = "done"
+)
+
+// A Page is a response to a request. Only Status, Tone and Title are required.
+type Page struct {
+	Status int
+	Tone   Tone
+	Title  string
+	// Text describes what happened, and Detail is the platform's own message.
+	Text, Detail string
+	// Step is the progress of an environment's start, from 1 to 3.
+	Step int
+	// Advice introduces Command, which is typed in a terminal.
+	Advice, Command string
+	// Link is a button.
+	Link Link
+	// Submit is the label of a button that sends a POST to the page's own URL.
+	Submit string
+	// Watch is a URL that responds when the page is out of date. The browser then reloads the page.
+	Watch string
+	// Calls are sent immediately. If Reload is true, the browser then reloads the page.
+	Calls  []Call
+	Reload bool
+	// User is the name of the signed-in user.
+	User string
+}
+
+// A Call is a POST that the browser sends to another host, with its cookies. The response can set a cookie.
+type Call struct{ Origin, Path, Body string }
+
+// A Link is a URL with a label.
+type Link struct{ Label, URL string }
+
+// Navigation reports whether a request is a browser navigation, so that the browser displays the response and can safely repeat the
+// request.
+func Navigation(r *http.Request) bool {
+	if r.Method != http.MethodGet {
+		return false
+	}
+	if mode := r.Header.Get("Sec-Fetch-Mode"); mode != "" {
+		return mode == "navigate"
+	}
+	return strings.Contains(r.Header.Get("Accept"), "text/html")
+}
+
+// Write sends the page. Status 503 gets a Retry-After.
+func (p Page) Write(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Cache-Control", "no-store")
+	h.Set("X-Content-Type-Options", "nosniff")
+	if p.Status == http.StatusServiceUnavailable {
+		h.Set("Retry-After", "5")
+	}
+	if !Navigation(r) && r.Header.Get("Sec-Fetch-Mode") != "navigate" {
+		h.Set("Content-Type", "text/plain; charset=utf-8")
+		w.WriteHeader(p.Status)
+		for _, line := range []string{p.Title + ".", p.Text, p.Detail, strings.TrimSpace(p.Advice + " " + p.Command)} {
+			if line != "" {
+				_, _ = fmt.Fprintln(w, line)
+			}
+		}
+		return
+	}
+	if r.Method != http.MethodGet {
+		p.Watch = "" // A reload would resubmit the form.
+	}
+	h.Set("Content-Type", "text/html; charset=utf-8")
+	sources := []string{policy}
+	for _, c := range p.Calls {
+		sources = append(sources, c.Origin)
+	}
+	h.Set("Content-Security-Policy", strings.Join(sources, " "))
+	h.Set("Referrer-Policy", "same-origin")
+	w.WriteHeader(p.Status)
+	_ = layout.Execute(w, struct { // It fails only if the client has left.
+		Page
+		Host string
+	}{p, r.Host})
+}
+
+// Redirect redirects a browser to a URL without modifying it. http.Redirect would clean its path.
+func Redirect(w http.ResponseWriter, to string) {
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("Location", to)
+	w.WriteHeader(http.StatusSeeOther)
+}

@@ -1,0 +1,53 @@
+package applyenv
+
+import (
+	"context"
+	"time"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/power"
+	"github.com/steading-dev/steading/kubectl/terminal"
+	"github.com/steading-dev/steading/kubectl/trace"
+)
+
+// slowStop is how long to wait for a service to stop before printing a hint about other possible causes.
+const slowStop = time.Minute
+
+// Switch applies the service switches and the power change, subject to the flags, and waits for both. It reports whether there was anything
+// to change.
+func (w *Writer) Switch(ctx context.Context, e *steading.Environment, to power.Change, switches power.Switches) (changed bool, _ error) {
+	patch, err := w.Caller.SetPower(ctx, e, client.PowerOptions{To: to, Services: switches, DryRun: w.DryRun})
+	if until := patch.Metadata.Annotations.AwakeUntil; until != "" {
+		terminal.Say(w.Err, "Hours and idleness apply again from "+until)
+	}
+	if err != nil {
+		return false, err
+	}
+	reached := func(c *trace.Chain) bool { return c.Reached(to) && holds(c, switches.Reached) }
+	failed := trace.StartFailed(to, e, patch)
+	if len(switches) > 0 && patch == (power.Patch{}) { // Another service's failure is no failure of this command.
+		reached = func(c *trace.Chain) bool { return holds(c, switches.Reached) }
+		failed = func(c *trace.Chain) bool { return holds(c, switches.Failed) }
+	}
+	return len(switches) > 0 || patch != power.Patch{}, w.Await(ctx, e, reached, failed)
+}
+
+// Stop stops services, as far as the flags allow, and waits until their pods are gone. It reports whether any was running.
+func (w *Writer) Stop(ctx context.Context, e *steading.Environment, services []string) (changed bool, _ error) {
+	switches := power.Stopping(e, services)
+	if err := w.Caller.SwitchServices(ctx, e, switches, w.DryRun); err != nil {
+		return false, err
+	}
+	slow := time.AfterFunc(slowStop, func() {
+		terminal.Say(w.Err, "Still waiting: kubectl steading why says for what. Only a platform older than v0.5.0 never stops a single service.")
+	})
+	defer slow.Stop()
+	reached := func(c *trace.Chain) bool { return holds(c, switches.Reached) }
+	return len(switches) > 0, w.Await(ctx, e, reached, func(*trace.Chain) bool { return false })
+}
+
+func holds(c *trace.Chain, test func(*steading.Environment) bool) bool {
+	e, ok := c.Claim.(*steading.Environment)
+	return ok && test(e)
+}

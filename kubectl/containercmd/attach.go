@@ -1,0 +1,153 @@
+package containercmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"runtime"
+	"slices"
+
+	"github.com/moby/term"
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/remotecommand"
+
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+var errDetached = errors.New("detached")
+
+// An attachment joins the caller's streams to those of a container's own command.
+type attachment struct {
+	terminal.Streams
+	// detachKeys are in docker's notation.
+	detachKeys string
+	noStdin    bool
+}
+
+func attachCommand(c *client.Client) *cobra.Command {
+	var (
+		ch    = choice{entryOptions: entryOptions{wakes: true}}
+		files project.Files
+		a     attachment
+	)
+	cmd := &cobra.Command{
+		Use:   "attach [ENVIRONMENT] [SERVICE]",
+		Short: "Attach to a service's own input and output, as for a debugger's prompt",
+		Long: `Attach to the input and output of a service's own command, as docker compose attach does.
+
+The service takes input if it has stdin_open or tty in its compose file, or terminal in the claim.
+Ctrl-P and then Ctrl-Q leaves it running. Ctrl-C goes to its command.`,
+		Example: `  # Answer the debugger that waits in web
+  kubectl steading attach web`,
+		Args:              cobra.MaximumNArgs(2),
+		ValidArgsFunction: completeService(c),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			a.Streams = cmdline.Streams(cmd)
+			keys, err := term.ToBytes(a.detachKeys)
+			if err != nil {
+				return terminal.UsageError("write --detach-keys as letters and keys with Ctrl, as in ctrl-x,x")
+			}
+			s, err := subjectOf(cmd, c, &files, args)
+			if err != nil {
+				return err
+			}
+			if len(s.Rest) > 1 {
+				return terminal.UsageError("name one service")
+			}
+			p, err := ch.enter(cmd.Context(), c, s, a.Err)
+			if err != nil {
+				return err
+			}
+			n, ok := p.(*namespace)
+			if !ok {
+				return fmt.Errorf("environment %s is on a machine, whose container cannot be attached to: use logs and exec", s.Environment.Name)
+			}
+			return n.whileAllowed(cmd.Context(), recheck, func(ctx context.Context) error { return a.run(ctx, n, keys) })
+		},
+	}
+	ch.addContainerFlags(cmd)
+	cmd.Flags().StringVar(&a.detachKeys, "detach-keys", "ctrl-p,ctrl-q", "`KEYS` that end attach, and leave the command running")
+	cmd.Flags().BoolVar(&a.noStdin, "no-stdin", false, "Only show the output")
+	files.AddFlags(cmd)
+	return cmd
+}
+
+func (a attachment) run(ctx context.Context, n *namespace, keys []byte) error {
+	p, err := n.chosenPod(ctx)
+	if err != nil {
+		return err
+	}
+	all, name := slices.Concat(p.Spec.InitContainers, p.Spec.Containers), n.containerOf(p)
+	i := slices.IndexFunc(all, func(c corev1.Container) bool { return c.Name == name })
+	shown := cmp.Or(n.Container, n.Service, name)
+	if i < 0 || !p.runs(name) {
+		return n.Missing("running container " + shown)
+	}
+	attached, detach := context.WithCancelCause(ctx)
+	defer detach(nil)
+	s := remotecommand.StreamOptions{Stdout: a.Out, Stderr: a.Err}
+	switch {
+	case a.noStdin:
+	case !all[i].Stdin:
+		n.Sayf("%s takes no input, so this only shows its output. For a prompt, give it stdin_open: true and tty: true, and run up.", shown)
+	default:
+		n.Sayf("Attached to %s. If you see no prompt, press Enter. %s leaves it running.", shown, a.detachKeys)
+		in := a.In
+		if all[i].TTY && terminal.Is(in) {
+			in = terminal.Keyboard(in, runtime.GOOS)
+		}
+		s.Stdin = untilDetachReader{from: term.NewEscapeProxy(in, keys), done: attached.Done(), detach: detach}
+	}
+	err = a.stream(attached, p, all[i], s)
+	switch {
+	case errors.Is(context.Cause(attached), errDetached):
+		return nil
+	case err == nil:
+		n.Sayf("The command of %s has ended, or the connection has.", shown)
+	}
+	return unlessDone(ctx, err)
+}
+
+// stream attaches to the container. It puts the caller's terminal into raw mode for the duration, if the container has a TTY and receives
+// input.
+func (a attachment) stream(ctx context.Context, p pod, c corev1.Container, s remotecommand.StreamOptions) error {
+	if c.TTY {
+		s.Tty, s.Stderr = true, nil
+	}
+	if c.TTY && s.Stdin != nil && terminal.Is(a.In) {
+		restore, err := makeRaw(ctx, a.Streams, &s)
+		if err != nil {
+			return err
+		}
+		defer restore()
+	}
+	query := queryOf(s)
+	query.Set("container", c.Name)
+	return p.stream(ctx, "attach", query, s)
+}
+
+// untilDetachReader is a reader that does not return EOF until the caller detaches, because a container runtime closes the output when the input is
+// closed.
+type untilDetachReader struct {
+	from   io.Reader
+	done   <-chan struct{}
+	detach context.CancelCauseFunc
+}
+
+func (k untilDetachReader) Read(p []byte) (int, error) {
+	n, err := k.from.Read(p)
+	if n > 0 || err == nil { // The next read repeats the error.
+		return n, nil
+	}
+	if errors.As(err, new(term.EscapeError)) {
+		k.detach(errDetached)
+	}
+	<-k.done
+	return 0, io.EOF
+}

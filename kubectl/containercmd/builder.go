@@ -1,0 +1,48 @@
+package containercmd
+
+import (
+	"context"
+	"io"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/kubectl/client"
+)
+
+// A BuilderPod is a builder's pod as it was read.
+type BuilderPod struct {
+	*corev1.Pod
+	// Container is the status of BuildKit's container. It is zero until the kubelet reports it.
+	Container corev1.ContainerStatus
+
+	login func(context.Context) (*client.Client, error)
+}
+
+// BuilderPod returns the builder's pod. While there is none, it returns an error for which [IsMissing] is true.
+func (s *Stack) BuilderPod(ctx context.Context) (BuilderPod, error) {
+	p, err := s.servicePod(ctx, "")
+	found := BuilderPod{Pod: &p.Pod, login: s.Login}
+	for _, c := range p.Status.ContainerStatuses {
+		if c.Name == names.RuntimeContainer {
+			found.Container = c
+		}
+	}
+	return found, err
+}
+
+// Run connects to a command of the agent. The connection lasts until it is closed or ctx ends.
+func (b BuilderPod) Run(ctx context.Context, command []string) io.ReadWriteCloser {
+	via, err := b.login(ctx) // A build can outlast a token.
+	if err != nil {
+		return brokenConn{err}
+	}
+	return pod{Pod: *b.Pod, via: via}.execConn(ctx, names.RuntimeContainer, command)
+}
+
+// A brokenConn returns its error from every read and write, like an exec that fails to start.
+type brokenConn struct{ err error }
+
+func (b brokenConn) Read([]byte) (int, error)  { return 0, b.err }
+func (b brokenConn) Write([]byte) (int, error) { return 0, b.err }
+func (b brokenConn) Close() error              { return nil }

@@ -1,0 +1,189 @@
+package containercmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"net/url"
+	"runtime"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"golang.org/x/term"
+	"k8s.io/client-go/tools/remotecommand"
+
+	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/cmdline"
+	"github.com/steading-dev/steading/kubectl/project"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+var errNoSettings = errors.New("-u, -w and -e need the agent of a service or runtime on a cluster, of chart 0.4.0 or later: " +
+	"leave them out, and put env or sh -c before the command")
+
+var shell = []string{"sh", "-c", "if command -v bash >/dev/null; then exec bash; fi; exec sh"}
+
+func execCommand(c *client.Client, around Around) *cobra.Command {
+	var (
+		ch                = choice{entryOptions: entryOptions{wakes: true}}
+		files             project.Files
+		settings          service.OneOff
+		stdin, tty, noTTY bool
+	)
+	cmd := &cobra.Command{
+		Use:   "exec [ENVIRONMENT] [SERVICE] [-- COMMAND...]",
+		Short: "Start a shell or run a command in an environment; it starts if it is idle",
+		Example: `  # Start a shell
+  kubectl steading exec dev
+
+  # Run a command in the service web
+  kubectl steading exec shop web -- rake db:seed
+
+  # The same in the project's folder, with input and a terminal as under docker compose
+  kubectl steading exec web -- rake db:seed
+
+  # As root, in another folder
+  kubectl steading exec -u root -w /etc web -- ls
+
+  # Feed a file to a command in the component db
+  kubectl steading exec dev --component db -i -- psql < schema.sql
+
+  # As an operator, in a Workload
+  kubectl steading exec workload/cache -- redis-cli ping`,
+		ValidArgsFunction: completeService(c),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			ctx, streams := cmd.Context(), cmdline.Streams(cmd)
+			args, command := cmdline.SplitAtDash(cmd, args)
+			if name, ok := workloadNamed(ctx, c, args); ok {
+				return inWorkload(cmd, c, name, func(w workload) error {
+					if len(command) == 0 {
+						return execute(ctx, streams, w, shell, true, !noTTY)
+					}
+					return execute(ctx, streams, w, command, stdin, tty && !noTTY)
+				})
+			}
+			s, err := subjectOf(cmd, c, &files, args)
+			if err := cmp.Or(err, oneService(cmd, s)); err != nil {
+				return err
+			}
+			settings.Env, err = withOwnValues(ctx, &files, s.Project, settings.Env)
+			if err != nil {
+				return err
+			}
+			hasSettings := len(settings.Env) > 0 || settings.WorkingDir != ""
+			ch.needsAgent = hasSettings || ch.user != ""
+			p, err := ch.enter(ctx, c, s, streams.Err)
+			if err != nil {
+				return err
+			}
+			if s.InFolder && !cmd.Flags().Changed("stdin") { // The defaults of docker compose exec.
+				stdin = true
+				tty = tty || !cmd.Flags().Changed("tty") && terminal.Is(streams.Out)
+			}
+			isShell := len(command) == 0
+			if isShell {
+				command, stdin, tty = shell, true, true
+			}
+			if hasSettings {
+				command = withSettings(settings, command)
+			}
+			err = around.call(cmd, c, files, s, func(streams terminal.Streams) error { return execute(ctx, streams, p, command, stdin, tty && !noTTY) })
+			if isShell && err != nil && strings.Contains(err.Error(), "executable file not found") {
+				return fmt.Errorf("the image has no shell: name one of its programs, as in kubectl steading exec %s -- PROGRAM", strings.Join(args, " "))
+			}
+			return err
+		},
+	}
+	ch.addContainerFlags(cmd)
+	cmd.Flags().BoolVarP(&stdin, "stdin", "i", false, "Pass input to the command")
+	cmd.Flags().BoolVarP(&tty, "tty", "t", false, "Give the command a terminal, if the input is one; implies --stdin")
+	cmd.Flags().BoolVarP(&noTTY, "no-tty", "T", false, "Give the command no terminal, as with docker compose exec -T")
+	addBackFlag(cmd)
+	ch.addUserFlag(cmd)
+	addSettingsFlags(cmd, &settings)
+	files.AddFlags(cmd)
+	return cmd
+}
+
+func addSettingsFlags(cmd *cobra.Command, o *service.OneOff) {
+	cmd.Flags().StringArrayVarP(&o.Env, "env", "e", nil, "Extra environment variable, as `NAME=VALUE`, or as NAME for its value in the shell or in .env (repeatable)")
+	cmd.Flags().StringVarP(&o.WorkingDir, "workdir", "w", "", "`FOLDER` in which the command starts (default: the service's)")
+}
+
+// An executor runs commands: a place, or a Workload.
+type executor interface {
+	exec(ctx context.Context, query url.Values, s remotecommand.StreamOptions) error
+}
+
+func execute(ctx context.Context, streams terminal.Streams, p executor, command []string, stdin, tty bool) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	s := remotecommand.StreamOptions{Stdout: streams.Out, Stderr: streams.Err}
+	if stdin || tty {
+		s.Stdin = streams.In
+	}
+	if tty && term.IsTerminal(terminal.Descriptor(s.Stdin)) {
+		if r, relayed := p.(interface{ await(context.Context) error }); relayed { // Ctrl-C could not end this wait in a raw terminal.
+			if err := r.await(ctx); err != nil {
+				return err
+			}
+		}
+		restore, err := makeRaw(ctx, streams, &s)
+		if err != nil {
+			return err
+		}
+		defer restore()
+		s.Stdin = terminal.Keyboard(s.Stdin, runtime.GOOS)
+	}
+	query := queryOf(s)
+	query["command"] = command
+	return p.exec(ctx, query, s)
+}
+
+// makeRaw hands the caller's terminal over to a stream, with its size until ctx ends.
+func makeRaw(ctx context.Context, streams terminal.Streams, s *remotecommand.StreamOptions) (restore func(), _ error) {
+	in := terminal.Descriptor(streams.In)
+	before, err := term.MakeRaw(in)
+	if err != nil {
+		return nil, fmt.Errorf("cannot set up the terminal: %w", err)
+	}
+	s.Tty, s.Stderr = true, nil
+	s.TerminalSizeQueue = &window{descriptor: terminal.Descriptor(streams.Out), done: ctx.Done()}
+	return func() { _ = term.Restore(in, before) }, nil // It fails only if the terminal is gone.
+}
+
+// queryOf returns the query parameters that request the streams from the API server.
+func queryOf(s remotecommand.StreamOptions) url.Values {
+	return url.Values{
+		"stdin": {strconv.FormatBool(s.Stdin != nil)}, "stdout": {"true"}, "stderr": {strconv.FormatBool(s.Stderr != nil)}, "tty": {strconv.FormatBool(s.Tty)},
+	}
+}
+
+// A window reports the sizes of a terminal. It polls, since Windows has no signal for a change.
+type window struct {
+	descriptor int
+	done       <-chan struct{}
+	last       *remotecommand.TerminalSize
+}
+
+func (w *window) Next() *remotecommand.TerminalSize {
+	for {
+		width, height, err := term.GetSize(w.descriptor)
+		if err != nil {
+			return nil
+		}
+		if size := (remotecommand.TerminalSize{Width: uint16(width), Height: uint16(height)}); w.last == nil || size != *w.last { //nolint:gosec // The system's are 16 bits too.
+			w.last = &size
+			return &size
+		}
+		select {
+		case <-w.done:
+			return nil
+		case <-time.After(200 * time.Millisecond):
+		}
+	}
+}

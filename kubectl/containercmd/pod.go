@@ -1,0 +1,61 @@
+package containercmd
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/internal/podlog"
+	"github.com/steading-dev/steading/kubectl/client"
+)
+
+// A pod is a Pod together with the client that found it.
+type pod struct {
+	corev1.Pod
+	via *client.Client
+	// session marks the connections to the agent, so that they are closed when that session ends. It may be empty.
+	session string
+}
+
+func (p pod) path(subresource string) string {
+	return client.Ref{Resource: client.Pods, Namespace: p.Namespace, Name: p.Name}.Path() + "/" + subresource
+}
+
+func (p pod) runs(container string) bool {
+	return slices.ContainsFunc(slices.Concat(p.Status.InitContainerStatuses, p.Status.ContainerStatuses), func(c corev1.ContainerStatus) bool {
+		return c.Name == container && c.State.Running != nil
+	})
+}
+
+// chosenPod returns a pod of the runtime, or of the service or component that the command names.
+func (n *namespace) chosenPod(ctx context.Context) (pod, error) {
+	p, via, err := n.SelectedPod(ctx)
+	return pod{Pod: p, via: via}, err
+}
+
+// servicePod returns a pod of a service, or of the runtime.
+func (n *namespace) servicePod(ctx context.Context, service string) (pod, error) {
+	return n.pod(ctx, podlog.ServiceSelector(n.Env, service))
+}
+
+// agentPod returns a pod whose agent can forward connections: the runtime's pod, or else the pod of a long-running service.
+func (n *namespace) agentPod(ctx context.Context) (pod, error) {
+	for _, s := range n.Env.Spec.Services {
+		if n.Env.Spec.ServicesAlone() && !s.Once && (n.Service == "" || n.Service == s.Name) {
+			return n.servicePod(ctx, s.Name)
+		}
+	}
+	return n.servicePod(ctx, "")
+}
+
+func (n *namespace) pod(ctx context.Context, selector string) (pod, error) {
+	p, via, err := n.FindPod(ctx, selector)
+	return pod{Pod: p, via: via}, err
+}
+
+func (n *namespace) containerOf(p pod) string { return n.ContainerIn(&p.Pod) }
+
+func (p pod) status(container string) corev1.ContainerStatus { return podlog.Status(&p.Pod, container) }
+
+func (p pod) isIdle(container string) bool { return client.IsIdle(&p.Pod, container) }

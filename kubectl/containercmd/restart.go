@@ -1,0 +1,187 @@
+package containercmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent/service"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/power"
+)
+
+// RestartOptions configure [Restart].
+type RestartOptions struct {
+	// Services are the names or aliases of the services to restart.
+	Services []string
+	// Wait waits until the services, and those that restart with them, are running again. For a one-off service, it waits for completion.
+	Wait bool
+	// Timeout limits the wait. Zero means no limit.
+	Timeout time.Duration
+	// DryRun only validates the request on the API server.
+	DryRun   bool
+	Progress io.Writer
+}
+
+// Restart gives services new pods, and runs the one-off services among them again.
+func Restart(ctx context.Context, c *client.Client, env *steading.Environment, o RestartOptions) error {
+	containers, err := client.ContainerNames(env, o.Services)
+	if err != nil {
+		return err
+	}
+	// A new pod would wait for a service that is stopped.
+	annotations := power.Starting(env, containers).Edit(env.DeepCopy()).Metadata.Annotations
+	asked := time.Now().UTC().Format(time.RFC3339Nano)
+	for _, name := range containers {
+		annotations[names.AnnotationRestartOf(name)] = &asked
+	}
+	v, err := new(choice).visitOf(c, env, o.Progress)
+	if err != nil {
+		return err
+	}
+	if power.Stopped(env) || env.Spec.State == steading.StateStopped {
+		return v.Missing("pod")
+	}
+	if err := power.CheckRollback(env); err != nil {
+		return err
+	}
+	if err := v.annotate(ctx, annotations, o.DryRun); err != nil {
+		return err
+	}
+	power.SayFollowers(o.Progress, env, containers)
+	if !o.Wait || o.DryRun {
+		return nil
+	}
+	return v.awaitRestart(ctx, containers, asked, o.Timeout)
+}
+
+// AwaitRestart waits for the new pods of containers whose restart annotation has been set to asked, as [Restart] does.
+func AwaitRestart(ctx context.Context, c *client.Client, env *steading.Environment, asked string, o RestartOptions) error {
+	v, err := new(choice).visitOf(c, env, o.Progress)
+	if err != nil {
+		return err
+	}
+	return v.awaitRestart(ctx, o.Services, asked, o.Timeout)
+}
+
+func (v *visit) awaitRestart(ctx context.Context, containers []string, asked string, timeout time.Duration) error {
+	n, err := v.inNamespace(ctx)
+	if err != nil {
+		return err
+	}
+	for _, name := range dependenciesFirst(v.Env.Spec, containers) {
+		n.Sayf("Waiting for the new pod of %s", name)
+		if _, err := n.awaitPod(ctx, name, timeout, func(p pod) bool { return p.restartedAt(asked) }, pod.isReady); err != nil {
+			return err
+		}
+	}
+	for _, f := range power.Followers(v.Env, containers) {
+		if _, err := n.awaitPod(ctx, f.Name, timeout, func(pod) bool { return true }, pod.isReady); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// dependenciesFirst sorts containers so that each comes after those that it depends on. A failed dependency then ends the wait, before
+// anything waits for a pod that cannot start.
+func dependenciesFirst(spec steading.EnvironmentSpec, containers []string) []string {
+	needs := func(name string) int { return len(power.Needed(spec, []string{name})) }
+	return slices.SortedStableFunc(slices.Values(containers), func(a, b string) int { return needs(a) - needs(b) })
+}
+
+// annotate sets annotations of the claim, and removes those that are nil.
+func (v *visit) annotate(ctx context.Context, annotations map[string]*string, dryRun bool) error {
+	var patch power.AnnotationPatch
+	patch.Metadata.Annotations = annotations
+	ref := client.RefOf(v.Env)
+	ref.DryRun = dryRun
+	return v.Client.Patch(ctx, ref, patch)
+}
+
+func (v *visit) inNamespace(ctx context.Context) (*namespace, error) {
+	p, err := v.place(ctx)
+	if n, ok := p.(*namespace); ok || err != nil {
+		return n, err
+	}
+	return nil, fmt.Errorf("environment %s is on a machine, where it has one container: use kubectl steading exec", v.Env.Name)
+}
+
+// awaitPod waits until a container has a pod that satisfies both expected and done. It fails if that pod fails, or if a service that the
+// pod waits for fails.
+func (n *namespace) awaitPod(ctx context.Context, container string, timeout time.Duration, expected, done func(pod) bool) (p pod, _ error) {
+	slow := time.AfterFunc(client.ProviderTimeout, func() {
+		n.Sayf("Still waiting for a new pod of %s: see kubectl steading why %s. A platform before v0.4.0 makes none.", container, n.Name())
+	})
+	defer slow.Stop()
+	err := client.Poll(ctx, timeout, func() (_ bool, err error) {
+		p, err = n.servicePod(ctx, container)
+		switch {
+		case errors.As(err, new(client.MissingError)):
+			return false, nil
+		case err != nil && !errors.Is(err, client.ErrSimulated):
+			return false, err
+		case p.DeletionTimestamp != nil || !expected(p):
+			return false, nil
+		}
+		slow.Stop()
+		switch v := podstate.Judge(&p.Pod); {
+		case v.Exhausted():
+			return false, fmt.Errorf("service %s: %s: run kubectl steading logs %s %[1]s", container, v.Problem(), n.Name())
+		case done(p):
+			return true, nil
+		case v.Failing():
+			return false, fmt.Errorf("%s does not start (%s): run kubectl steading logs %s %[1]s", container, v.Reason, n.Name())
+		case p.Annotations[names.AnnotationHeld] != "", p.runs(n.containerOf(p)) && !podstate.IsQuick(&p.Pod): // It waits for no service.
+			return false, nil
+		default:
+			return false, n.checkDependencies(ctx, container)
+		}
+	})
+	if errors.Is(err, client.ErrTimeout) {
+		return p, fmt.Errorf("%s has not started within %s: run kubectl steading why %s", container, timeout, n.Name())
+	}
+	return p, err
+}
+
+// checkDependencies fails if a container waits for a service that has failed. It reads the pods, since the claim's status may still
+// show the failure of a pod that has been replaced.
+func (n *namespace) checkDependencies(ctx context.Context, container string) error {
+	var problem string
+	failed := power.FailedDependency(n.Env.Spec, container, func(service string) steading.ServiceState {
+		p, err := n.servicePod(ctx, service)
+		if err != nil { // The service is about to get a pod, or the caller's next request reports the error.
+			return steading.ServicePending
+		}
+		switch v := podstate.Judge(&p.Pod); {
+		case v.Failing():
+			problem = v.Problem()
+			return steading.ServiceFailed
+		case v.State == podstate.Starting:
+			return steading.ServiceWaiting
+		default:
+			return steading.ServiceRunning
+		}
+	})
+	if failed == "" {
+		return nil
+	}
+	return fmt.Errorf("%s waits for %s, which has failed (%s). Read kubectl steading logs %s %[2]s, correct the cause, and restart %[2]s",
+		container, failed, problem, n.Name())
+}
+
+func (p pod) restartedAt(asked string) bool {
+	return slices.ContainsFunc(slices.Concat(p.Spec.InitContainers, p.Spec.Containers), func(c corev1.Container) bool {
+		return slices.Contains(c.Env, corev1.EnvVar{Name: service.RestartVariable, Value: asked})
+	})
+}
+
+func (p pod) isReady() bool { return podstate.IsReady(&p.Pod) }

@@ -1,0 +1,94 @@
+package containercmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/url"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/remotecommand"
+	"k8s.io/client-go/util/exec"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/client"
+)
+
+func TestHostsNameEnvironments(t *testing.T) {
+	for host, want := range map[string]string{
+		"pool.shop.steading": "environment/pool/shop", "shop.test": "environment/shop", "globex/shop": "globex/shop", "a.b.c.d": "a.b.c.d",
+		"environment.steading.dev/shop": "environment.steading.dev/shop",
+	} {
+		if got := environmentOfHost(host); got != want {
+			t.Errorf("%s: got %s, want %s", host, got, want)
+		}
+	}
+}
+
+func TestAPodThatServesNoSSHSaysWhatToDo(t *testing.T) {
+	v, p := &visit{Target: client.Target{Env: &steading.Environment{}}}, pod{}
+	p.Spec.Containers = []corev1.Container{{Name: "a"}}
+	p.Status.ContainerStatuses = []corev1.ContainerStatus{{Name: "a", State: corev1.ContainerState{Running: &corev1.ContainerStateRunning{}}}}
+	if _, err := (&namespace{visit: v}).sshEndpointOf(p); err == nil || !strings.Contains(err.Error(), "set its spec.stopAfterIdle") {
+		t.Errorf("without the agent: %v", err)
+	}
+	released := sshEndpoint{v, func(_ context.Context, _ url.Values, s remotecommand.StreamOptions) error {
+		_, _ = io.WriteString(s.Stderr, "usage: agent install FILE | clone URL REF FOLDER | credential get | sample\n")
+		return exec.CodeExitError{Err: errors.New("exit code 1"), Code: 1}
+	}}
+	if _, err := released.connect(t.Context()); err == nil || !strings.Contains(err.Error(), "kubectl steading stop") {
+		t.Errorf("with an earlier agent: %v", err)
+	}
+}
+
+func TestArgumentsOfCp(t *testing.T) {
+	for line, want := range map[string]string{
+		"a ./b:c dev:":       "{dev true [a ./b:c] .}",
+		"acme/dev:~/a /b:c":  "{acme/dev false [./a] /b:c}",
+		"dev:/a:b dev:c/. .": "{dev false [/a:b c/.] .}",
+		"dev:a":              "a source and a destination",
+		"a b":                "ENVIRONMENT:PATH",
+		"dev:a dev:b":        "ENVIRONMENT:PATH",
+		"dev:a b .":          "ENVIRONMENT:PATH",
+		"dev:a web:a .":      "one at a time",
+		"dev:a -":            "archives",
+	} {
+		o, err := parseCopy(strings.Fields(line))
+		got := fmt.Sprint(o)
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, want) {
+			t.Errorf("%s: got %s, want %s", line, got, want)
+		}
+	}
+}
+
+func TestOnlyAnUnbrokenSeriesOfAttemptsIsReconnecting(t *testing.T) {
+	c, stopped := contact(filepath.Join(t.TempDir(), "ssh", "uid")), time.Now()
+	for _, step := range []struct {
+		what      string
+		last, now time.Duration
+		want      bool
+	}{
+		{"left before the stop", -5 * time.Minute, time.Minute, false},
+		{"cut by the stop", -10 * time.Second, time.Minute, true},
+		{"trying all night", 8 * time.Hour, 8*time.Hour + 5*time.Minute, true},
+		{"back in the morning", time.Hour, 10 * time.Hour, false},
+	} {
+		if c.note(stopped.Add(step.last)); c.reconnects(stopped, stopped.Add(step.now)) != step.want {
+			t.Errorf("%s: got the opposite", step.what)
+		}
+	}
+}
+
+func TestAFolderStaysText(t *testing.T) {
+	if got := folderURI("a.b.steading", `/c d/&e+"?#`); got != "vscode-remote://ssh-remote+a.b.steading/c%20d/%26e%2B%22%3F%23" {
+		t.Errorf("got %s", got)
+	}
+}

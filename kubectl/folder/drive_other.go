@@ -1,7 +1,0 @@
-//go:build !linux
-
-package folder
-
-// missesEvents returns true, so that changes are polled. A watcher holds every file open on macOS, and prevents directories from being
-// renamed on Windows.
-func missesEvents(string) bool { return true }

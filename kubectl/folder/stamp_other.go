@@ -1,7 +1,0 @@
-//go:build !linux && !darwin
-
-package folder
-
-import "io/fs"
-
-func identityOf(fs.FileInfo) (changed int64, inode uint64) { return 0, 0 }

@@ -1,0 +1,275 @@
+package syncdir
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/steading-dev/steading/agent/filesync"
+)
+
+// maxFetched is the maximum size of a fetched file, which is held in memory. All files in the confirmation prompt are also held in memory,
+// up to a total of maxPromptBytes.
+const maxFetched, maxPromptBytes = 64 << 20, 256 << 20
+
+// Reasons why a remote change is not applied locally.
+var (
+	ErrSensitive    = errors.New("this computer would act on it")
+	ErrDeletion     = errors.New("nothing is deleted here without a question")
+	ErrEditedHere   = errors.New("it was edited here too")
+	ErrBehindLink   = errors.New("a link is on the way to it")
+	ErrTooLarge     = fmt.Errorf("it is larger than %d MiB; use cp", maxFetched>>20)
+	ErrDeclined     = errors.New("you have not agreed")
+	ErrUnhidden     = errors.New("the .gitignore that hides it from git has not come back")
+	ErrChangedAgain = errors.New("it has changed again in the environment")
+)
+
+// FetchOptions control the fetching of changes that need confirmation: deletions, and files that could cause the local machine to run code
+// or send data. With the zero value, no such change is applied.
+type FetchOptions struct {
+	// Offers reports whether to include such a change in the confirmation prompt.
+	Offers func(Change) bool
+	// Agree shows the offered changes to the user and returns whether the user confirmed them. It is called at most once.
+	Agree func([]*Incoming) (bool, error)
+	// Copies leaves the volume's record unchanged. Set it for an environment that is synced from another checkout, which would otherwise
+	// delete the newly recorded files from the environment.
+	Copies bool
+}
+
+// An Incoming is a remote change that is being fetched. Its Kind is zero for a deletion.
+type Incoming struct {
+	Change
+	// Here and Inside are the local and remote contents, which are set during the confirmation prompt. The content of a symlink is its
+	// target.
+	Here, Inside []byte
+	// Refused is the reason why the change was not applied, or nil.
+	Refused error
+
+	// here is the state of the local file when the change was evaluated.
+	here filesync.Entry
+	// asked is true if the change is part of the confirmation prompt. settled is true if the local file already matches the change.
+	asked, settled bool
+}
+
+// Fetch applies remote changes to the project directory, and returns each change with its result. It causes no file in the environment to
+// change, either now or in the next round.
+func (f *Folder) Fetch(ctx context.Context, c *filesync.Client, changes []Change, o FetchOptions) ([]*Incoming, error) {
+	if _, err := f.Scan(ctx); err != nil {
+		return nil, err
+	}
+	if err := c.Begin(); err != nil {
+		return nil, err
+	}
+	all, goneFolders := f.incoming(c.Record, changes)
+	asked, err := f.preparePrompt(ctx, c, all, o)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := c.Commit(nil); err != nil { // Release the lock while the user reads the diff.
+		return nil, err
+	}
+	if err := ask(asked, o); err != nil {
+		return nil, err
+	}
+	// Update the files and the record in the same round, so that a concurrent watch never sees only one of them updated.
+	if err := c.Begin(); err != nil {
+		return nil, err
+	}
+	if err := f.writeAll(ctx, c, all); err != nil {
+		return nil, err
+	}
+	emptied := f.removeEmptied(goneFolders, all)
+	if o.Copies {
+		_, err = c.Commit(nil)
+	} else {
+		err = f.adopt(ctx, c, all, emptied)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(all, func(in *Incoming) bool { return in.settled && in.Kind == 0 }), nil
+}
+
+// incoming returns the changes to fetch, with .gitignore files first. It expands each removed directory to the files that it contained, and
+// returns the removed directories separately, innermost first.
+func (f *Folder) incoming(record map[string]filesync.Entry, changes []Change) (all []*Incoming, goneFolders []string) {
+	var removed []string
+	for _, change := range changes {
+		if change.Kind == 0 {
+			removed = append(removed, change.Path)
+		} else {
+			all = append(all, &Incoming{Change: change})
+		}
+	}
+	for name, e := range record {
+		switch {
+		case !withinAny(name, removed):
+		case e.Kind == filesync.Folder:
+			goneFolders = append(goneFolders, name)
+		default:
+			all = append(all, &Incoming{Change: Change{Change: filesync.Change{Path: name}, Local: f.sourceOf(name).localOf(name)}})
+		}
+	}
+	rank := map[bool]int{true: 0, false: 1}
+	slices.SortFunc(all, func(a, b *Incoming) int {
+		return cmp.Or(rank[isIgnoreFile(a.Change)]-rank[isIgnoreFile(b.Change)], cmp.Compare(a.Path, b.Path))
+	})
+	slices.SortFunc(goneFolders, func(a, b string) int { return cmp.Compare(b, a) })
+	return all, goneFolders
+}
+
+// preparePrompt evaluates the changes that need the user's confirmation, and returns those that can be applied once they are confirmed.
+func (f *Folder) preparePrompt(ctx context.Context, c *filesync.Client, all []*Incoming, o FetchOptions) (asked []*Incoming, _ error) {
+	room := int64(maxPromptBytes)
+	for _, in := range all {
+		f.loadLocal(in)
+		if in.Refused != nil || f.needsConfirmation(in) == nil || o.Offers == nil || !o.Offers(in.Change) || in.Size > room {
+			in.Here = nil
+			continue
+		}
+		if err := errors.Join(ctx.Err(), get(c, in)); err != nil {
+			return nil, err
+		}
+		in.compare(c.Record[in.Path])
+		if in.Refused == nil && !in.settled {
+			in.asked = true
+			room -= in.Size + int64(len(in.Here))
+			asked = append(asked, in)
+		}
+	}
+	return asked, nil
+}
+
+func ask(asked []*Incoming, o FetchOptions) error {
+	if len(asked) == 0 {
+		return nil
+	}
+	agreed, err := o.Agree(asked)
+	for _, in := range asked {
+		if !agreed {
+			in.Refused = ErrDeclined
+		}
+	}
+	return err
+}
+
+// loadLocal reads the local file at a change's path into in, or sets in.Refused.
+func (f *Folder) loadLocal(in *Incoming) {
+	switch {
+	case in.Size > maxFetched:
+		in.Refused = ErrTooLarge
+	case f.behindLink(in.Local):
+		in.Refused = ErrBehindLink
+	default:
+		in.here, in.Here, in.Refused = readLocal(in.Local)
+	}
+}
+
+// needsConfirmation returns the reason why a change needs the user's confirmation, or nil.
+func (f *Folder) needsConfirmation(in *Incoming) error {
+	switch {
+	case in.Kind == 0:
+		return ErrDeletion
+	case f.isSensitive(in):
+		return ErrSensitive
+	default:
+		return nil
+	}
+}
+
+// get downloads the current remote content of a change. It returns only connection errors.
+func get(c *filesync.Client, in *Incoming) error {
+	content := &limitedBuffer{}
+	e, err := c.Get(in.Path, content)
+	if (e.Kind == 0) != (in.Kind == 0) {
+		in.Refused = ErrChangedAgain
+		return err
+	}
+	in.Entry, in.Inside = e, content.held.Bytes()
+	in.Sum, _ = filesync.SumOf(bytes.NewReader(in.Inside)) // Reading from memory cannot fail.
+	if e.Kind == filesync.File {
+		in.Size = int64(len(in.Inside))
+	}
+	return err
+}
+
+// compare compares the local file with the remote file and with the version that was last sent, and sets settled and Refused.
+func (in *Incoming) compare(sent filesync.Entry) {
+	in.settled = in.here.Kind == in.Kind && bytes.Equal(in.Here, in.Inside)
+	if in.Refused == nil && !in.settled && !in.here.SameContent(sent) {
+		in.Refused = ErrEditedHere
+	}
+}
+
+func (f *Folder) writeAll(ctx context.Context, c *filesync.Client, all []*Incoming) error {
+	arrived := map[string]bool{}
+	for _, in := range all {
+		if in.Refused == nil && in.hiddenBy != "" && !arrived[in.hiddenBy] {
+			in.Refused = ErrUnhidden
+		}
+		if in.Refused == nil {
+			if err := errors.Join(ctx.Err(), f.write(c, in)); err != nil {
+				return err
+			}
+		}
+		arrived[in.Path] = in.Refused == nil
+		in.Here, in.Inside = nil, nil
+	}
+	return nil
+}
+
+// write applies a change locally, or sets in.Refused. It returns only connection errors.
+func (f *Folder) write(c *filesync.Client, in *Incoming) error {
+	before := in.here
+	f.loadLocal(in)
+	switch {
+	case in.Refused != nil:
+	case in.asked && in.here != before:
+		in.Refused = ErrEditedHere
+	case !in.asked: // A confirmed change is written exactly as it was shown.
+		if err := get(c, in); err != nil {
+			return err
+		}
+		in.compare(c.Record[in.Path])
+		if in.Refused == nil && !in.settled {
+			in.Refused = f.needsConfirmation(in)
+		}
+	}
+	switch {
+	case in.Refused != nil, in.settled:
+	case in.Kind == 0:
+		in.Refused = f.removeLocal(in.Local)
+	default:
+		in.Refused = f.replace(in.Change, in.here, in.Inside)
+	}
+	return nil //nolint:nilerr // A refusal is the change's outcome, and the others go on.
+}
+
+// removeEmptied deletes the remotely removed directories whose local files have just been deleted, and returns them. A directory that still
+// contains a file is kept.
+func (f *Folder) removeEmptied(folders []string, all []*Incoming) (removed []string) {
+	for _, name := range folders {
+		emptied := slices.ContainsFunc(all, func(in *Incoming) bool { return in.asked && in.Refused == nil && filesync.Within(in.Path, name) })
+		local := f.sourceOf(name).localOf(name)
+		if !emptied || f.holdsPlace(name) || isLink(local) {
+			continue
+		}
+		if err := f.removeLocal(local); err == nil {
+			removed = append(removed, name)
+		}
+	}
+	return removed
+}
+
+// limitedBuffer is a buffer of at most maxFetched bytes. The size that the remote side reports is not trusted.
+type limitedBuffer struct{ held bytes.Buffer }
+
+func (l *limitedBuffer) Write(p []byte) (int, error) {
+	if l.held.Len()+len(p) > maxFetched {
+		return 0, ErrTooLarge
+	}
+	return l.held.Write(p)
+}

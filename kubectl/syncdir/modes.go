@@ -1,0 +1,65 @@
+package syncdir
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+)
+
+// scriptExtensions are the extensions of the files that a sync opens to check whether they are executables. Opening every file is slow on
+// Windows.
+var scriptExtensions = []string{"", ".sh", ".bash", ".py", ".rb", ".pl"}
+
+// modeOf returns the mode of a file on the volume. Files are world-writable, except in read-only sources and for .cnf files, because MySQL
+// ignores a world-writable configuration file.
+func (s *Source) modeOf(name string, local fs.FileMode) fs.FileMode {
+	mode := fs.FileMode(0o666)
+	if s.ReadOnly || strings.HasSuffix(name, ".cnf") {
+		mode = 0o644
+	}
+	if local&0o100 != 0 {
+		mode |= 0o111
+	}
+	return mode
+}
+
+// guessesMode reports whether the mode from the file system is unreliable. On Windows no file is executable. Under WSL every file on a
+// Windows drive is executable, and git has core.fileMode turned off.
+func (w walk) guessesMode(at walkEntry, own fs.FileMode) bool {
+	return w.modesFromGit || at.git != nil && at.git.modes != nil && own&0o100 != 0
+}
+
+// guessMode infers a file's mode from the git index, and then from the file's first bytes, because git does not mark a script that was
+// added on Windows as executable.
+func (w walk) guessMode(at walkEntry, now stamp) fs.FileMode {
+	if at.git != nil && at.git.modes[at.git.keyOf(at.local)] != 0 {
+		return at.git.modes[at.git.keyOf(at.local)]
+	}
+	if w.selection == nil && !slices.Contains(scriptExtensions, filepath.Ext(at.local)) {
+		return 0o644
+	}
+	if w.last != nil {
+		if was := w.last.files[at.name]; was.guessed && was.stamp == now && !was.Executable() {
+			return 0o644
+		}
+	}
+	if HasExecutableHeader(at.local) {
+		return 0o755
+	}
+	return 0o644
+}
+
+// HasExecutableHeader reports whether a file starts with a shebang or an ELF header. It is used where file modes are unreliable.
+func HasExecutableHeader(local string) bool {
+	f, err := os.Open(local) //nolint:gosec // A file of the caller's project.
+	if err != nil {
+		return false
+	}
+	defer f.Close() //nolint:errcheck // Only read.
+	first := make([]byte, 4)
+	_, _ = f.Read(first)
+	return bytes.HasPrefix(first, []byte("#!")) || string(first) == "\x7fELF"
+}

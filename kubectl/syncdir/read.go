@@ -1,0 +1,101 @@
+package syncdir
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sync"
+	"sync/atomic"
+	"syscall"
+
+	"github.com/steading-dev/steading/agent/filesync"
+)
+
+var errChanging = errors.New("it keeps changing")
+
+// A checkedReader is an open file that returns an error at EOF if it was modified while it was read.
+type checkedReader struct {
+	file  *os.File
+	stamp stamp
+	// settled is true if any later write will change the stamp, so that the checksum can be cached.
+	settled bool
+	// count accumulates the number of bytes read. It may be nil.
+	count *atomic.Int64
+}
+
+// open opens a scanned file. It rejects a symlink that has replaced the file since the scan, and does not block on a pipe.
+func open(f file) (*checkedReader, error) {
+	opened, err := os.OpenFile(f.local, os.O_RDONLY|syscall.O_NONBLOCK, 0)
+	if err != nil {
+		return nil, err
+	}
+	info, err := opened.Stat()
+	if err == nil && stampOf(info) != f.stamp {
+		if named, failure := os.Lstat(f.local); failure != nil || !os.SameFile(info, named) || !info.Mode().IsRegular() {
+			err = errChanging
+		}
+	}
+	if err != nil {
+		return nil, errors.Join(err, opened.Close())
+	}
+	return &checkedReader{file: opened, stamp: stampOf(info), settled: stampOf(info).settled()}, nil
+}
+
+func (r *checkedReader) Read(p []byte) (int, error) {
+	n, err := r.file.Read(p)
+	if r.count != nil {
+		r.count.Add(int64(n))
+	}
+	if errors.Is(err, io.EOF) {
+		if info, failure := r.file.Stat(); failure != nil || stampOf(info) != r.stamp {
+			return n, errChanging
+		}
+	}
+	return n, err
+}
+
+func (r *checkedReader) close() { _ = r.file.Close() }
+
+// target returns the target of a symlink.
+func (f file) target() (string, error) {
+	if f.linkAsText {
+		text, err := os.ReadFile(f.local)
+		return string(text), err
+	}
+	target, err := os.Readlink(f.local)
+	return filepath.ToSlash(target), err
+}
+
+// sumAll computes the checksums of files concurrently. The checksum of an unreadable file is zero.
+func (s *sums) sumAll(ctx context.Context, files []file) []filesync.Sum {
+	all := make([]filesync.Sum, len(files))
+	var (
+		next    atomic.Int64
+		noting  sync.Mutex
+		workers sync.WaitGroup
+	)
+	for range min(runtime.NumCPU(), 8) {
+		workers.Go(func() {
+			for i := next.Add(1) - 1; i < int64(len(files)) && ctx.Err() == nil; i = next.Add(1) - 1 {
+				r, err := open(files[i])
+				if err != nil {
+					continue
+				}
+				sum, err := filesync.SumOf(r)
+				if r.close(); err != nil {
+					continue
+				}
+				if all[i] = sum; r.settled {
+					noting.Lock()
+					s.set(files[i].local, r.stamp, sum)
+					noting.Unlock()
+				}
+			}
+		})
+	}
+	workers.Wait()
+	return all
+}

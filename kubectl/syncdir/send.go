@@ -1,0 +1,268 @@
+package syncdir
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"iter"
+	"maps"
+	"os"
+	"path"
+	"slices"
+
+	"github.com/steading-dev/steading/agent/filesync"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// SendOptions configure [Folder.Send]. The zero value is valid.
+type SendOptions struct {
+	// Progress receives the progress of a long transfer.
+	Progress io.Writer
+	// Again lists volume paths to send recursively even if they have not changed locally.
+	Again []string
+	// Only lists the paths that [Folder.Update] has changed since the last round. Other paths are not compared, unless another client has
+	// written to the record. By default, all paths are compared.
+	Only []string
+}
+
+// A Result describes one sync round. Its paths are volume paths.
+type Result struct {
+	filesync.Commit
+	// Sent and Removed list files and symlinks. Bytes is the total size of those that were sent.
+	Sent, Removed []string
+	Bytes         int64
+	// Failed are the files that could not be sent, each with the cause.
+	Failed map[string]error
+	// Tree is the tree that was sent. It comes from a new scan if files were fetched after the original scan.
+	Tree *Tree
+}
+
+// A recordVersion identifies a state of the volume's record. It changes with each connection, and whenever another client has written to
+// the record.
+type recordVersion struct {
+	client *filesync.Client
+	reads  int
+}
+
+// Touched reports whether a file of a source was sent or removed.
+func (r Result) Touched(s Source) bool {
+	return slices.ContainsFunc(r.Sent, s.Has) || slices.ContainsFunc(r.Removed, s.Has)
+}
+
+// Spared filters remote changes that were found before the round, and returns those that the round has not overwritten.
+func (r Result) Spared(changes []Change) []Change {
+	replaced := map[string]bool{}
+	for _, name := range slices.Concat(r.Sent, r.Removed) {
+		for ; name != "." && !replaced[name]; name = path.Dir(name) { // Remotely removed parents were recreated too.
+			replaced[name] = true
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(changes), func(c Change) bool { return replaced[c.Path] })
+}
+
+// Send updates the volume to match a tree, in one round. It compares checksums, not modification times.
+func (f *Folder) Send(ctx context.Context, c *filesync.Client, t *Tree, o SendOptions) (Result, error) {
+	r := Result{Failed: map[string]error{}, Tree: t}
+	begun := make(chan error)
+	go func() { begun <- c.Begin() }()
+	f.sums.load()
+	if err := <-begun; err != nil {
+		return r, err
+	}
+	version := recordVersion{c, c.Reads}
+	if version != f.compared {
+		o.Only = nil
+	}
+	gone, differing := f.gone(c.Record, t, o.Only), f.differing(ctx, c.Record, t, o)
+	if f.fetchedSince(t, c.Record, gone, differing) {
+		fresh, err := f.Scan(ctx)
+		if err != nil {
+			return r, err
+		}
+		r.Tree = fresh
+		gone, differing = f.gone(c.Record, fresh, nil), f.differing(ctx, c.Record, fresh, SendOptions{Again: o.Again})
+	}
+	c.Exempt(f.Definitions)
+	f.remove(c, gone, &r)
+	if err := f.putAll(ctx, c, differing, o.Progress, &r); err != nil {
+		return r, err
+	}
+	var err error
+	r.Commit, err = c.Commit(f.Places)
+	if err == nil {
+		f.compared = version
+		f.sums.save(r.Tree)
+	}
+	return r, err
+}
+
+// fetchedSince reports whether the record may be newer than the tree because another command fetched files after the scan. That command
+// writes the files during its own round, so a scan during this round finds all of them.
+func (f *Folder) fetchedSince(t *Tree, record map[string]filesync.Entry, gone, differing []string) bool {
+	return slices.ContainsFunc(gone, f.isHere) || slices.ContainsFunc(differing, func(name string) bool {
+		if !record[name].Adopted() {
+			return false
+		}
+		info, err := os.Lstat(t.files[name].local)
+		return err == nil && stampOf(info) != t.files[name].stamp
+	})
+}
+
+func (f *Folder) isHere(name string) bool {
+	_, err := os.Lstat(f.sourceOf(name).localOf(name))
+	return err == nil
+}
+
+// Unsent returns the files and symlinks that Send would send or remove. The client must have completed a round.
+func (f *Folder) Unsent(ctx context.Context, c *filesync.Client, t *Tree) []string {
+	f.sums.load()
+	return slices.DeleteFunc(append(f.differing(ctx, c.Record, t, SendOptions{}), f.gone(c.Record, t, nil)...), func(name string) bool {
+		return cmp.Or(t.files[name].Kind, c.Record[name].Kind) == filesync.Folder
+	})
+}
+
+// among iterates over the entries of a map that have one of the given names, or over all entries if names is nil.
+func among[V any](all map[string]V, names []string) iter.Seq2[string, V] {
+	if names == nil {
+		return maps.All(all)
+	}
+	some := map[string]V{}
+	for _, name := range names {
+		if value, found := all[name]; found {
+			some[name] = value
+		}
+	}
+	return maps.All(some)
+}
+
+// gone returns the recorded paths that are no longer in the tree. It skips paths that belong to no source of the plan, such as the files of
+// a service in another profile.
+func (f *Folder) gone(record map[string]filesync.Entry, t *Tree, only []string) (names []string) {
+	for name := range among(record, only) {
+		if _, stays := t.files[name]; !stays && f.sourceOf(name) != nil && !f.holdsPlace(name) && !withinAny(name, t.unread) {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func (f *Folder) remove(c *filesync.Client, gone []string, r *Result) {
+	for _, name := range slices.Backward(gone) {
+		was := c.Record[name]
+		switch {
+		case !f.isHere(name):
+			c.Remove(name)
+		case was.Adopted() && c.Extended && r.Tree.leavesOut(name): // Created in the environment, so do not delete it there.
+			c.Adopt(name, filesync.Entry{})
+			continue
+		default:
+			c.Release(name)
+		}
+		if was.Kind != filesync.Folder {
+			r.Removed = append(r.Removed, name)
+		}
+	}
+}
+
+// differing returns the paths to send, each folder before its files.
+func (f *Folder) differing(ctx context.Context, record map[string]filesync.Entry, t *Tree, o SendOptions) (names []string) {
+	var (
+		doubtful []string
+		unread   []file
+	)
+	for name, here := range among(t.files, o.Only) {
+		switch sent := record[name]; {
+		case here.Kind != sent.Kind, !sameMode(here.Entry, sent), here.Size != sent.Size, withinAny(name, o.Again):
+			names = append(names, name)
+		case here.Kind == filesync.Link:
+			if target, _ := here.target(); filesync.SumOfLink(target) != sent.Sum {
+				names = append(names, name)
+			}
+		case here.Kind == filesync.File:
+			if sum, known := f.sums.get(here); !known {
+				doubtful, unread = append(doubtful, name), append(unread, here)
+			} else if sum != sent.Sum {
+				names = append(names, name)
+			}
+		}
+	}
+	for i, sum := range f.sums.sumAll(ctx, unread) {
+		if sum != record[doubtful[i]].Sum {
+			names = append(names, doubtful[i])
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func sameMode(here, sent filesync.Entry) bool {
+	return here.Mode == sent.Mode || sent.Adopted() && here.Executable() == sent.Executable()
+}
+
+func (f *Folder) putAll(ctx context.Context, c *filesync.Client, names []string, progressTo io.Writer, r *Result) error {
+	var size int64
+	for _, name := range names {
+		size += r.Tree.files[name].Size
+	}
+	p := terminal.StartMeter(progressTo, "Sending", int64(len(names)), size)
+	defer p.Stop()
+	for _, name := range names {
+		if err := errors.Join(ctx.Err(), f.put(c, name, r.Tree.files[name], p, r)); err != nil {
+			return err
+		}
+		p.Files.Add(1)
+	}
+	return nil
+}
+
+// put sends one file, directory or symlink, and notes the result in r. It returns an error only if the connection has failed.
+func (f *Folder) put(c *filesync.Client, name string, here file, p *terminal.Meter, r *Result) error {
+	var failed error
+	switch here.Kind {
+	case filesync.Folder:
+		c.PutFolder(name)
+		return nil
+	case filesync.Link:
+		var target string
+		if target, failed = here.target(); failed == nil {
+			c.PutLink(name, target)
+		}
+	case filesync.File:
+		failed = errChanging
+		for attempt := 0; attempt < 3 && errors.Is(failed, errChanging); attempt++ {
+			var err error
+			if failed, err = f.putFile(c, name, here, p); err != nil {
+				return err
+			}
+		}
+	}
+	switch {
+	case failed == nil:
+		r.Sent = append(r.Sent, name)
+		r.Bytes += c.Record[name].Size
+	case !errors.Is(failed, fs.ErrNotExist): // The next scan detects the deletion.
+		r.Failed[name] = failed
+	}
+	return nil
+}
+
+// putFile sends a file. Its first result is an error in reading the file, and its second is a connection error.
+func (f *Folder) putFile(c *filesync.Client, name string, here file, p *terminal.Meter) (failed, _ error) {
+	content, failed := open(here)
+	if failed != nil {
+		return failed, nil
+	}
+	defer content.close()
+	content.count = &p.Bytes
+	e, err := c.PutFile(name, here.Mode, f.isPlace(name), content)
+	if errors.Is(err, filesync.ErrReadFailed) {
+		return err, nil
+	}
+	if err == nil && content.settled {
+		f.sums.set(here.local, content.stamp, e.Sum)
+	}
+	return nil, err
+}

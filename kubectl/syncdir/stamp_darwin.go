@@ -1,0 +1,13 @@
+package syncdir
+
+import (
+	"io/fs"
+	"syscall"
+)
+
+func identityOf(info fs.FileInfo) (changed int64, inode uint64) {
+	if s, ok := info.Sys().(*syscall.Stat_t); ok {
+		return s.Ctimespec.Nano(), s.Ino
+	}
+	return 0, 0
+}

@@ -1,0 +1,7 @@
+//go:build !linux && !darwin
+
+package syncdir
+
+import "io/fs"
+
+func identityOf(fs.FileInfo) (changed int64, inode uint64) { return 0, 0 }

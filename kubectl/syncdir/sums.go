@@ -1,0 +1,82 @@
+package syncdir
+
+import (
+	"bufio"
+	"crypto/sha256"
+	"encoding/gob"
+	"encoding/hex"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+
+	"github.com/steading-dev/steading/agent/filesync"
+)
+
+// sums caches checksums, like git's index, so that unmodified files are not read again. If the cache file is missing, all files are read.
+type sums struct {
+	file  string
+	known map[string]stampedSum
+	// added counts the entries that have not been saved to the cache file.
+	added int
+}
+
+type stampedSum struct {
+	Stamp stamp
+	Sum   filesync.Sum
+}
+
+func newSums(root string) *sums {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return &sums{}
+	}
+	id := sha256.Sum256([]byte(root))
+	return &sums{file: filepath.Join(cache, "steading", "sync", hex.EncodeToString(id[:16]))}
+}
+
+func (s *sums) load() {
+	if s.known != nil {
+		return
+	}
+	s.known = map[string]stampedSum{}
+	if f, err := os.Open(s.file); err == nil {
+		_ = gob.NewDecoder(bufio.NewReader(f)).Decode(&s.known) // A partially decoded cache is still valid.
+		_ = f.Close()
+	}
+}
+
+func (s *sums) get(f file) (filesync.Sum, bool) {
+	known, found := s.known[f.local]
+	return known.Sum, found && known.Stamp == f.stamp
+}
+
+// set caches a checksum. The stamp must have been settled before the file was read.
+func (s *sums) set(local string, at stamp, sum filesync.Sum) {
+	s.known[local] = stampedSum{at, sum}
+	s.added++
+}
+
+// save writes the checksums of a tree's files to the cache file, once enough have been added to be worth the time. A process can reset a
+// modification time, so stamps without a ctime are not saved and are valid only within this process.
+func (s *sums) save(t *Tree) {
+	if s.file == "" || s.added <= len(t.files)/100 {
+		return
+	}
+	s.added = 0
+	kept := make(map[string]stampedSum, len(t.files))
+	for _, f := range t.files {
+		if known, found := s.known[f.local]; found {
+			kept[f.local] = known
+		}
+	}
+	maps.DeleteFunc(kept, func(_ string, known stampedSum) bool { return known.Stamp.Changed == 0 })
+	_ = os.MkdirAll(filepath.Dir(s.file), 0o700)
+	f, err := os.CreateTemp(filepath.Dir(s.file), "new")
+	if err != nil {
+		return
+	}
+	if errors.Join(gob.NewEncoder(f).Encode(kept), f.Close()) != nil || os.Rename(f.Name(), s.file) != nil {
+		_ = os.Remove(f.Name())
+	}
+}

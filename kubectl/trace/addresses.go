@@ -1,0 +1,108 @@
+package trace
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/steading-dev/steading/apis/names"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Addresses returns an environment's hosts.
+func Addresses(e *steading.Environment) []steading.Address {
+	scheme, host, _ := strings.Cut(e.Status.URL, "://")
+	first, rest, ok := strings.Cut(host, ".")
+	if len(e.Status.Addresses) > 0 || !ok {
+		return e.Status.Addresses
+	}
+	// Platforms up to v0.3.0 report only the first hostname. The others differ from it only in the first DNS label.
+	hosts := e.Spec.Expose.Hosts()
+	if !slices.Contains(hosts, first) {
+		hosts = []string{first}
+	}
+	var all []steading.Address
+	for _, name := range hosts {
+		all = append(all, steading.Address{Name: name, URL: scheme + "://" + name + "." + rest, Access: cmp.Or(e.Status.Access, steading.AccessPublic)})
+	}
+	return all
+}
+
+// AddressOf returns the URL of an exposed service, or "".
+func AddressOf(e *steading.Environment, service string) string {
+	for _, a := range Addresses(e) {
+		if a.Name == service {
+			return a.URL
+		}
+	}
+	return ""
+}
+
+// routesOf describes the routes of a host that specify a service.
+func routesOf(x steading.Expose, host string) (routes []string) {
+	for _, r := range x.Routes {
+		if r.Host == host && r.Service != "" {
+			routes = append(routes, cmp.Or(r.Path, steading.RootPath)+" to "+r.Service)
+		}
+	}
+	return routes
+}
+
+// Audience returns a short description of who may open a URL.
+func Audience(people steading.People, a steading.Address) string {
+	who := "public"
+	switch a.Access {
+	case steading.AccessOwners:
+		who = "login for " + invited(people)
+	case steading.AccessTeam:
+		who = "login for the team"
+	case steading.AccessSignedIn:
+		who = "login for everybody"
+	default:
+	}
+	if len(a.PublicPaths) > 0 {
+		who += "; public: " + strings.Join(a.PublicPaths, ", ")
+	}
+	return who
+}
+
+// invited describes the users who may sign in to a URL with access Owners.
+func invited(people steading.People) string {
+	person := strings.TrimPrefix(people.Person, names.AccountPrefix) // Drop the prefix, since the text follows the word "login".
+	switch shared := len(steading.People{SharedWith: people.SharedWith}.Invited()) > 0; {
+	case person != "" && shared:
+		return person + ", those it is shared with, and owners"
+	case person != "":
+		return person + " and owners"
+	case shared:
+		return "owners and those it is shared with"
+	default:
+		return "owners"
+	}
+}
+
+// PublicNote returns a note about the URLs and paths that do not require sign-in, or "" if there are none.
+func PublicNote(e *steading.Environment) string {
+	var public []string
+	for _, a := range Addresses(e) {
+		if !a.Access.NeedsLogin() {
+			public = append(public, a.URL)
+		}
+		for _, path := range a.PublicPaths {
+			public = append(public, a.URL+path)
+		}
+	}
+	switch {
+	case len(public) == 0:
+		return ""
+	case e.Status.Access.NeedsLogin():
+		return "Public, without the login: " + strings.Join(public, " ")
+	default:
+		return "Everybody can open its addresses: they are public. --access Owners puts them behind the login."
+	}
+}
+
+// AwaitsCertificate reports whether an environment has URLs whose certificate is still being issued.
+func AwaitsCertificate(e *steading.Environment) bool {
+	return len(Addresses(e)) > 0 && e.Status.GetCondition(steading.ConditionCertificateReady).Reason == steading.ReasonIssuing
+}

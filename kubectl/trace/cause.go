@@ -1,0 +1,132 @@
+package trace
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/internal/claimstatus"
+)
+
+// causeOf derives the cause from the claim's conditions, so that owners and operators see the same cause. It uses a broken part instead if
+// the conditions do not reflect that failure, or only refer to it.
+func causeOf(s Summary, conditions []Part, root Part) *Cause {
+	culprit := worstCondition(s, conditions)
+	if culprit.State.Urgency() == 0 && s.State.Urgency() == 0 {
+		return nil
+	}
+	path := pathTo(root, culprit.Reason)
+	vague := culprit.State != Broken || culprit.Reason == string(steading.ReasonContextNotRunning)
+	if end := path[len(path)-1]; vague && end.State == Broken && len(path) > 1 {
+		culprit = end
+	}
+	cause := &Cause{
+		State: cmp.Or(culprit.State, s.State), Reason: culprit.Reason, Advice: adviceFor(culprit.Reason), Path: path,
+		Message: cmp.Or(culprit.Message, s.Message, "the platform is working on it"),
+	}
+	switch xpv2.ConditionReason(cause.Reason) {
+	case steading.ReasonContainerCrashing, "CrashLoopBackOff", "Error":
+		cause.Advice = "Read its log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path)
+	case xpv2.ReasonReconcileError:
+		cause.Advice = cmp.Or(adviceForSync(cause.Message), cause.Advice)
+	case steading.ReasonRolledBack:
+		cause.Advice += " Read the failed version's log: kubectl steading logs " + s.Tenant + "/" + s.Name + componentFlag(path) + " --rolled-back"
+	case steading.ReasonSettingUp:
+		cause.Advice = "Follow their output: kubectl steading logs " + s.Tenant + "/" + s.Name + " -f"
+	case steading.ReasonCheckFailing:
+		cause.Advice = "If it is not just starting, correct spec.runtime.ready or read its log: kubectl steading logs " + s.Tenant + "/" + s.Name
+	case steading.ReasonImagePull, "ErrImagePull", "ImagePullBackOff":
+		cause.Advice = "Check the image's name and tag (spec.runtime.image or spec.version), " + aboutTheRegistry
+	case "OOMKilled":
+		cause.Advice = "Raise spec.size.memory."
+	case steading.ReasonRollingOut:
+		if end := path[len(path)-1]; end.isPendingPod() {
+			cause.Message = cmp.Or(end.Message, cause.Message)
+		}
+	case steading.ReasonDeployFailed, steading.ReasonVolumeDeleting, steading.ReasonVolumeLost:
+		if isLoss(cause, conditions) { // The message already contains the remedies.
+			cause.Advice = ""
+		}
+	case steading.ReasonPendingDecision:
+		cause.Advice = "If this lasts, have an operator check that the function and the providers run."
+	default:
+	}
+	adviseOnService(cause, s)
+	return cause
+}
+
+const aboutTheRegistry = "whether its registry needs a login, and whether the cluster reaches that registry."
+
+// adviseOnRestore replaces the advice on a crash while a restore pauses the environment. The cause may be nil.
+func adviseOnRestore(cause *Cause, status steading.EnvironmentStatus) {
+	if cause != nil && cause.Reason == string(steading.ReasonContainerCrashing) && isRestoring(status) {
+		cause.Advice = "Wait for the restore that is under way, which may mend that."
+	}
+}
+
+// isLoss reports whether a cause is that a cluster or a machine has lost volumes. The condition DataKept then has the same message.
+func isLoss(cause *Cause, conditions []Part) bool {
+	return slices.ContainsFunc(conditions, func(c Part) bool {
+		return c.Name == string(steading.ConditionDataKept) && c.Message != "" && strings.Contains(cause.Message, c.Message)
+	})
+}
+
+// componentFlag selects the component that a path leads through, if any.
+func componentFlag(path []Part) string {
+	for _, p := range path {
+		if _, component, ok := strings.Cut(p.Name, "."); ok && p.Kind == "Release" {
+			return " --component " + component
+		}
+		if p.Kind == KindComponent {
+			return " --component " + p.Name
+		}
+	}
+	return ""
+}
+
+// worstCondition returns the first of the most urgent conditions, or the zero value. Minor conditions count only if the claim is otherwise
+// healthy.
+func worstCondition(s Summary, conditions []Part) Part {
+	var worst Part
+	for _, c := range conditions {
+		switch {
+		case claimstatus.Of(xpv2.ConditionReason(c.Reason)).Secondary:
+		case slices.Contains(minor, xpv2.ConditionType(c.Name)) && s.State != Good && !slices.Contains(losses, xpv2.ConditionReason(c.Reason)):
+		case c.State.Urgency() > worst.State.Urgency():
+			worst = c
+		}
+	}
+	return worst
+}
+
+// pathTo returns the path from p to the part that reports the reason, continued through the most urgent parts below it.
+func pathTo(p Part, reason string) []Part {
+	children := p.Parts
+	p.Parts = nil
+	if len(children) > 0 {
+		next := slices.MaxFunc(children, func(a, b Part) int { return causeScore(a, reason) - causeScore(b, reason) })
+		if causeScore(next, reason) > 0 {
+			return append([]Part{p}, pathTo(next, reason)...)
+		}
+	}
+	return []Part{p}
+}
+
+func causeScore(p Part, reason string) int {
+	most := p.State.Urgency()
+	switch {
+	case most > 0 && reason != "" && p.Reason == reason:
+		return most + Broken.Urgency()
+	case p.Kind == "Edge", p.Kind == KindCondition && slices.Contains(minor, xpv2.ConditionType(p.Name)):
+		return 0 // These block no other part.
+	case p.Kind == KindService && p.Reason == string(steading.ServiceWaiting):
+		return 0 // Another service blocks this one.
+	}
+	for _, child := range p.Parts {
+		most = max(most, causeScore(child, reason))
+	}
+	return most
+}

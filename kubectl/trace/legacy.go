@@ -1,0 +1,44 @@
+package trace
+
+import (
+	"slices"
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Platforms up to v0.3.0 report only in message text what later versions also report in status fields. Those messages are released and
+// cannot change. No other file may parse the platform's messages.
+
+// PlanResultOf returns the admission result of a planned environment, or nil until the plan is available.
+func PlanResultOf(status steading.EnvironmentStatus) *steading.PlanVerdict {
+	if status.PlanVerdict != nil || len(status.Plan) == 0 {
+		return status.PlanVerdict
+	}
+	refusal, refused := strings.CutPrefix(status.Plan[len(status.Plan)-1], "refuse (")
+	if !refused {
+		return &steading.PlanVerdict{Admitted: true}
+	}
+	reason, message, _ := strings.Cut(refusal, "): ")
+	return &steading.PlanVerdict{Reason: reason, Message: message}
+}
+
+// IgnoresPlanFor reports whether the platform has planned a draft under its own name, instead of the environment that it stands for.
+func IgnoresPlanFor(draft *steading.Environment) bool {
+	namesDraft := func(step string) bool { return strings.Contains(step, draft.Name) }
+	return draft.Status.PlanVerdict == nil && slices.ContainsFunc(draft.Status.Plan, namesDraft)
+}
+
+// isStale reports whether an environment's cluster is unreachable. The environment's conditions then keep their last values.
+func isStale(status steading.EnvironmentStatus) bool {
+	return status.Stale || strings.HasPrefix(status.Message, "this is as it was seen last")
+}
+
+// isRestoring reports whether a restore has paused an environment.
+func isRestoring(status steading.EnvironmentStatus) bool {
+	const kind = "TenantRestore"
+	if status.PausedBy != nil {
+		return status.PausedBy.Kind == kind
+	}
+	return strings.Contains(status.GetCondition(steading.ConditionPaused).Message, kind+" ")
+}

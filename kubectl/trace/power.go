@@ -1,0 +1,43 @@
+package trace
+
+import (
+	"slices"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/kubectl/power"
+)
+
+// StartFailed returns a predicate that reports whether a start has failed. After a patch, the predicate ignores a failure that was already
+// in the status.
+func StartFailed(to power.Change, before *steading.Environment, p power.Patch) func(*Chain) bool {
+	// The condition Observed is a better indicator, but older platforms do not set it.
+	current := p == power.Patch{} || power.Observes(before) || before.Status.Phase == steading.EnvironmentPending
+	return func(c *Chain) bool {
+		e, ok := c.Claim.(*steading.Environment)
+		current = current || c.Message != before.Status.Message
+		return ok && to.State == steading.StateRunning && current && c.Failed() && (!to.Restart || !e.AwaitsRestart())
+	}
+}
+
+// Reached reports whether a power change is complete. It does not require Ready, because an environment can stop and start while another
+// change to it is rejected.
+func (c *Chain) Reached(to power.Change) bool {
+	e, ok := c.Claim.(*steading.Environment)
+	if !ok || to.Restart && e.AwaitsRestart() {
+		return false
+	}
+	if e.Status.Phase == steading.EnvironmentPending {
+		return to.State == steading.StateStopped
+	}
+	behind := slices.ContainsFunc(e.Status.Components, func(c steading.ComponentStatus) bool {
+		switch c.State {
+		case steading.ComponentPending, steading.ComponentRolledBack:
+			return false
+		case steading.ComponentFailed:
+			return to.State == steading.StateRunning
+		default:
+			return string(c.State) != string(to.State)
+		}
+	})
+	return c.Phase == string(to.State) && c.State != Waiting && !behind
+}

@@ -1,0 +1,69 @@
+package trace
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// KindService is a part that stands for an entry of spec.services.
+const KindService = "Service"
+
+var serviceStates = map[steading.ServiceState]State{
+	steading.ServiceRunning: Good, steading.ServiceCompleted: Good, steading.ServiceStopped: Off, steading.ServiceFailed: Broken,
+}
+
+// StateOfService sums up the state of a service.
+func StateOfService(s steading.ServiceState) State { return cmp.Or(serviceStates[s], Waiting) }
+
+// services adds each service below the part that deploys it, and adds a fact with the service's image, ports and share of the environment's
+// size.
+func (r *chainBuilder) services(e *steading.Environment) {
+	r.Services = e.Status.Services
+	parent := r.runtimePart()
+	for _, s := range e.Status.Services {
+		state := StateOfService(s.State)
+		parent.Parts = append(parent.Parts, Part{Kind: KindService, Name: s.Name, State: state, Reason: string(s.State), Message: s.Message})
+	}
+	for _, s := range e.Spec.Services {
+		image, _, _ := strings.Cut(s.Image, "@")
+		words := []string{s.Name + ": " + image}
+		for _, port := range s.Ports {
+			words = append(words, fmt.Sprintf("port %d", port))
+		}
+		for _, seen := range e.Status.Services {
+			if seen.Name == s.Name && seen.CPU != nil && seen.Memory != nil {
+				words = append(words, seen.CPU.String()+" CPU", Short(seen.Memory)+" memory")
+			}
+		}
+		r.fact("Services", words...)
+	}
+}
+
+// Service returns the service at fault, or "".
+func (c *Cause) Service() string {
+	if i := slices.IndexFunc(c.Path, func(p Part) bool { return p.Kind == KindService }); i >= 0 {
+		return c.Path[i].Name
+	}
+	return ""
+}
+
+// adviseOnService replaces advice that is about the runtime, if a service is the cause.
+func adviseOnService(cause *Cause, s Summary) {
+	name := cause.Service()
+	logs := "kubectl steading logs " + s.Tenant + "/" + s.Name + " " + name
+	switch reason := cause.Reason; {
+	case name == "":
+	case slices.Contains([]string{string(steading.ReasonContainerCrashing), string(steading.ServiceFailed), "CrashLoopBackOff", "Error"}, reason):
+		cause.Advice = "Read its log: " + logs
+	case reason == string(steading.ReasonCheckFailing):
+		cause.Advice = "If service " + name + " is not just starting, correct its ready check or read its log: " + logs
+	case slices.Contains([]string{string(steading.ReasonImagePull), "ErrImagePull", "ImagePullBackOff"}, reason):
+		cause.Advice = "Check the name and tag of the image of service " + name + ", " + aboutTheRegistry
+	case reason == "OOMKilled":
+		cause.Advice = "Raise the memory of service " + name + ", or spec.size.memory."
+	}
+}

@@ -1,0 +1,82 @@
+package traceprint
+
+import (
+	"maps"
+
+	"github.com/steading-dev/steading/kubectl/trace"
+)
+
+// progressLines selects the progress lines to print during one wait.
+type progressLines struct {
+	last string
+	// earlier contains the parts that have been broken since before the wait. The change is about to replace them.
+	earlier map[string]bool
+}
+
+// next returns the progress line for a chain, or "" if there is nothing new to print.
+func (p *progressLines) next(c *trace.Chain) string {
+	broken := map[string]bool{}
+	addBroken(broken, c.Root)
+	if p.earlier == nil {
+		p.earlier = broken
+	}
+	maps.DeleteFunc(p.earlier, func(part string, _ bool) bool { return !broken[part] })
+	if c.State != trace.Broken && c.Cause != nil && c.Cause.State == trace.Broken && p.earlier[keyOf(causePart(c.Cause))] {
+		withoutCause := *c
+		withoutCause.Cause = nil
+		c = &withoutCause
+	}
+	line := Progress(c)
+	if line == p.last || p.last != "" && c.Settles() {
+		return ""
+	}
+	p.last = line
+	return line
+}
+
+// addBroken adds the broken services and pods.
+func addBroken(all map[string]bool, p trace.Part) {
+	if p.State == trace.Broken && (p.Kind == trace.KindService || p.Kind == "Pod") {
+		all[keyOf(p)] = true
+	}
+	for _, child := range p.Parts {
+		addBroken(all, child)
+	}
+}
+
+func keyOf(p trace.Part) string { return p.Kind + "/" + p.Name }
+
+func causePart(cause *trace.Cause) trace.Part {
+	if len(cause.Path) == 0 {
+		return trace.Part{}
+	}
+	return cause.Path[len(cause.Path)-1]
+}
+
+// blamesService reports whether a cause's message comes from a broken service. Such a message does not name the service.
+func blamesService(cause *trace.Cause) bool {
+	culprit := causePart(cause)
+	return culprit.Kind == trace.KindService && culprit.State == trace.Broken && culprit.Message == cause.Message
+}
+
+// Progress returns a one-line summary of a claim's current state.
+func Progress(c *trace.Chain) string {
+	if c.Behind {
+		return trace.Waiting.Mark() + " Changed: the platform has yet to answer"
+	}
+	line := c.State.Mark() + " " + c.Phase
+	switch {
+	case c.Cause == nil, c.Cause.Reason == "" && c.Message == "":
+		return line
+	case c.Cause.Reason == "" && c.Cause.State == trace.Waiting: // Between steps, the message is unreliable or stale.
+		return line
+	case c.Phase == "Deleting": // The message is stale, and a blocked deletion has its own phase.
+		return line
+	case c.Phase == trace.Stopping && c.Cause.State != trace.Broken: // The message would repeat the phase.
+		return line
+	case blamesService(c.Cause):
+		return line + ": service " + c.Cause.Service() + ": " + c.Cause.Message
+	default:
+		return line + ": " + c.Cause.Message
+	}
+}

@@ -1,0 +1,134 @@
+package usagereport
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/steading-dev/steading/kubectl/client"
+	"github.com/steading-dev/steading/kubectl/terminal"
+)
+
+// Output formats, besides JSON and YAML.
+const (
+	FormatTable = "table"
+	FormatCSV   = "csv"
+)
+
+// Options holds the options of the usage command.
+type Options struct {
+	terminal.Streams
+	Caller *client.Client
+	// Name is TENANT, [TENANT/]ENVIRONMENT, or empty for all that the caller may see.
+	Name    string
+	Request Request
+	Format  string
+	// Runners reports only the runner pools.
+	Runners bool
+}
+
+// Run shows the statement.
+func (o *Options) Run(ctx context.Context) error {
+	period, err := o.Request.Period(time.Now())
+	if err != nil {
+		return err
+	}
+	name := strings.TrimPrefix(o.Name, "tenant/") // Accepted as in status. "tenant" is a reserved name.
+	if o.Runners {
+		return o.showRunners(ctx, name, period)
+	}
+	s, err := readUsage(ctx, o.Caller, name, period)
+	if bare := o.Name != "" && !strings.Contains(o.Name, "/"); bare && len(s.Tenants) == 0 { // It may be an environment, as for other commands.
+		if e, missing := o.Caller.Environment(ctx, name); missing == nil {
+			name = client.NameOf(e)
+			s, err = readUsage(ctx, o.Caller, name, period)
+		} else if kerrors.IsForbidden(err) {
+			err = fmt.Errorf("you have no tenant and no environment called %s; write a deleted one as TENANT/%[1]s: %w", name, err)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if len(s.Tenants) == 0 {
+		terminal.Say(o.Err, nothingUsed(name, period))
+	}
+	return o.write(s)
+}
+
+func (o *Options) showRunners(ctx context.Context, tenant string, p Period) error {
+	if strings.Contains(tenant, "/") {
+		return fmt.Errorf("--runners reports all pools of a tenant: name the tenant alone, in place of %s", tenant)
+	}
+	s, err := readUsage(ctx, o.Caller, tenant, p)
+	if err != nil {
+		return err
+	}
+	s = s.OnlyRunners()
+	if len(s.Tenants) == 0 {
+		terminal.Say(o.Err, "No runner"+ofTenant(tenant)+" ran "+during(p)+". A runner counts once it has ended.")
+	}
+	return o.write(s)
+}
+
+func (o *Options) write(s Statement) error {
+	switch {
+	case o.Format == FormatTable:
+		return showUsage(o.Out, s)
+	case o.Format == FormatCSV && o.Runners:
+		return s.WriteRunnersCSV(o.Out)
+	case o.Format == FormatCSV:
+		return s.WriteCSV(o.Out)
+	default:
+		return terminal.Encode(o.Out, o.Format, s)
+	}
+}
+
+// readUsage returns the statement for a name. It does not look up the claim, which may have been deleted.
+func readUsage(ctx context.Context, c *client.Client, name string, p Period) (Statement, error) {
+	tenant, environment, _ := strings.Cut(name, "/")
+	if _, err := client.ParseName(name); name != "" && (err != nil || strings.Contains(environment, "/")) {
+		return Statement{}, fmt.Errorf("%q is not a name: write TENANT or TENANT/ENVIRONMENT in lower-case letters, digits and hyphens", name)
+	}
+	scope, err := c.ScopeOf(ctx, tenant)
+	if err != nil {
+		return Statement{}, err
+	}
+	days, err := Days(ctx, c, scope, p)
+	if err != nil {
+		return Statement{}, fmt.Errorf("cannot read the usage%s: %w", ofTenant(tenant), err)
+	}
+	if environment != "" {
+		Only(days, environment)
+	}
+	s := New(days, p)
+	if len(s.Tenants) > 0 {
+		s.People = readPeople(ctx, c, scope, p)
+	}
+	return s, nil
+}
+
+func ofTenant(tenant string) string {
+	if tenant == "" {
+		return ""
+	}
+	return " of tenant " + tenant
+}
+
+func nothingUsed(name string, p Period) string {
+	switch {
+	case name == "":
+		return "Nothing was reserved " + during(p) + "."
+	case strings.Contains(name, "/"):
+		return "No environment " + name + " existed " + during(p) + "."
+	default:
+		return "No tenant " + name + " had an environment " + during(p) + ". Name an environment as TENANT/ENVIRONMENT."
+	}
+}
+
+func during(p Period) string {
+	const layout = time.DateTime + " MST"
+	return "from " + p.From.Format(layout) + " until " + p.To.Format(layout)
+}

@@ -1,0 +1,57 @@
+package shimcmd
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"strings"
+
+	"github.com/steading-dev/steading/agent/listening"
+	"github.com/steading-dev/steading/agent/setup"
+	"github.com/steading-dev/steading/agent/volumes"
+)
+
+// A InspectRequest is the provider's request to inspect an environment's container.
+type InspectRequest struct {
+	// Check to run, if any.
+	Check *Check `json:"check,omitempty"`
+	// Home is the path that the claim names, if any, and Volumes are the paths of all volumes.
+	Home    string   `json:"home,omitempty"`
+	Volumes []string `json:"volumes,omitempty"`
+}
+
+// InspectResult are the response to a [InspectRequest].
+type InspectResult struct {
+	Ports listening.Ports `json:"ports"`
+	// SettingUp is true while the set-up steps are running. The check does not run until they finish.
+	SettingUp bool `json:"settingUp,omitempty"`
+	// Failure is the reason why the check fails.
+	Failure string `json:"failure,omitempty"`
+	// NotKept is a warning about a directory in which users would lose their work.
+	NotKept string `json:"notKept,omitempty"`
+}
+
+func inspect(ctx context.Context, question string, out io.Writer) (err error) {
+	var q InspectRequest
+	if err := json.Unmarshal([]byte(question), &q); err != nil {
+		return fmt.Errorf("cannot read the question: %w", err)
+	}
+	f := InspectResult{SettingUp: setup.Pending("/proc")}
+	if f.SettingUp {
+		f.Failure = "the set-up steps are running"
+	} else if q.Check != nil {
+		if err := q.Check.run(ctx); err != nil {
+			f.Failure = err.Error()
+		}
+	}
+	if f.Ports, err = listening.Listening("/proc"); err != nil {
+		return err
+	}
+	dir, _ := os.Getwd() // A deleted directory needs no warning.
+	job := volumes.Job{Home: q.Home, Declared: q.Volumes, Account: volumes.OwnAccount(), WorkingDir: dir}
+	// A stop deletes a pod, but keeps a container on a machine.
+	f.NotKept = strings.Replace(job.NotKept(), "at each stop", "whenever the container is replaced", 1)
+	return json.NewEncoder(out).Encode(f)
+}

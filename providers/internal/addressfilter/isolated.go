@@ -1,0 +1,68 @@
+package addressfilter
+
+import (
+	"net/netip"
+	"slices"
+	"sync"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// reserved are the IPv4 networks that the internet does not route (RFC 6890). Clusters take their pods' addresses from them.
+var reserved = []string{
+	"0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10", "127.0.0.0/8", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.88.99.0/24",
+	"192.168.0.0/16", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24", "224.0.0.0/3",
+}
+
+// publicNetworks returns the public IPv4 networks. It omits IPv6, because pods often have public IPv6 addresses.
+var publicNetworks = sync.OnceValue(func() []string {
+	closed := metadataNetworks()
+	for _, cidr := range reserved {
+		closed = append(closed, netip.MustParsePrefix(cidr))
+	}
+	return without(netip.MustParsePrefix("0.0.0.0/0"), closed)
+})
+
+// IsolatedEgress lets pods reach their own namespace, DNS, public IPv4 addresses and the allowed destinations. It opens nothing
+// that [Egress] closes, so a tenant needs no permission for it.
+func IsolatedEgress(allow []steading.Destination) []networkingv1.NetworkPolicyEgressRule {
+	pods := []networkingv1.NetworkPolicyPeer{
+		{PodSelector: &metav1.LabelSelector{}},
+		// Rules see the port of the DNS pods, which is not 53 on every cluster.
+		{NamespaceSelector: labelled(corev1.LabelMetadataName, metav1.NamespaceSystem), PodSelector: labelled("k8s-app", "kube-dns")},
+	}
+	rules := []networkingv1.NetworkPolicyEgressRule{
+		{To: slices.Concat(pods, blocks(publicNetworks()))},
+		{Ports: []networkingv1.NetworkPolicyPort{port(corev1.ProtocolUDP, 53), port(corev1.ProtocolTCP, 53)}},
+	}
+	for _, d := range allow {
+		rule := networkingv1.NetworkPolicyEgressRule{To: peersOf(d)}
+		if len(rule.To) == 0 {
+			continue // A rule without peers would open every address.
+		}
+		if d.Port != 0 {
+			rule.Ports = append(rule.Ports, port(corev1.ProtocolTCP, uint16(d.Port))) //nolint:gosec // The schema limits it.
+		}
+		rules = append(rules, rule)
+	}
+	return rules
+}
+
+func peersOf(d steading.Destination) []networkingv1.NetworkPolicyPeer {
+	if d.Namespace != "" {
+		return []networkingv1.NetworkPolicyPeer{{NamespaceSelector: labelled(corev1.LabelMetadataName, d.Namespace)}}
+	}
+	network, err := netip.ParsePrefix(d.CIDR)
+	if err != nil || network.Addr().Is4In6() {
+		return nil // The schema rejects invalid and IPv4-mapped CIDRs.
+	}
+	return blocks(without(network.Masked(), metadataNetworks()))
+}
+
+func labelled(key, value string) *metav1.LabelSelector {
+	return &metav1.LabelSelector{MatchLabels: map[string]string{key: value}}
+}

@@ -1,0 +1,54 @@
+package providermain
+
+import (
+	"context"
+	"net"
+	"net/http"
+	"sync/atomic"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+)
+
+// Health serves /healthz and /readyz from the start of the process. The manager cannot do that, because creating it needs the API
+// server. During an outage the kubelet would restart the waiting provider with a growing backoff, and delay its recovery by
+// minutes.
+type Health struct {
+	ready  atomic.Bool
+	server *http.Server
+}
+
+// ServeHealth listens on host:port until Close. The address "0" disables it.
+func ServeHealth(ctx context.Context, address string, l logging.Logger) (*Health, error) {
+	h := &Health{server: &http.Server{ReadHeaderTimeout: 5 * time.Second}}
+	if address == "0" {
+		return h, nil
+	}
+	mux := http.NewServeMux()
+	mux.HandleFunc("GET /healthz", func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write([]byte("ok\n")) })
+	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
+		if !h.ready.Load() {
+			http.Error(w, "it waits for the API server to serve its kinds", http.StatusServiceUnavailable)
+			return
+		}
+		_, _ = w.Write([]byte("ok\n"))
+	})
+	h.server.Handler = mux
+	lis, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
+	if err != nil {
+		return nil, errors.Wrapf(err, "cannot serve health at %s: set --health-address to a free one", address)
+	}
+	go func() {
+		if err := h.server.Serve(lis); !errors.Is(err, http.ErrServerClosed) {
+			l.Info("Cannot serve health any more", "error", err)
+		}
+	}()
+	return h, nil
+}
+
+// Ready causes /readyz to succeed.
+func (h *Health) Ready() { h.ready.Store(true) }
+
+// Close stops the server.
+func (h *Health) Close() { _ = h.server.Close() }

@@ -1,0 +1,94 @@
+// Package proxyenv configures containers with the operator's CA and proxy, through the environment variables that common tools read.
+package proxyenv
+
+import (
+	"bytes"
+	"crypto/x509"
+	"encoding/pem"
+	"slices"
+	"strings"
+
+	"golang.org/x/crypto/x509roots/fallback/bundle"
+	corev1 "k8s.io/api/core/v1"
+
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+const (
+	// Key names the [Bundle] in a ConfigMap or Secret.
+	Key = "ca-bundle.crt"
+
+	volume = "steading-trust"
+	folder = "/.steading/trust"
+)
+
+// trusting are the variables that name a file of certificates: for OpenSSL and Go, curl, git, Python's requests and pip, Node, and AWS's tools.
+var trusting = []string{"SSL_CERT_FILE", "CURL_CA_BUNDLE", "GIT_SSL_CAINFO", "REQUESTS_CA_BUNDLE", "NODE_EXTRA_CA_CERTS", "AWS_CA_BUNDLE"}
+
+// alwaysDirect lists the hosts that always bypass the proxy. The kubelet expands the variable to the API server's IP address.
+var alwaysDirect = []string{"localhost", "127.0.0.1", "::1", ".svc", ".cluster.local", "$(KUBERNETES_SERVICE_HOST)"}
+
+// Bundle returns the given certificates together with Mozilla's roots, since most of the variables replace an image's roots. It omits
+// blocks that are not valid certificates, because OpenSSL would reject the whole file.
+func Bundle(own ...string) []byte {
+	all := &bytes.Buffer{}
+	add := func(der []byte) { all.Write(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: der})) }
+	for block, rest := pem.Decode([]byte(strings.Join(own, "\n"))); block != nil; block, rest = pem.Decode(rest) {
+		if _, err := x509.ParseCertificate(block.Bytes); err == nil {
+			add(block.Bytes)
+		}
+	}
+	for root := range bundle.Roots() {
+		if root.Constraint == nil {
+			add(root.Certificate)
+		}
+	}
+	return all.Bytes()
+}
+
+// Settings are the CA and proxy settings for the containers of one pod.
+type Settings struct {
+	steading.Outbound
+	// Source holds the [Bundle] under [Key].
+	Source corev1.VolumeSource
+	// Direct lists the hostnames of the pod's neighbors, which bypass the proxy.
+	Direct []string
+}
+
+// AddTo applies the settings to a container of the pod. It does not set a variable that the container already has, or that own names. Names
+// are compared case-insensitively, because tools disagree on whether case matters.
+func (s Settings) AddTo(pod *corev1.PodSpec, c *corev1.Container, own ...string) {
+	for _, v := range c.Env {
+		own = append(slices.Clip(own), v.Name)
+	}
+	// The slices may be shared with other containers.
+	c.Env = slices.Concat(c.Env, slices.DeleteFunc(s.variables(), func(v corev1.EnvVar) bool {
+		return slices.ContainsFunc(own, func(name string) bool { return strings.EqualFold(name, v.Name) })
+	}))
+	if s.CABundle == "" {
+		return
+	}
+	if !slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.Name == volume }) {
+		c.VolumeMounts = append(slices.Clip(c.VolumeMounts), corev1.VolumeMount{Name: volume, MountPath: folder, ReadOnly: true})
+	}
+	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volume }) {
+		pod.Volumes = append(slices.Clip(pod.Volumes), corev1.Volume{Name: volume, VolumeSource: s.Source})
+	}
+}
+
+func (s Settings) variables() (all []corev1.EnvVar) {
+	add := func(value string, names ...string) {
+		for _, name := range names {
+			all = append(all, corev1.EnvVar{Name: name, Value: value})
+		}
+	}
+	if s.CABundle != "" {
+		add(folder+"/"+Key, trusting...)
+	}
+	if s.Proxy != "" {
+		add(s.Proxy, "HTTP_PROXY", "HTTPS_PROXY", "http_proxy", "https_proxy")
+		add(strings.Join(slices.Concat(alwaysDirect, s.Direct, s.NoProxy), ","), "NO_PROXY", "no_proxy")
+		add("1", "NODE_USE_ENV_PROXY")
+	}
+	return all
+}

@@ -1,0 +1,112 @@
+package gateconfig
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/gate/route"
+	"github.com/steading-dev/steading/providers/internal/framework"
+)
+
+// leastReport and maxReport bound the interval at which the gate reports activity. Each report causes a reconcile of the composite.
+const leastReport, maxReport = 2 * time.Second, 5 * time.Minute
+
+// An Environment is the control plane's state of an environment behind the gate. Objects that do not exist have their zero value.
+type Environment struct {
+	// Gate is nil if the environment is behind the gate only for a restore.
+	Gate      *v1alpha1.EdgeGate
+	Invited   []steading.Colleague
+	Placement v1alpha1.Placement
+	Task      v1alpha1.Task
+	// Releases are the Releases that serve the exposed ports.
+	Releases []v1alpha1.Release
+}
+
+// Restore returns the ID of the restore during which the environment's URLs are blocked, or "".
+func Restore(t *v1alpha1.Task) string {
+	hold, seen := t.Spec.ForProvider.Hold, t.Status.AtProvider
+	if hold == nil || !hold.Closed || seen.Ended != nil && seen.PausedAt == nil {
+		return ""
+	}
+	return string(t.UID)
+}
+
+// Route returns the gate's configuration: who has access, and how requests are handled. The caller adds the identity, the hosts and the
+// key.
+func (e *Environment) Route() route.Route {
+	gate := cmp.Or(e.Gate, &v1alpha1.EdgeGate{Access: steading.AccessPublic})
+	r := route.Route{Access: route.Access(gate.Access), Restore: Restore(&e.Task)}
+	r.State, r.Message = e.state(gate)
+	if t := e.Placement.Status.AtProvider.Tenant; t != nil && gate.NeedsLogin() {
+		r.Owners = Subjects(t.Owners)
+		r.Team = Team(t.Team, e.Invited)
+	}
+	switch s := e.Placement.Status.AtProvider.Schedule; {
+	case s == nil || e.Gate == nil:
+	case s.StopAfterIdle != "":
+		r.ReportSeconds = int(min(max(s.StopAfterIdle.Duration()/10, leastReport), maxReport).Seconds())
+	case gate.WakeOutsideHours:
+		r.ReportSeconds = int(maxReport.Seconds())
+	}
+	return r
+}
+
+// state returns the environment's state and a message for visitors. The messages are fixed, because anonymous visitors may read them, and
+// condition messages can quote logs.
+func (e *Environment) state(gate *v1alpha1.EdgeGate) (route.State, string) {
+	schedule := e.Placement.Status.AtProvider.Schedule
+	switch {
+	case e.Placement.Spec.ForProvider.Request.Stopped:
+		return route.Stopped, "Its owners have stopped it."
+	case schedule.Is(steading.ScheduleIdle) && gate.Wake, schedule.Is(steading.ScheduleOutsideHours) && gate.WakeOutsideHours:
+		return route.Asleep, ""
+	case schedule.Is(steading.ScheduleIdle):
+		return route.Stopped, "It was stopped because nobody used it. Its owners can start it."
+	case schedule.Is(steading.ScheduleOutsideHours):
+		return route.Stopped, "It does not run at this hour."
+	case schedule.Is(steading.ScheduleExpired):
+		return route.Stopped, "It has expired."
+	case schedule.Is(steading.ScheduleWaitingForRoom):
+		return route.Blocked, "Its tenant's quota has no room. It starts when another environment stops."
+	case e.Task.Status.AtProvider.PausedAt != nil:
+		return route.Starting, "It is paused for a backup."
+	case slices.ContainsFunc(e.Releases, serves):
+		return route.Running, ""
+	}
+	for _, r := range e.Releases {
+		if cause := causeOf(r.Status.AtProvider); cause != "" {
+			return route.Blocked, cause
+		}
+	}
+	if slices.ContainsFunc(e.Releases, starts) {
+		return route.Starting, "Its containers are starting."
+	}
+	return route.Starting, "Preparing its start."
+}
+
+func starts(r v1alpha1.Release) bool {
+	return r.Status.AtProvider.State == v1alpha1.ReleaseRollingOut || r.Spec.ForProvider.Power == steading.PowerRunning && framework.Behind(&r)
+}
+
+func serves(r v1alpha1.Release) bool {
+	d := r.Status.AtProvider.Deployed
+	return r.Spec.ForProvider.Power == steading.PowerRunning && d != nil && d.Power == steading.PowerRunning
+}
+
+// causes maps a Release's reason to a message that explains why the start is blocked.
+var causes = map[string]string{
+	string(steading.ReasonImagePull):         "Its image cannot be pulled.",
+	string(steading.ReasonContainerCrashing): "A container keeps crashing.",
+	string(steading.ReasonQuotaExceeded):     "It needs more than its size allows.",
+	string(steading.ReasonUnschedulable):     "No node has room for it yet.",
+}
+
+func causeOf(o v1alpha1.ReleaseObservation) string {
+	if o.State == v1alpha1.ReleaseFailed || o.State == v1alpha1.ReleaseRolledBack {
+		return cmp.Or(causes[o.Reason], "Its start has failed.")
+	}
+	return causes[o.Reason]
+}

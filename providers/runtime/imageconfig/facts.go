@@ -1,0 +1,124 @@
+// Package imageconfig determines the properties of a claim's image that affect its pod: the image's VOLUMEs, and whether its command needs
+// an init process.
+//
+// These facts have two sources. A [Reader] queries the registry, which may be inaccessible to the provider. A pod's init container reports
+// the VOLUMEs that it finds unmounted. The combined result is stored in an annotation of the runtime's Deployment, so that it survives a
+// stop or a registry outage.
+package imageconfig
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent/process"
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+)
+
+// Annotation of the runtime's Deployment that holds its [Facts] as JSON.
+const Annotation = names.AnnotationImageFacts
+
+// Facts are the known properties of an image.
+type Facts struct {
+	// Image is the image reference in the pod.
+	Image string `json:"image"`
+	// Digest identifies the image whose configuration was read. It is empty if the registry returned none.
+	Digest  string   `json:"digest,omitempty"`
+	Volumes []string `json:"volumes,omitempty"`
+	// Entrypoint and Cmd are those of the image. Both are omitted if they are too long.
+	Entrypoint []string `json:"entrypoint,omitempty"`
+	Cmd        []string `json:"cmd,omitempty"`
+	// NoCommand is true if the image has neither Entrypoint nor Cmd, such as an image built from scratch.
+	NoCommand bool `json:"noCommand,omitempty"`
+}
+
+// Of returns the facts in a Deployment's annotations, or the zero value.
+func Of(annotations map[string]string) Facts {
+	var f Facts
+	if json.Unmarshal([]byte(annotations[Annotation]), &f) != nil {
+		return Facts{}
+	}
+	f.Volumes = volumes.Clean(f.Volumes)
+	return f
+}
+
+// String returns the value of [Annotation].
+func (f Facts) String() string {
+	raw, _ := json.Marshal(f) //nolint:errchkjson // It holds only text.
+	return string(raw)
+}
+
+// With returns the facts with additional volumes.
+func (f Facts) With(found []string) Facts {
+	f.Volumes = volumes.Clean(slices.Concat(f.Volumes, found))
+	return f
+}
+
+// Check returns an error if the image declares more volumes than can be persisted.
+func (f Facts) Check() error {
+	if len(f.Volumes) > volumes.MaxVolumes {
+		return fmt.Errorf("image %s declares %d volumes, and at most %d can be kept: build it with fewer", f.Image, len(f.Volumes), volumes.MaxVolumes)
+	}
+	return nil
+}
+
+// An Init is the init process that runs before a runtime's command, by its name in the runtime chart.
+type Init string
+
+// Inits.
+const (
+	NoInit Init = ""
+	// Agent starts the claim's command.
+	Agent Init = "agent"
+	// Pause uses the pod's pause process as init. This does not depend on the image's command, which may differ in the version of the image
+	// on the node.
+	Pause Init = "pause"
+)
+
+// InitFor chooses the init of a container with this image.
+func (f Facts) InitFor(r steading.Service) Init {
+	line := f.CommandOf(r)
+	switch asked := r.Init != nil; {
+	case asked && !*r.Init:
+		return NoInit
+	case len(r.Command) > 0 && (asked || !process.IsInit(line)):
+		return Agent
+	case asked, len(r.Command) == 0 && len(line) > 0 && process.WantsInit(line):
+		return Pause
+	default:
+		return NoInit
+	}
+}
+
+// CommandOf returns the command line of a container with this image, or nothing if that is not known.
+func (f Facts) CommandOf(r steading.Service) []string {
+	switch {
+	case len(r.Command) > 0:
+		return slices.Concat(r.Command, r.Args)
+	case !f.knowsCommand():
+		return nil
+	case len(r.Args) > 0:
+		return slices.Concat(f.Entrypoint, r.Args)
+	default:
+		return slices.Concat(f.Entrypoint, f.Cmd)
+	}
+}
+
+func (f Facts) knowsCommand() bool { return f.NoCommand || len(f.Entrypoint)+len(f.Cmd) > 0 }
+
+// ReportOf returns what a pod's init container has reported. It returns false if there is no report, as with simulated pods.
+func ReportOf(pod *corev1.Pod) (volumes.Report, bool) {
+	for _, c := range pod.Status.InitContainerStatuses {
+		for _, ended := range []*corev1.ContainerStateTerminated{c.State.Terminated, c.LastTerminationState.Terminated} {
+			if c.Name == volumes.Container && ended != nil {
+				return volumes.ParseReport(ended.Message)
+			}
+		}
+	}
+	return volumes.ParseReport(pod.Annotations[podstate.AnnotationReport])
+}

@@ -1,0 +1,56 @@
+package legacychart
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/stack"
+)
+
+// Values returns the Helm values for a runtime chart with the given features. Each chart rejects unknown values. The parameter own contains
+// the values of a hand-written Release, and is nil for a claim's Release.
+func Values(in stack.Input, features []v1alpha1.ChartFeature, own []byte) (map[string]any, error) {
+	switch {
+	case slices.Contains(features, v1alpha1.FeatureComposeLike): // The chart 0.5.0, or a later one.
+		if err := override(&in, own); err != nil {
+			return nil, err
+		}
+	case !slices.Contains(features, v1alpha1.FeatureDockerLike):
+		return stack.Map(valuesOf02(in))
+	case !slices.Contains(features, v1alpha1.FeatureWorkloads), own != nil: // Chart 0.4.0 still has the templates that read hand-written values.
+		v, err := valuesOf03(inputOf04(in))
+		if err != nil {
+			return nil, err
+		}
+		return stack.Map(v)
+	default:
+		in = inputOf04(in)
+	}
+	v, err := stack.Build(in)
+	if err != nil {
+		return nil, err
+	}
+	return stack.Map(v)
+}
+
+// override copies into the builder's input those hand-written values that the chart's templates used to read.
+func override(in *stack.Input, own []byte) error {
+	if len(own) == 0 {
+		return nil
+	}
+	given := struct {
+		Image       *string                        `json:"image"`
+		Version     *string                        `json:"version"`
+		Stopped     *bool                          `json:"stopped"`
+		PullSecrets *[]corev1.LocalObjectReference `json:"imagePullSecrets"`
+		Docker      struct {
+			Enabled *bool `json:"enabled"`
+		} `json:"docker"`
+	}{Image: &in.Image, Version: &in.Version, Stopped: &in.Stopped, PullSecrets: &in.PullSecrets}
+	given.Docker.Enabled = &in.Docker
+	return errors.Wrap(errors.Join(json.Unmarshal(own, &given), json.Unmarshal(own, &in.Chart)), "cannot read values")
+}

@@ -1,0 +1,230 @@
+package legacychart
+
+import (
+	"encoding/json"
+	"flag"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"sigs.k8s.io/yaml"
+
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/runtime/v1alpha1"
+	steading "github.com/steading-dev/steading/apis/v1alpha1"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+	"github.com/steading-dev/steading/providers/runtime/skipinit"
+	"github.com/steading-dev/steading/providers/runtime/stack"
+)
+
+var update = flag.Bool("update", false, "write the golden files that are missing")
+
+// charts maps each released chart version to its features.
+var charts = map[string][]v1alpha1.ChartFeature{
+	"0.2.0": {"workspace"},
+	"0.3.0": {"workspace", "docker-like", "services"},
+	"0.4.0": {"workspace", "docker-like", "services", "workloads"},
+}
+
+const (
+	chartValues = `
+runtime: {user: 65532, ports: {mcp: 17000, metrics: 9100}, resources: {limits: {cpu: 4, memory: 16Gi}, requests: {cpu: 250m, memory: 1Gi}}}
+docker: {image: "docker:28", resources: {limits: {cpu: 8, memory: 16Gi}}, init: {resources: {limits: {cpu: 100m, memory: 64Mi}}}}`
+	node = `
+image: node:22
+command: [npm]
+args: [start, $HOME]
+workingDir: /home/node/shop
+home: {path: /home/node}
+env: [{name: LOG_LEVEL, value: debug}, {name: EMPTY}]
+ready: {port: 80, path: /healthz}
+setup: [{name: install, command: [npm, ci]}]
+shmSize: 1Gi
+stopTimeoutSeconds: 60`
+	ties     = `{aliases: [app], dependsOn: [{service: db}], localhost: [db], mounts: [{path: /uploads, volume: uploads}, {path: /tmp, temporary: true}]}`
+	services = `
+volumes: [{name: uploads, size: 1Gi}]
+services:
+- name: db
+  image: postgres:17
+  user: postgres
+  ports: [5432]
+  aliases: [Database, my_db]
+  ready: {command: [pg_isready, $USER]}
+  env: [{name: PASSWORD, from: {kind: Secret, name: shop, key: password}}]
+  mounts: [{path: /docker-entrypoint-initdb.d, source: sql}]
+- {name: cache, image: "redis:7", ready: {port: 6379}, mounts: [{path: /data, temporary: true}]}
+- name: migrate
+  image: shop:1
+  once: true
+  args: [migrate, $(PASSWORD)]
+  env: [{name: PASSWORD, from: {kind: Secret, name: shop, key: password}}]
+  files: [{path: /seed.sql, content: SELECT 1}]
+  dependsOn: [{service: db, until: Healthy}, {service: cache}]
+- name: web
+  image: shop:1
+  ports: [8080]
+  ready: {port: 8080, path: /up}
+  shmSize: 128Mi
+  localhost: [db]
+  mounts: [{path: /uploads, volume: uploads}]
+  dependsOn: [{service: migrate, until: Completed}, {service: db}]`
+)
+
+// traits each add one setting that affects an environment's pods. They are applied in this order.
+var traits = []struct {
+	name  string
+	apply func(*testing.T, *stack.Input)
+}{
+	{"runtime", func(t *testing.T, in *stack.Input) {
+		in.Image = "node:22"
+		parse(t, node, &workspaceOf(in).Runtime)
+	}},
+	{"services", func(t *testing.T, in *stack.Input) {
+		w := workspaceOf(in)
+		parse(t, services, &w.Stack)
+		w.Stack.Alone = w.Runtime == nil
+		if w.Runtime != nil {
+			parse(t, ties, w.Runtime)
+		}
+		for _, s := range w.Stack.Services {
+			w.Stack.Shares = append(w.Stack.Shares, v1alpha1.GrantedService{Name: s.Name, CPU: resource.MustParse("1"), Memory: resource.MustParse("1Gi")})
+		}
+	}},
+	{"beside", func(_ *testing.T, in *stack.Input) { // Without the trait "runtime", this uses the default image.
+		if w := workspaceOf(in); w.Stack != nil {
+			w.Stack.Alone = false
+		}
+	}},
+	{"repository", func(_ *testing.T, in *stack.Input) {
+		workspaceOf(in).Repository = &steading.Repository{URL: "https://git.example.com/acme/shop.git", Ref: "main"}
+		in.Credential = true
+		in.VariablesVersion = "1"
+	}},
+	{"docker", func(_ *testing.T, in *stack.Input) { in.Docker = true }},
+	{"stopped", func(_ *testing.T, in *stack.Input) { in.Stopped = true }},
+	{"restarts", func(_ *testing.T, in *stack.Input) {
+		in.Restarts = v1alpha1.Restarts{Asked: map[string]string{"migrate": "noon", "web": "noon"}, Held: map[string]string{"cache": "noon"}}
+	}},
+	{"site", func(_ *testing.T, in *stack.Input) {
+		in.Addresses = map[string]string{"STEADING_URL": "https://shop.example.com"}
+		in.Site = stack.Site{Level: "s0:c1,c2", Requests: v1alpha1.RequestSettings{CPUPercent: 50}}
+		in.Site.Outbound.Proxy = "http://proxy:3128"
+	}},
+	{"facts", func(_ *testing.T, in *stack.Input) {
+		for _, c := range in.Workspace.Containers() {
+			if c.Image != "" {
+				in.Facts[c.Name] = imageconfig.Facts{Image: c.Image, Digest: "sha256:aa", Cmd: []string{"serve"}, Volumes: []string{"/var/lib/" + c.Name}}
+			}
+		}
+	}},
+}
+
+func workspaceOf(in *stack.Input) *v1alpha1.Workspace {
+	if in.Workspace == nil {
+		in.Workspace = &v1alpha1.Workspace{Share: *steading.MustResources("4", "16Gi", "2Gi")}
+	}
+	return in.Workspace
+}
+
+func parse(t *testing.T, text string, into any) {
+	t.Helper()
+	if err := yaml.UnmarshalStrict([]byte(text), into); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// inputOf returns an environment with the traits listed in name.
+func inputOf(t *testing.T, name string) stack.Input {
+	t.Helper()
+	in := stack.Input{
+		Tenant: "acme", Environment: "dev", Namespace: "acme-dev", Version: "1.4.2", Image: "devops:1.4.2",
+		Chart: stack.Chart{Name: "runtime", Agent: "agent:1"}, Facts: map[string]imageconfig.Facts{}, Settings: map[string]stack.Settings{},
+	}
+	parse(t, chartValues, &in.Chart)
+	for _, trait := range traits {
+		if strings.Contains(name, trait.name) {
+			trait.apply(t, &in)
+		}
+	}
+	secrets := map[steading.VariablesFrom]stack.Object{{Kind: "Secret", Name: "shop"}: {Data: map[string][]byte{"password": []byte("secret")}}}
+	for _, c := range in.Workspace.Containers() {
+		in.Settings[c.Name], _ = stack.SettingsOf(c, secrets)
+	}
+	if strings.Contains(name, "scratch") {
+		in.Facts["migrate"] = imageconfig.Of(map[string]string{imageconfig.Annotation: `{"image":"shop:1","digest":"sha256:aa","noCommand":true}`})
+	}
+	if strings.Contains(name, "quick") {
+		prepare(t, &in)
+	}
+	return in
+}
+
+// prepare records a full start of each pod under the chart 0.4.0.
+func prepare(t *testing.T, in *stack.Input) {
+	t.Helper()
+	var full stack.Values
+	if err := json.Unmarshal(valuesOf(t, *in, charts["0.4.0"], nil), &full); err != nil {
+		t.Fatal(err)
+	}
+	in.Starts = map[string]skipinit.State{}
+	for i, c := range in.Workspace.Containers() {
+		in.Starts[c.Name] = skipinit.State{Record: &skipinit.Record{
+			Preparation: full.Workloads[i].Spec.Template.Annotations[skipinit.AnnotationPreparation],
+			Image:       in.Facts[c.Name], Report: volumes.Report{Agent: ".steading/agent/1"},
+		}}
+	}
+}
+
+func valuesOf(t *testing.T, in stack.Input, features []v1alpha1.ChartFeature, own []byte) []byte {
+	t.Helper()
+	v, err := Values(in, features, own)
+	if err != nil {
+		t.Fatal(err)
+	}
+	raw, err := json.Marshal(v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return append(raw, '\n')
+}
+
+// A released chart cannot change, so the same values produce the same pods.
+func TestAReleasedChartGetsTheValuesOfItsRelease(t *testing.T) {
+	for _, name := range []string{
+		"0.2.0-default", "0.2.0-runtime-repository",
+		"0.3.0-default", "0.3.0-runtime-facts", "0.3.0-services-beside-facts", "0.3.0-services-repository-stopped", "0.3.0-runtime-services-repository-docker-restarts-site-facts",
+		"0.4.0-default-docker", "0.4.0-services-repository-restarts-site-facts-scratch", "0.4.0-runtime-services-facts-quick", "0.4.0-runtime-docker-stopped",
+	} {
+		t.Run(name, func(t *testing.T) {
+			chart, _, _ := strings.Cut(name, "-")
+			got, golden := valuesOf(t, inputOf(t, name), charts[chart], nil), filepath.Join("testdata", name+".json")
+			want, err := os.ReadFile(golden)
+			if os.IsNotExist(err) && *update {
+				want, err = got, os.WriteFile(golden, got, 0o600)
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(strings.Split(string(want), ","), strings.Split(string(got), ",")); diff != "" {
+				t.Errorf("an upgrade would restart these pods; take the difference out in chart04.go (-released, +now):\n%s", diff)
+			}
+		})
+	}
+}
+
+func TestOwnValuesReachThePod(t *testing.T) {
+	in, own := inputOf(t, "runtime"), []byte(`{"image":"own:1","docker":{"enabled":true,"image":"own:2"},"runtime":{"user":1000}}`)
+	if got, want := valuesOf(t, in, charts["0.4.0"], own), valuesOf(t, in, charts["0.3.0"], nil); string(got) != string(want) {
+		t.Errorf("the chart 0.4.0 gets %s, want the values of its templates", got)
+	}
+	got := string(valuesOf(t, in, []v1alpha1.ChartFeature{"compose-like"}, own))
+	for _, want := range []string{`"image":"own:1"`, `"image":"own:2"`, `--group=1000`} {
+		if !strings.Contains(got, want) {
+			t.Errorf("today's chart gets no %s: %s", want, got)
+		}
+	}
+}

@@ -1,0 +1,107 @@
+package colocate
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// A decision states whether to restart all pods of a stack, and which nodes they then avoid.
+type decision struct {
+	move  bool
+	avoid []string
+	// problem explains why pods are unscheduled, if the scheduler's message would be misleading.
+	problem string
+}
+
+const moving = "the services share volumes, and are moving to a node that has room for all of them"
+
+// A choice lists the hostnames of the nodes that are suitable for a stack, split by whether they have enough capacity.
+type choice struct {
+	roomy, full []string
+	// own is the node of the scheduled pods, or nil.
+	own       *node
+	karpenter bool
+}
+
+func choose(s *stack, found survey, need corev1.ResourceList) (c choice) {
+	for name, n := range found.nodes {
+		if len(s.placed) > 0 && s.placed[0].Spec.NodeName == name {
+			c.own = n
+		}
+		c.karpenter = c.karpenter || n.ofKarpenter()
+		switch {
+		case !n.suits(s.waiting[0], found.volumes):
+		case n.holds(need, n.taken):
+			c.roomy = append(c.roomy, n.hostname())
+		default:
+			c.full = append(c.full, n.hostname())
+		}
+	}
+	return c
+}
+
+// decide returns the decision for a stack that has unschedulable pods.
+func decide(s *stack, found survey) decision {
+	need := requestsOf(s.movable()...)
+	c := choose(s, found, need)
+	switch {
+	case len(s.placed) > 0 && c.own == nil: // Kubernetes is about to delete the pods of a node that is gone.
+		return decision{}
+	case len(c.roomy) == 0:
+		return awaitCapacity(s, c, need, len(found.volumes) > 0)
+	case c.own != nil:
+		return moveToOtherNode(s, c)
+	case s.refusedForAffinity(), len(without(c.roomy, s.avoided()...)) == 0:
+		return decision{move: true, avoid: distinct(c.full), problem: moving}
+	default:
+		return decision{}
+	}
+}
+
+// moveToOtherNode decides whether to move a stack from its node to one with capacity. The summed requests do not reflect every limit of a node, such
+// as the number of attached volumes. The stack therefore also leaves a node that seems to have capacity if the scheduler would accept
+// another, and avoids that node until all others have been tried.
+func moveToOtherNode(s *stack, c choice) decision {
+	own := c.own.hostname()
+	others := without(c.roomy, own)
+	if len(others) == 0 || slices.Contains(c.roomy, own) && !s.refusedForAffinity() {
+		return decision{}
+	}
+	if untried := without(others, s.avoided()...); len(untried) > 0 {
+		others = untried
+	}
+	return decision{move: true, avoid: without(distinct(c.full, c.roomy, []string{own}), others...), problem: moving}
+}
+
+// awaitCapacity handles a stack for which no node has capacity. It takes a starting stack off its node, so that an autoscaler sees the stack's
+// whole demand, and other stacks can use the capacity. A stack that is in use stays.
+func awaitCapacity(s *stack, c choice, need corev1.ResourceList, zonal bool) decision {
+	nodes := "no node"
+	if zonal {
+		nodes = "no node that reaches their volumes"
+	}
+	d := decision{problem: fmt.Sprintf("the services have to share a node, and %s has room for %s: ask the operator for a node, or lower the size", nodes, describe(need))}
+	if !c.karpenter {
+		d.avoid = distinct(c.full)
+	}
+	if c.own == nil {
+		d.move = s.refusedForAffinity() || c.karpenter && len(s.avoided()) > 0
+	} else {
+		// If even the empty node is too small, an autoscaler would keep adding nodes of the same size.
+		tooSmall := !c.own.holds(need)
+		d.move = !s.inUse() && !c.karpenter && !tooSmall
+	}
+	return d
+}
+
+func describe(need corev1.ResourceList) string {
+	var all []string
+	for _, name := range slices.Sorted(maps.Keys(need)) {
+		all = append(all, fmt.Sprintf("%s %s", new(need[name]), name))
+	}
+	return strings.Join(all, ", ")
+}

@@ -1,0 +1,43 @@
+package skipinit
+
+import (
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/steading-dev/steading/agent/volumes"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/providers/runtime/imageconfig"
+)
+
+// AnnotationObstacle on a Deployment gives the reason why its pods always need a full start.
+const AnnotationObstacle = "steading.dev/full-start"
+
+// FullStartReason returns the reason why the next start of a Deployment will be a full start even if nothing changes, or "". It does not read the
+// pods' specs.
+func FullStartReason(d *appsv1.Deployment, own []corev1.Pod) string {
+	if why := d.Annotations[AnnotationObstacle]; why != "" || len(own) != 1 {
+		return why
+	}
+	for _, c := range own[0].Status.InitContainerStatuses {
+		ended := c.State.Terminated
+		if c.Name != volumes.Container && c.Name != names.RuntimeWaitContainer || ended == nil || d.Annotations[AnnotationTemplate] == "" {
+			continue
+		}
+		report, found := volumes.ParseReport(ended.Message)
+		switch {
+		case found && report.Agent == "":
+			return "the home's volume runs no programs or is nearly full: read the log of the container " + c.Name
+		case found && !ran(c, imageconfig.Of(d.Annotations)):
+			return "the node has another image under this tag than the registry: name the image by its digest, or give it a new tag"
+		}
+	}
+	return ""
+}
+
+// ran reports whether a container ran the image with the known digest. It is false if the container runtime has a different image under the
+// same tag.
+func ran(c corev1.ContainerStatus, image imageconfig.Facts) bool {
+	return image.Digest != "" && strings.HasSuffix(c.ImageID, "@"+image.Digest)
+}

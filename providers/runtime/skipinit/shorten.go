@@ -1,0 +1,93 @@
+package skipinit
+
+import (
+	"encoding/json"
+	"path"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/steading-dev/steading/agent"
+	"github.com/steading-dev/steading/apis/names"
+	"github.com/steading-dev/steading/apis/podstate"
+)
+
+// annotationLeftOut of a Deployment holds its [leftOut].
+const annotationLeftOut = "steading.dev/left-out"
+
+// maxLeftOut is the maximum size of annotationLeftOut. It is far below the limit of 256 KiB for all annotations.
+const maxLeftOut = 64 << 10
+
+// leftOut contains the parts of the pod that [SkipInitContainers] removes and [Undo] restores.
+type leftOut struct {
+	InitContainers []corev1.Container `json:"initContainers"`
+	// Main is the first container. Its resources are not restored, since the environment's class adds to them.
+	Main corev1.Container `json:"main"`
+}
+
+// A Settings contains the settings for a quick start.
+type Settings struct {
+	Record Record
+	// HomeVolume is the pod's volume that contains the agent.
+	HomeVolume string
+	// Command replaces the container's command and arguments.
+	Command []string
+	// StartupProbe signals the end of the wait for other services. It is used if the container has no startup probe.
+	StartupProbe *corev1.Probe
+}
+
+// SkipInitContainers configures a Deployment's pods for a quick start. It leaves them unchanged if their init containers are too large to be saved for
+// [Undo].
+func SkipInitContainers(d *appsv1.Deployment, s Settings) {
+	pod := &d.Spec.Template.Spec
+	full, _ := json.Marshal(leftOut{InitContainers: pod.InitContainers, Main: pod.Containers[0]}) //nolint:errchkjson // They are of the Kubernetes API.
+	if len(full) > maxLeftOut {
+		return
+	}
+	report, _ := json.Marshal(s.Record.Report) //nolint:errchkjson // It holds only text.
+	d.Annotations[annotationLeftOut] = string(full)
+	d.Spec.Template.Annotations[podstate.AnnotationReport] = string(report)
+	s.Record.Annotate(d.Annotations)
+
+	// The command of a one-off service is itself an init container.
+	pod.InitContainers = slices.DeleteFunc(pod.InitContainers, func(c corev1.Container) bool { return c.Name != names.ServiceContainer })
+	main := &pod.Containers[0]
+	if len(pod.InitContainers) > 0 {
+		main = &pod.InitContainers[0]
+	}
+	if !strings.Contains(main.Image, "@") {
+		main.Image += "@" + s.Record.Image.Digest
+	}
+	main.Command, main.Args = s.Command, nil
+	if main.StartupProbe == nil {
+		main.StartupProbe = s.StartupProbe
+	}
+	for i, m := range main.VolumeMounts {
+		if m.MountPath == path.Dir(agent.Path) {
+			main.VolumeMounts[i] = corev1.VolumeMount{Name: s.HomeVolume, MountPath: m.MountPath, SubPath: s.Record.Report.Agent, ReadOnly: true}
+		}
+	}
+}
+
+// SkipsInitContainers reports whether a Deployment's pods are configured for a quick start.
+func SkipsInitContainers(d metav1.Object) bool { return d.GetAnnotations()[annotationLeftOut] != "" }
+
+// Undo configures the Deployment for a full start, and reports whether it changed the Deployment. A running pod is then replaced.
+func Undo(d *appsv1.Deployment) (changed bool) {
+	_, changed = d.Annotations[annotationRecord]
+	delete(d.Annotations, annotationRecord)
+	var full leftOut
+	if json.Unmarshal([]byte(d.Annotations[annotationLeftOut]), &full) != nil || len(d.Spec.Template.Spec.Containers) == 0 {
+		return changed
+	}
+	pod := &d.Spec.Template.Spec
+	full.Main.Resources = pod.Containers[0].Resources
+	pod.InitContainers = full.InitContainers
+	pod.Containers[0] = full.Main
+	delete(d.Annotations, annotationLeftOut)
+	delete(d.Spec.Template.Annotations, podstate.AnnotationReport)
+	return true
+}

@@ -1,0 +1,116 @@
+// Package rbacaudit checks the requests of ServiceAccounts, as recorded in the API servers' audit logs, against the permissions table.
+package rbacaudit
+
+import (
+	"bufio"
+	"cmp"
+	"encoding/json"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// A Request that a ServiceAccount made, as the API server logs it.
+type Request struct {
+	Verb       string `json:"verb"`
+	RequestURI string `json:"requestURI"`
+	User       struct {
+		Username string `json:"username"`
+	} `json:"user"`
+	// ImpersonatedUser is the user whose permissions the request used, if they were not the sender's own.
+	ImpersonatedUser struct {
+		Username string `json:"username"`
+	} `json:"impersonatedUser"`
+	ObjectRef struct {
+		Resource    string `json:"resource"`
+		Subresource string `json:"subresource"`
+		Namespace   string `json:"namespace"`
+		Name        string `json:"name"`
+		APIGroup    string `json:"apiGroup"`
+	} `json:"objectRef"`
+	ResponseStatus struct {
+		Code int `json:"code"`
+	} `json:"responseStatus"`
+	Annotations map[string]string `json:"annotations"`
+}
+
+// Requests reads an audit log.
+func Requests(t *testing.T, path string) []Request {
+	t.Helper()
+	f, err := os.Open(path) //nolint:gosec // What the caller names.
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer f.Close() //nolint:errcheck // It was only read.
+	var all []Request
+	s := bufio.NewScanner(f)
+	s.Buffer(nil, 1<<20)
+	for s.Scan() {
+		var r Request
+		// The last line may be half written.
+		if json.Unmarshal(s.Bytes(), &r) == nil {
+			all = append(all, r)
+		}
+	}
+	if err := s.Err(); err != nil {
+		t.Fatal(err)
+	}
+	return all
+}
+
+// Account returns the namespace and name of the ServiceAccount whose permissions a request used.
+func (r Request) Account() (namespace, name string) {
+	user := cmp.Or(r.ImpersonatedUser.Username, r.User.Username)
+	parts := strings.Split(user, ":")
+	if len(parts) != 4 {
+		return "", user
+	}
+	return parts[2], parts[3]
+}
+
+// Kind is the resource with its subresource.
+func (r Request) Kind() string {
+	if r.ObjectRef.Subresource == "" {
+		return r.ObjectRef.Resource
+	}
+	return r.ObjectRef.Resource + "/" + r.ObjectRef.Subresource
+}
+
+var discoveryPath = regexp.MustCompile(`^/(apis?|openapi|version|healthz|livez|readyz)([/?]|$)`)
+
+// isDiscovery reports whether a request is for a path that system:discovery opens to all. It checks the path, because a restarted API
+// server rejects these requests too until it has read its roles.
+func (r Request) isDiscovery() bool {
+	return r.ObjectRef.Resource == "" && discoveryPath.MatchString(r.RequestURI)
+}
+
+// AllowedBy returns the role that allowed the request, by kind and name as in the table, or "" if the request was forbidden.
+func (r Request) AllowedBy() string {
+	m := grant.FindStringSubmatch(r.Annotations["authorization.k8s.io/reason"])
+	if m == nil || r.Annotations["authorization.k8s.io/decision"] != "allow" {
+		return ""
+	}
+	binding, kind, name := m[1], m[2], m[3]
+	if kind == "Role" {
+		// A RoleBinding is logged as name/namespace.
+		_, namespace, _ := strings.Cut(binding, "/")
+		return "Role " + namespace + "/" + name
+	}
+	return "ClusterRole " + name
+}
+
+var grant = regexp.MustCompile(`allowed by (?:Cluster)?RoleBinding "([^"]+)" of (ClusterRole|Role) "([^"]+)"`)
+
+// LentRole is the name prefix of a ClusterRole that a test grants to an account, to show which requests only RBAC rejects.
+const LentRole = "lent-by-a-test-"
+
+// anybody lists the roles that every user has. They reveal nothing sensitive.
+var anybody = []string{"ClusterRole system:discovery", "ClusterRole system:basic-user", "ClusterRole system:public-info-viewer"}
+
+// Covers reports whether a row applies to a request, regardless of the namespace.
+func (r Row) Covers(q Request) bool {
+	return r.Group == q.ObjectRef.APIGroup && (r.Resource == q.Kind() || r.Resource == "*") &&
+		(len(r.Names) == 0 || slices.Contains(r.Names, q.ObjectRef.Name)) && slices.Contains(r.All(), q.Verb)
+}
