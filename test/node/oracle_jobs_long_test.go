@@ -3,13 +3,14 @@
 package node
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,9 +18,15 @@ import (
 	"github.com/steading-dev/steading/test/harness"
 )
 
-// jobsStack has its jobs behind profiles, so that a plain up succeeds.
+// jobsStack has its jobs behind profiles, so that a plain up succeeds. Each start repeats its own ID, because docker compose logs -f can miss
+// the first line after a restart.
 const jobsStack = `name: jobs
-x-idle: &idle {image: IMAGE, command: [sh, -c, "echo started; exec sleep 9999"], init: true, stop_grace_period: 1s, volumes: ["runs:/runs"]}
+x-idle: &idle
+  image: IMAGE
+  command: [sh, -c, "id=$$(cat /proc/sys/kernel/random/uuid); while echo started-$$id; do sleep 1; done"]
+  init: true
+  stop_grace_period: 1s
+  volumes: ["runs:/runs"]
 services:
   db: *idle
   app:
@@ -97,7 +104,10 @@ func (d workingDay) followAcrossRestart() {
 	}()
 	shows := func(starts int) {
 		harness.Eventually(d.t, "logs -f shows each start", func(context.Context) error {
-			if text, err := os.ReadFile(log.Name()); err != nil || bytes.Count(text, []byte("started")) < starts {
+			text, err := os.ReadFile(log.Name())
+			ids := regexp.MustCompile(`started-[0-9a-f-]{36}`).FindAllString(string(text), -1)
+			slices.Sort(ids)
+			if err != nil || len(slices.Compact(ids)) < starts {
 				return fmt.Errorf("it has printed %q: %w", text, err)
 			}
 			return nil
