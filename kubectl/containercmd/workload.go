@@ -26,7 +26,7 @@ import (
 var workloads = schema.GroupVersionResource{Group: "engine.steading.dev", Version: "v1alpha1", Resource: "workloads"}
 
 // forEnvironments lists the flags of logs, exec and cp that do not apply to a Workload, which is a single container on a machine.
-var forEnvironments = []string{"component", "container", "service", "previous", "timestamps", "rolled-back", "hook", "user", "workdir", "env", "back"}
+var forEnvironments = []string{"component", "container", "service", "previous", "timestamps", "rolled-back", "hook", "container-user", "workdir", "env", "back"}
 
 // A workload is an operator's container on a machine.
 type workload struct{ *client.Relay }

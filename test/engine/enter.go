@@ -32,6 +32,7 @@ func testAnOperatorCopiesFilesAndReadsLogs(t *testing.T) {
 
 	operator.Want(t, "logs workload/absent", 1, "there is no Workload absent")
 	operator.Want(t, "logs "+name+" --previous", 1, "--previous is for environments")
+	operator.Want(t, "exec "+name+" -u 1000 -- true", 1, "--container-user is for environments")
 	suite.PluginUser(t, "stranger").Want(t, "logs "+name, 1, "only operators")
 
 	ask(t, w, "/print?farewell")
