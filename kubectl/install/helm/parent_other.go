@@ -4,5 +4,5 @@ package helm
 
 import "os/exec"
 
-// endWithParent does nothing, since only Linux can tie a process to its parent.
-func endWithParent(*exec.Cmd) {}
+// killWithParent does nothing, since only Linux can tie a process to its parent.
+func killWithParent(*exec.Cmd) {}
