@@ -6,7 +6,7 @@
 //
 //	browser ─▶ proxy ─▶ login ─▶ OIDC provider ─▶ login ─ticket─▶ proxy ─cookie─▶ app
 //
-// Packages proxy and login contain the handlers, and call no API server. Packages route, ticket, site, signin and validity contain the code
+// Packages proxy and login contain the handlers, and call no API server. Packages route, ticket, httpproto, signin and validity contain the code
 // that they share with provider-runtime and the plugin.
 //
 // The proxy checks a visitor's access on every request. Each hostname has its own cookie, because environments can share a domain. After a

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// An repoURL is a parsed repository URL.
+// A repoURL is a parsed repository URL.
 type repoURL struct {
 	// text is the URL as it was written.
 	text string

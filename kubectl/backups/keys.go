@@ -28,7 +28,7 @@ import (
 // maxKeyFile is the maximum number of bytes read from a key or passphrase file.
 const maxKeyFile = 64 << 10
 
-// A encryptionFlags holds the flags that select who can decrypt a new bundle.
+// An encryptionFlags holds the flags that select who can decrypt a new bundle.
 //
 // A passphrase never leaves this process. It encrypts a new private key, which is stored with the bundle in the format that age -i reads.
 type encryptionFlags struct {

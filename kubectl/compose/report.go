@@ -5,10 +5,10 @@ import (
 	"slices"
 )
 
-// A Outcome is the outcome of translating a key.
+// An Outcome is the outcome of translating a key.
 type Outcome string
 
-// Values of Verdict. A changed key works differently than under docker, or has no effect. A refused key prevents the whole project from
+// Values of Outcome. A changed key works differently than under docker, or has no effect. A refused key prevents the whole project from
 // starting.
 const (
 	Kept    Outcome = "kept"

@@ -59,7 +59,7 @@ func (v *visit) ssh(ctx context.Context, wake bool) (*ssh.Client, error) {
 	return client, nil
 }
 
-// A sshEndpoint runs the agent's SSH server in a container. It uses an exec, so exactly the users who may exec can connect.
+// An sshEndpoint runs the agent's SSH server in a container. It uses an exec, so exactly the users who may exec can connect.
 type sshEndpoint struct {
 	visit *visit
 	exec  func(context.Context, url.Values, remotecommand.StreamOptions) error

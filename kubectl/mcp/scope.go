@@ -16,7 +16,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/internal/display"
 )
 
-// A accessScope defines which environments the agent may access. It is fixed when the server starts.
+// An accessScope defines which environments the agent may access. It is fixed when the server starts.
 type accessScope struct {
 	// mark is the value of names.LabelAgent on the agent's own environments.
 	mark string

@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/kubectl/trace"
 )
 
-// An Result is the result of a plan: the steps that the platform would take, and admission's decision.
+// A Result is the result of a plan: the steps that the platform would take, and admission's decision.
 type Result struct {
 	Steps   []string
 	Verdict steading.PlanVerdict

@@ -15,7 +15,7 @@ const pollInterval = 15 * time.Second
 
 var errSuperseded = errors.New("the pull request has changed")
 
-// A attempt is a job's work for one state of the pull request.
+// An attempt is a job's work for one state of the pull request.
 //
 // Each write checks the pull request before and after it, so the newest state always wins. If the first check finds a newer state, nothing
 // is written. If only the second check does, the write may have overwritten that of a faster job, so this job also does the work for the

@@ -76,7 +76,7 @@ type external struct {
 	due bool
 }
 
-// A exportState is the state of the export that a deletion waits for. The zero value allows the deletion to proceed.
+// An exportState is the state of the export that a deletion waits for. The zero value allows the deletion to proceed.
 type exportState struct {
 	reason  xpv2.ConditionReason
 	message string

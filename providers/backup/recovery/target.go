@@ -14,7 +14,7 @@ import (
 	"github.com/steading-dev/steading/providers/backup/bundle"
 )
 
-// An targetTenant is the Tenant that an [Import] restores into. It can read its own bundles, and those of one predecessor.
+// A targetTenant is the Tenant that an [Import] restores into. It can read its own bundles, and those of one predecessor.
 type targetTenant struct {
 	// claim is nil, and uid empty, if the Tenant has yet to be created.
 	claim            *unstructured.Unstructured

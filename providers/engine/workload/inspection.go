@@ -27,7 +27,7 @@ const (
 	inspectionTimeout = shimcmd.CheckTimeout + 30*time.Second
 )
 
-// A inspection holds the results of the agent's last inspection of an environment's container.
+// An inspection holds the results of the agent's last inspection of an environment's container.
 type inspection struct {
 	// run is the container's start time, and generation is the Workload's generation.
 	run        time.Time

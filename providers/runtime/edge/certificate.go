@@ -22,7 +22,7 @@ import (
 
 var requestKind = schema.GroupVersionKind{Group: "cert-manager.io", Version: "v1", Kind: "CertificateRequest"}
 
-// An certificateState is the observed state of an Edge's certificate on the control plane.
+// A certificateState is the observed state of an Edge's certificate on the control plane.
 type certificateState struct {
 	todo    []change
 	problem *problem

@@ -20,7 +20,7 @@ import (
 	"github.com/steading-dev/steading/providers/internal/framework"
 )
 
-// An namespaceState is the observed state of an Edge in the environment's namespace.
+// A namespaceState is the observed state of an Edge in the environment's namespace.
 type namespaceState struct {
 	todo []change
 	// problem concerns the namespace or a route.

@@ -46,7 +46,7 @@ func hasTimeouts(route *unstructured.Unstructured) bool {
 }
 
 // dropGiven removes from have the annotations that came from ingress.annotations and are no longer configured. It reports whether it
-// removed any, or whether have has a timeout that is no longer configured, which keep.Differs would ignore as a server default.
+// removed any, or whether have has a timeout that is no longer configured, which ensure.Differs would ignore as a server default.
 func dropGiven(have, want *unstructured.Unstructured) bool {
 	all, wanted := have.GetAnnotations(), want.GetAnnotations()
 	before := len(all)

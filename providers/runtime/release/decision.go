@@ -17,7 +17,7 @@ import (
 	"github.com/steading-dev/steading/providers/runtime/release/rollout"
 )
 
-// An nextAction is the next operation on a release.
+// A nextAction is the next operation on a release.
 type nextAction int
 
 const (

@@ -28,7 +28,7 @@ const argument = "render-chart"
 // displayed.
 const maxMessage = 64 << 10
 
-// An childMessage is a message from the child: a lookup request, or the final result.
+// A childMessage is a message from the child: a lookup request, or the final result.
 type childMessage struct {
 	Lookup   *lookupRequest  `json:"lookup,omitempty"`
 	Rendered *Rendered       `json:"rendered,omitempty"`
@@ -235,7 +235,7 @@ func (r *Rendered) take(to *[]json.RawMessage, objs []*unstructured.Unstructured
 	return nil
 }
 
-// An pipeTransport is the child's HTTP transport. It forwards requests to the parent over the pipes.
+// A pipeTransport is the child's HTTP transport. It forwards requests to the parent over the pipes.
 type pipeTransport struct {
 	from *gob.Decoder
 	to   *json.Encoder

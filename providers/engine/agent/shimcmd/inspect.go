@@ -13,7 +13,7 @@ import (
 	"github.com/steading-dev/steading/agent/volumes"
 )
 
-// A InspectRequest is the provider's request to inspect an environment's container.
+// An InspectRequest is the provider's request to inspect an environment's container.
 type InspectRequest struct {
 	// Check to run, if any.
 	Check *Check `json:"check,omitempty"`
