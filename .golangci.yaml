@@ -1,4 +1,4 @@
-# The linters that every change passes with no findings. An exception in the code names the linter and the reason:
+# Every change must pass these linters with no findings. An exception in the code names the linter and the reason:
 #   //nolint:gosec // Not a secret.
 version: "2"
 run:
@@ -83,10 +83,10 @@ linters:
   exclusions:
     generated: strict
     rules:
-      # Tests and stories call programs and write files that they made themselves, and have no caller's context.
+      # Tests run commands and write files with paths that they created themselves, and receive no context from a caller.
       - path: _test\.go|^test/(acceptance|backups|crossplane|docs|engine|faults|kubectl|page|runners|security)/[^/]+\.go
         linters: [gosec, noctx, contextcheck, musttag]
-      # Generated deep copies have pointer receivers, whatever the type's own methods have.
+      # Generated deep copies have pointer receivers, even if the type's other methods have value receivers.
       - path: ^apis/
         linters: [recvcheck]
 formatters:

@@ -6,13 +6,13 @@ SHELL := bash
 
 GO ?= go
 # Compiler flags for everything but the standard library. The default turns off debug information and inlining, which shortens
-# compilation. An empty value selects Go's default flags, which releases always have.
+# compilation. An empty value selects Go's default flags, which releases always use.
 export STEADING_GCFLAGS ?= -dwarf=false -l
 bench install: export STEADING_GCFLAGS =
 # With -trimpath, other clones and the binaries of a local platform share Go's build cache.
 USER_GOFLAGS := $(shell $(GO) env GOFLAGS)
 export GOFLAGS = $(strip $(USER_GOFLAGS) -trimpath '-gcflags=all=$(STEADING_GCFLAGS)' -gcflags=std=)
-# Nothing here needs C. With it Go leaves linking to gcc wherever a library imports plugin, which takes twice the time.
+# No package needs cgo. With cgo, Go links with gcc whenever a library imports the package plugin, which takes twice as long.
 export CGO_ENABLED := 0
 # Arguments for go test, such as TESTFLAGS='-run Escape -v'.
 TESTFLAGS ?=
@@ -20,20 +20,20 @@ TESTFLAGS ?=
 BENCHFLAGS ?=
 # The linter runs for minutes, so it is compiled with Go's default flags.
 LINT := $(GO) run -modfile=.ci/lint.mod -gcflags=all= github.com/golangci/golangci-lint/v2/cmd/golangci-lint run
-# Where generated files that are only steps on the way go.
+# Directory for intermediate generated files.
 BUILD := .local
-# Providers, each with its kinds in apis and its package.
+# The providers. Each has its kinds in apis and a Crossplane package.
 PROVIDERS := runtime forgejo engine backup
-# What runs the pods of make up: containerd on this machine, docker in one container; kwok simulates them. auto takes the first that works.
+# How make up runs pods: containerd (on this machine), docker (in one container) or kwok (simulated). auto selects the first that works.
 NODE ?= auto
-# Registry and path that packages are for, and their version.
+# The registry and path that packages are built for, and their version.
 REGISTRY ?= ghcr.io/steading-dev
 VERSION ?= v0.6.0
 # true puts everything directly below REGISTRY, for a registry that allows no further level. Docker Hub implies it.
 FLAT ?= false
-# The image below the default runtime's, for its shell and tools. A digest makes the build reproducible. Empty: none.
+# Base image of the default runtime, which provides its shell and tools. A digest makes the build reproducible. Empty means no base image.
 BASE ?= docker.io/library/buildpack-deps:bookworm-scm
-# Architectures of the nodes that packages are for.
+# The node architectures that packages are built for.
 PLATFORMS ?= linux/amd64,linux/arm64
 
 .PHONY: help
@@ -41,7 +41,7 @@ help: ## List the commands.
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  make %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 CHECKING = @echo 'Checking the required binaries. The first run downloads and compiles them, which takes several minutes.'
-# Gets the programs of a control plane and shows progress. GOGC makes the compiler faster.
+# Downloads or builds the control plane binaries, and shows progress. GOGC makes the compiler faster.
 PREPARE = $(CHECKING); GOGC=400 $(GO) run ./local/cmd/prepare
 
 # Finds or chooses where the local platform runs, and runs local/cmd/steading-local there.
@@ -53,7 +53,7 @@ up: ## Start the platform on this machine, apply the examples and wait until the
 	$(LOCAL) up '$(NODE)'
 
 .PHONY: down
-down: ## Stop the platform and remove what it wrote.
+down: ## Stop the platform and remove its files.
 	$(LOCAL) down
 
 .PHONY: status
@@ -61,11 +61,11 @@ status: ## Show the running platform and its claims.
 	$(LOCAL) status
 
 .PHONY: load
-load: ## Copy IMAGE, a file of docker save or a name in a registry, into the platform's registry.
+load: ## Copy IMAGE, an archive from docker save or an image reference, into the platform's registry.
 	$(LOCAL) load "$${IMAGE:-}"
 
 .PHONY: forge
-forge: ## Give the running platform a Gitea with a runner pool, and run a first workflow. Needs real containers, and micromamba.
+forge: ## Add Gitea and a runner pool to the running platform, and run a first workflow. Needs real containers, and micromamba.
 	$(LOCAL) forge
 
 .PHONY: build
@@ -76,7 +76,7 @@ build: ## Compile everything.
 NOT_IN_PLUGIN := $(foreach p,runtime backup,$(addprefix apis/$(p)/v1alpha1/zz_generated.,managedlist.go pculist.go))
 
 .PHONY: generate
-generate: ## Generate deep copies, CRDs, XRDs, the chart's floor, contexts' admission policies and the documents' tables from their sources.
+generate: ## Generate deep copies, CRDs, XRDs, the chart's minimum resources, the admission policies of contexts and the tables in the documentation.
 	rm -rf $(BUILD)/crds && mkdir -p $(BUILD)/crds $(PROVIDERS:%=package/provider-%/crds)
 	$(GO) tool -modfile=apis/generators.mod controller-gen object paths=./apis/...
 	for p in $(PROVIDERS); do $(GO) tool -modfile=apis/generators.mod angryjet generate-methodsets ./apis/$$p/...; done
@@ -91,40 +91,40 @@ generate: ## Generate deep copies, CRDs, XRDs, the chart's floor, contexts' admi
 	$(GO) run ./test/docs/tables
 
 .PHONY: generate-check
-generate-check: generate ## Fail when a generated file is not what its source gives.
+generate-check: generate ## Fail if a generated file is out of date.
 	@drift=$$(git status --porcelain -- apis xrds package compositions providers docs contributing internal cluster/argocd); \
 	if [ -n "$$drift" ]; then echo "generated files have drifted; run make generate and commit:"; echo "$$drift"; git diff -- apis xrds package providers docs contributing | head -50; exit 1; fi
 
 .PHONY: lint
-lint: ## Run the linters of .golangci.yaml, with all build tags, and without where a file is for that.
+lint: ## Run the linters of .golangci.yaml, with the build tags long and node, then without them on packages with files that those tags exclude.
 	$(GO) run ./test/style c1b0d615
 	$(LINT) --build-tags=long,node ./...
 	{ grep -rlE --include='*.go' '^//go:build .*!(long|node)' . || true; } | xargs -r dirname | sort -u | xargs -r $(LINT)
 
 .PHONY: tools
-tools: ## Fetch or build the programs of a control plane, unless they are in the user's cache.
+tools: ## Download or build the control plane binaries, unless they are in the user's cache.
 	$(PREPARE) tests
 
-# Argo CD needs its own version of Kubernetes' libraries, which takes minutes to compile. So make test does without it.
+# Argo CD needs its own version of Kubernetes' libraries, which takes minutes to compile. For that reason, make test does not build it.
 .PHONY: argocd-tools
 argocd-tools:
 	$(PREPARE) argocd
 
-# Which tests to run, as a regular expression for the folders of packages and of stories, such as ONLY=forgejo.
+# Which tests to run, as a regular expression that matches the directories of packages and end-to-end tests, such as ONLY=forgejo.
 ONLY ?=
-# Runs a group of test/run/groups.go.
+# Runs a test group that is defined in test/run/groups.go.
 RUN_TESTS = $(GO) run ./test/run -go '$(GO)' -only '$(ONLY)'
 
 .PHONY: unit
-unit: tools ## Test the parts: golden files, fakes, and single programs.
+unit: tools ## Run the unit tests, which use golden files, fakes and single binaries.
 	@$(RUN_TESTS) unit $(TESTFLAGS)
 
 .PHONY: suites
-suites: tools ## Run the stories on both simulated platforms, the shared and the exclusive one.
+suites: tools ## Run the end-to-end tests on both simulated platforms, the shared and the exclusive one.
 	@$(RUN_TESTS) suites $(TESTFLAGS)
 
 .PHONY: test
-test: tools ## Run the unit tests, and the stories on the shared platform, or ONLY some folders. Needs no root.
+test: tools ## Run the unit tests, and the end-to-end tests on the shared platform. ONLY selects directories. Does not need root.
 	@$(RUN_TESTS) test $(TESTFLAGS)
 
 .PHONY: test-node
@@ -136,11 +136,11 @@ test-process: ## Test the process engine on an emulated machine with systemd. Ne
 	@$(RUN_TESTS) process -v $(TESTFLAGS)
 
 .PHONY: test-engine
-test-engine: tools ## Test provider-engine on a docker daemon of its own. Needs root on Debian 12.
+test-engine: tools ## Test provider-engine on a dedicated Docker daemon. Needs root on Debian 12.
 	@$(RUN_TESTS) engine -v $(TESTFLAGS)
 
 .PHONY: test-recipes
-test-recipes: ## Back real databases up and restore them. Needs root on Debian 12.
+test-recipes: ## Back up and restore real databases. Needs root on Debian 12.
 	@$(RUN_TESTS) recipes -v $(TESTFLAGS)
 
 .PHONY: test-git
@@ -157,7 +157,7 @@ test-argocd: argocd-tools ## Run the health checks of cluster/argocd in Argo CD'
 	@$(RUN_TESTS) argocd $(TESTFLAGS)
 
 .PHONY: test-page
-test-page: tools ## Test the page of kubectl steading ui in Chromium. Needs root on Debian 12.
+test-page: tools ## Test the web UI of kubectl steading ui in Chromium. Needs root on Debian 12.
 	@$(RUN_TESTS) page -v $(TESTFLAGS)
 
 .PHONY: test-upgrade
@@ -165,14 +165,14 @@ test-upgrade: ## Upgrade from the last release on a real node, and uninstall. Ne
 	@$(RUN_TESTS) upgrade -v $(TESTFLAGS)
 
 .PHONY: test-ci
-test-ci: tools argocd-tools ## Run unit, suites, test-node, test-engine, test-recipes, test-git, test-argocd, test-page, test-upgrade and the short tests of test-forge side by side.
+test-ci: tools argocd-tools ## Run unit, suites, test-node, test-engine, test-recipes, test-git, test-argocd, test-page, test-upgrade and the short tests of test-forge in parallel.
 	@$(RUN_TESTS) ci $(TESTFLAGS)
 
-# The oldest Kubernetes that Steading supports, as conda-forge has it. The newest is the pinned release.
+# The oldest Kubernetes that Steading supports, in a version that conda-forge provides. The newest is the pinned release.
 OLDEST := 1.32.3
 
 .PHONY: test-versions
-test-versions: ## Run the acceptance stories on the oldest and the newest Kubernetes. Needs micromamba.
+test-versions: ## Run the acceptance tests on the oldest and the newest Kubernetes. Needs micromamba.
 	micromamba create --yes --quiet --no-deps --override-channels --channel conda-forge --prefix '$(CURDIR)/$(BUILD)/$(OLDEST)' \
 		$(foreach part,server node client,kubernetes-$(part)=$(OLDEST))
 	STEADING_KUBERNETES='$(CURDIR)/$(BUILD)/$(OLDEST)/bin' $(MAKE) suites ONLY=test/acceptance
@@ -193,20 +193,20 @@ test-long: tools ## Run the tests that CI leaves out, or one PART of them. Needs
 long-parts: ## List the parts of test-long.
 	@$(RUN_TESTS) parts
 
-# Which mutants to hunt, as a regular expression.
+# Which mutants to test, as a regular expression.
 MUTANTS ?=
 
 .PHONY: mutants
-mutants: ## Break the code on purpose; each patch in test/mutants has to be noticed by every test it names.
+mutants: ## Apply each patch in test/mutants, and check that every test it names fails.
 	$(GO) run ./test/mutants/cmd -run '$(MUTANTS)'
 
-# The code that decides without I/O: folders, or single files of a package.
+# Decision logic without I/O, as directories or single files of a package.
 DECIDERS ?= $(addprefix functions/,compose context environment runnerpool tenant) \
 	$(addprefix providers/runtime/,admission minresources release/state.go release/decision.go) \
 	$(addprefix providers/forgejo/,pool/decide.go instance/result.go)
 
 .PHONY: gremlins
-gremlins: ## Mutate the operators in DECIDERS one by one, and list the changes that no test notices.
+gremlins: ## Mutate the operators in DECIDERS one by one, and list the changes that no test detects.
 	GO='$(GO)' .ci/gremlins $(DECIDERS)
 
 .PHONY: packages
@@ -215,7 +215,7 @@ packages: ## Build packages, charts and image for REGISTRY, VERSION and PLATFORM
 	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' --base='$(BASE)' --platform '$(PLATFORMS)' save dist
 
 .PHONY: publish
-publish: ## Build the same and push it to REGISTRY.
+publish: ## Build packages, charts and image, and push them to REGISTRY.
 	$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' --base='$(BASE)' --platform '$(PLATFORMS)' push
 
 # Flags of kubectl steading install, such as INSTALLFLAGS='--zone dev.example.com --tenant acme'.
@@ -230,7 +230,7 @@ install: publish ## Publish to REGISTRY, go install the plugin, and install the 
 		printf 'To use kubectl steading, put the plugin on your PATH:\n  export PATH=%q:"$$PATH"\n' "$$bin"
 
 .PHONY: settings
-settings: ## Print the ClusterProviderConfig that points at what publish pushes to REGISTRY.
+settings: ## Print the ClusterProviderConfig that refers to the artifacts that make publish pushes to REGISTRY.
 	@$(GO) run ./package/cmd/build --registry '$(REGISTRY)' --flat='$(FLAT)' --version '$(VERSION)' settings
 
 PLUGIN_PLATFORMS ?= linux/amd64,linux/arm64,darwin/amd64,darwin/arm64,windows/amd64
@@ -240,7 +240,7 @@ plugin: ## Build archives and the krew manifest of kubectl steading for VERSION,
 	rm -rf dist/plugin
 	$(GO) run ./package/cmd/build --version '$(VERSION)' --platform '$(PLUGIN_PLATFORMS)' plugin dist/plugin
 
-# Where a release's files go, and where they will be downloaded from.
+# The output directory for a release's files, and the URL that they will be downloaded from.
 RELEASE_DIR ?= dist/release
 RELEASE_URL ?= https://github.com/steading-dev/steading/releases/download
 
@@ -268,6 +268,6 @@ test-release: ## Install the files of make release on a real node, and upgrade t
 	$(GO) test -count=1 -timeout 60m -tags long,node $(TESTFLAGS) ./test/release
 
 .PHONY: bench
-bench: ## Measure what docs/reference/performance.md reports. BENCHFLAGS=--help tells what can be set.
+bench: ## Run the benchmarks of docs/reference/performance.md. BENCHFLAGS=--help lists the options.
 	$(GO) run ./test/bench $(BENCHFLAGS)
 	$(GO) run ./test/docs/tables

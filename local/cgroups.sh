@@ -1,12 +1,12 @@
 #!/bin/sh
-# Makes the parent cgroup $1 of a node's pods on cgroup v2. The kubelet refuses one that lacks a controller, and systemd hands down only
-# those that its own units use.
+# Creates $1, the parent cgroup of a node's pods, on cgroup v2. The kubelet rejects a cgroup with a missing controller, and systemd
+# delegates only the controllers that its own units use.
 set -eu
 cd /sys/fs/cgroup
-# In a container this is not the kernel's root. There it can hand controllers down only while no process is in it.
+# In a container, this is not the kernel's root cgroup, so it can delegate controllers only while it contains no process.
 if [ -e cgroup.type ]; then
   mkdir -p init
-  for pid in $(cat cgroup.procs); do echo "$pid" 2>/dev/null >init/cgroup.procs || true; done # It may have ended.
+  for pid in $(cat cgroup.procs); do echo "$pid" 2>/dev/null >init/cgroup.procs || true; done # The process may have exited.
 fi
 for controller in $(cat cgroup.controllers); do
   case $controller in cpu | cpuset | hugetlb | io | memory | pids) echo "+$controller" >cgroup.subtree_control ;; esac

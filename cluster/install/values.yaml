@@ -3,14 +3,14 @@
 registry: ghcr.io/steading-dev
 
 packages:
-  # Installs and upgrades the packages with the chart, and applies the settings below. Helm returns once the platform takes claims.
-  # Uninstalling the chart leaves both, so that it deletes no claim.
+  # Installs and upgrades the packages with the chart, and applies the settings below. Helm returns once the platform accepts claims.
+  # Uninstalling the chart keeps the packages and the settings, so that no claim is deleted.
   install: false
   # Secrets in crossplane-system with a credential for the registry.
   pullSecrets: []
 
-# The spec of each provider's ClusterProviderConfig: docs/reference/fields/settings.md. It needs packages.install. A field that you
-# give replaces its default as a whole. The defaults are in templates/_setup.tpl.
+# The spec of each provider's ClusterProviderConfig: docs/reference/fields/settings.md. Requires packages.install. A field that you
+# set replaces its entire default. The defaults are in templates/_setup.tpl.
 settings: {}
   # runtime:
   #   allowedImages: [docker.io/library, ghcr.io/acme]
@@ -20,7 +20,7 @@ settings: {}
   #   destination: {endpoint: "https://s3.example.com", bucket: backups, credentialsSecretRef: {name: backup-bucket}}
   #   keysSecretRef: {name: backup-keys}
 
-# Overrides for the pods of the function and the providers. The defaults are in the chart's folder runtimes/.
+# Overrides for the pods of the function and the providers. The defaults are in the chart's directory runtimes/.
 runtimes:
   function-steading: {}
   provider-backup: {}
@@ -37,45 +37,45 @@ runtimes:
   #   # to the public ones.
   #   caBundle: private-ca
   # provider-backup:
-  #   # The role that its pods take for the bucket.
+  #   # The IAM role that the provider's pods assume to access the bucket.
   #   serviceAccountAnnotations: {eks.amazonaws.com/role-arn: "arn:aws:iam::111122223333:role/steading-backup"}
 
-# More operators, in addition to the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed cluster,
+# Users and groups who are operators, in addition to the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed cluster,
 # name your administrators as `kubectl auth whoami` prints them.
 operators:
   groups: []
   users: []
 
-# A company's CA and HTTP proxy, for the providers and the login. With packages.install they also reach environments, backups and
-# runners: docs/operate/proxy.md.
+# A company's CA and HTTP proxy, for the providers and the login service. With packages.install they also apply to environments,
+# backups and runners. See docs/operate/proxy.md.
 outbound: {}
   # caBundle: ""   # certificates as PEM, which --set-file can read; the public roots stay trusted
   # proxy: http://proxy.example.com:3128
   # noProxy: [.corp.example.com, 10.0.0.0/8]
 
-# Ports that API servers listen on besides 443 and 6443, in this cluster or a registered one. Network policies open them at every
-# address, which Cilium needs.
+# Ports that API servers listen on besides 443 and 6443, in this cluster or a registered one. Network policies allow these ports for
+# every IP address, which Cilium requires.
 apiServerPorts: []
 
 relay:
-  # Lets kubectl steading reach machines, and clusters that only the providers reach. The API server has to reach port 9443 of pods.
+  # Lets kubectl steading reach machines, and clusters that only the providers can reach. The API server has to reach port 9443 of pods.
   # Set it to false on EKS with an overlay network, where it cannot.
   enabled: true
 
-# An https address that lists Steading's releases as the API of GitHub or Forgejo does. kubectl steading version asks it from the
-# user's computer, and every user can read the address.
+# An HTTPS URL that lists Steading's releases in the format of the GitHub or Forgejo API. kubectl steading version queries it from the
+# user's computer. Every user can read the URL.
 releaseFeed: ""
 
-# The login, at which people sign in by OIDC or by an invitation. It is installed if url is set. Give the same URL to the
+# The login service, where users sign in with OIDC or an invitation. It is installed if url is set. Set the same URL in the
 # ClusterProviderConfig as spec.gate.loginURL. Claims and prefixes have the meaning of kube-apiserver's --oidc-* flags.
 login: {}
   # url: https://login.services.example.com
-  # apiServer:                         # turns on kubectl steading login, invitations and the hosted page
-  #   url: https://k8s.example.com:6443  # as people's computers reach it
+  # apiServer:                         # turns on kubectl steading login, invitations and the hosted web UI
+  #   url: https://k8s.example.com:6443  # the URL that users' computers connect to
   #   ca: ""                           # default: the cluster's own; system for a public certificate; or PEM
-  #   serverName: ""                   # the name in its certificate, if that lacks the host
-  #   trustsIssuer: false              # required with an issuer; false gives people names that begin with login:
-  # pluginURL: https://files.example.com/steading/v0.6.0  # the page's download: a folder named after the release, or any page
+  #   serverName: ""                   # the name in its certificate, if it differs from the hostname in url
+  #   trustsIssuer: false              # required with an issuer; if false, user names begin with login:
+  # pluginURL: https://files.example.com/steading/v0.6.0  # download link in the web UI: a directory named after the release, or any page
   # issuer: https://id.example.com     # optional with apiServer
   # clientID: steading
   # clientSecretName: steading-login   # a Secret in steading-system, with the key clientSecret
@@ -98,7 +98,7 @@ certificates: {}
   #   ingressClassName: traefik
   #   email: ops@example.com
   #   caBundle: ""   # certificates as PEM that verify the server; default: the public ones
-  # loginIssuer: steading   # the ClusterIssuer that fills the Secret login.tlsSecretName
+  # loginIssuer: steading   # the ClusterIssuer that issues the certificate in the Secret login.tlsSecretName
 
 monitoring:
   # Installs PodMonitors, alert rules and a dashboard ConfigMap for Grafana's sidecar. It needs the Prometheus operator's

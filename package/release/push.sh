@@ -1,5 +1,5 @@
 #!/bin/sh
-# Pushes the release in this folder to a registry, with crane and docker's login. The digests stay the same.
+# Pushes the release in this directory to a registry, using crane and Docker's credentials. The digests stay the same.
 set -eu
 if [ $# != 1 ]; then
   echo "usage: sh push.sh REGISTRY/PATH, such as registry.example.com/steading" >&2
