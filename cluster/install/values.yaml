@@ -40,8 +40,8 @@ runtimes:
   #   # The IAM role that the provider's pods assume to access the bucket.
   #   serviceAccountAnnotations: {eks.amazonaws.com/role-arn: "arn:aws:iam::111122223333:role/steading-backup"}
 
-# Users and groups who are operators, in addition to the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed cluster,
-# name your administrators as `kubectl auth whoami` prints them.
+# Users and groups who are operators, in addition to the groups steading:operators, system:masters and kubeadm:cluster-admins. On a managed
+# cluster, name your administrators as `kubectl auth whoami` prints them.
 operators:
   groups: []
   users: []

@@ -1,7 +1,7 @@
 // Package cluster manages the cluster that a Context registers: its credential, reachability, roles and admission policies.
 //
-// An [Endpoint] consists of a server URL, a CA, a credential and an [addressfilter.Policy]. The endpoint in the claim is called the offer. The
-// last endpoint that worked is stored in a Secret in steading-system, and the other controllers use it. A background monitor probes and
+// An [Endpoint] consists of a server URL, a CA, a credential and an [addressfilter.Policy]. The endpoint in the claim is called the offer.
+// The last endpoint that worked is stored in a Secret in steading-system, and the other controllers use it. A background monitor probes and
 // watches each of these two endpoints, and enqueues the Cluster when the result changes. A reconcile therefore never waits for an
 // unresponsive cluster, and outages are detected between reconciles.
 //
